@@ -6,6 +6,7 @@
 #include "app/old_rows.h"
 #include "app/publishing.h"
 #include "app/side_by_side.h"
+#include "app/tagging.h"
 #include "app/typed_events.h"
 #include "consumer/store/deadline.h"
 #include "db/url.h"
@@ -184,6 +185,8 @@ static enum status open_database(struct application *app, unsigned needs,
         db_dialect(app->db), &settings->names, app->catalog,
         settings->partitions);
     table_sources_open(app);
+    if (tagging_is_used(app->script))
+        event_tags_expect(app->store);
     return STATUS_OK;
 }
 
@@ -261,6 +264,8 @@ enum status application_tables(struct application *app,
         status = typed_events_prepare(app, script, diag);
     if (status == STATUS_OK)
         status = schedules_prepare(app, script, diag);
+    if (status == STATUS_OK)
+        status = tagging_prepare(app, script, diag);
     if (status != STATUS_OK)
         return status;
     for (size_t i = 0; i < count; i++) {

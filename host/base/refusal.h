@@ -13,6 +13,7 @@
 #define REFUSAL_VERSION     "version-conflict"
 #define REFUSAL_ID          "id-reused"
 #define REFUSAL_HALTED      "projection-halted"
+#define REFUSAL_TAGS        "tags-not-indexed"
 #define REFUSAL_DEAD_LETTER "dead-letter"
 
 /** Call it after diag_set. `diag` may be NULL. Returns REFUSED. */

@@ -140,6 +140,8 @@ struct declaration {
     const struct declaration_field *arguments;
     int64_t snapshot_every; /* events between two snapshots; 0: none */
     int snapshot_version;
+    /* moontide.decision: reads events by tag, and has one command */
+    bool by_tags;
     /* listeners */
     struct delivery_rule delivery;
     bool starts_now; /* start = "now": skips earlier messages */

@@ -13,6 +13,16 @@
 #include "consumer/store/failure.h"
 #include "model/declaration.h"
 
+/** A tag of an event type, or of the types that it may split into. */
+struct event_tag {
+    struct text name;
+    const struct text *members; /* none if only the parts have the tag */
+    size_t nmembers;
+    /* A JSON object by stored revision: the list of members to read, or a
+     * string if upcast steps must run. It changes when the tag's values do. */
+    struct text paths;
+};
+
 struct event_type {
     const char *name; /* "account.Opened" */
     const char *file; /* handlers/accounts.lua, relative to the app */
@@ -23,6 +33,8 @@ struct event_type {
     /* types that a step may split the event into; may be empty */
     const struct text *into;
     size_t ninto;
+    const struct event_tag *tags; /* sorted by name */
+    size_t ntags;
     bool has_fields; /* appends validate the payload against `fields` */
     const struct declaration_field *fields; /* sorted by name */
     size_t nfields;

@@ -15,6 +15,7 @@
 #include "consumer/store/policy.h"
 #include "db/value.h"
 #include "model/declaration.h"
+#include "model/tag.h"
 #include "topic/append.h"
 #include "topic/message.h"
 
@@ -38,6 +39,8 @@ struct handler_call {
     void (*mapped)(void *arg, const struct message *message,
                    struct text headers, int part);
     void *mapped_arg;
+    /** Decisions: apply_event skips the events that do not match. */
+    const struct tag_query *query;
 };
 
 /** A command as an aggregate's code sees it. */
@@ -61,6 +64,7 @@ struct handler_decision {
      */
     struct append_event *events;
     size_t count;
+    struct tag_query query; /* the result of handler_ops.query */
 };
 
 /** A message as a saga receives it: whole, or one part of a split. */
@@ -215,6 +219,16 @@ struct handler_ops {
      */
     enum status (*check_events)(void *code, struct append_event *events,
                                 size_t count, struct failure *failure);
+    /** Lists the distinct tags of a stored event and its parts, in `arena`.
+     * FAILED if the event cannot be upcast. */
+    enum status (*event_tags)(void *code, const struct message *message,
+                              struct arena *arena, struct tag **tags,
+                              size_t *count, struct failure *failure);
+    /** Runs a decision's `query`. Sets decision->invalid as `command` does. */
+    enum status (*query)(void *code, const struct handler_call *call,
+                         const struct handler_command *command,
+                         struct arena *arena, struct handler_decision *decision,
+                         struct failure *failure);
     /** Clears every slot and lets the script collect garbage. */
     void (*batch_end)(void *code);
 };

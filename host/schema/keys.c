@@ -51,6 +51,9 @@ static const char *const NEEDED[TABLE_COUNT][KEYS_MAX] = {
     [TABLE_SOURCE_GAPS] =
         {"consumer_id, source_name, first_position, partition_no"},
     [TABLE_EVENT_CONTRACTS] = {"event_type"},
+    [TABLE_EVENT_TAGS] = {"tag, global_position"},
+    [TABLE_TAG_RULES] = {"event_type, tag_name"},
+    [TABLE_TAG_HEADS] = {"tag"},
     [TABLE_TYPED_TYPES] = {"event_type"},
     [TABLE_REBUILDS] = {"projection"},
     [TABLE_INBOX_SOURCES] = {"inbox_name"},

@@ -88,7 +88,10 @@
     X(SOURCE_GAPS, "source_gaps_table", "MOONTIDE_SOURCE_GAPS", "messaging")   \
     X(ERASURES, "erasures_table", "MOONTIDE_ERASURES", "event-store")          \
     X(ERASED_EVENTS, "erased_events_table", "MOONTIDE_ERASED_EVENTS",          \
-      "event-store")
+      "event-store")                                                           \
+    X(EVENT_TAGS, "event_tags_table", "MOONTIDE_EVENT_TAGS", "event-store")    \
+    X(TAG_RULES, "tag_rules_table", "MOONTIDE_TAG_RULES", "event-store")       \
+    X(TAG_HEADS, "tag_heads_table", "MOONTIDE_TAG_HEADS", "event-store")
 
 enum table_id {
 #define TABLE_ENUM(id, placeholder, name, area) TABLE_##id,

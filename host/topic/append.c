@@ -20,6 +20,13 @@ enum status append_events(struct event_store *store, struct db *db,
     enum status status = append_call_begin(&call, diag);
 
     if (status == STATUS_OK && call.nnew > 0)
+        status = event_tags_lock_new(&call, diag);
+    if (status == STATUS_OK && call.nnew > 0)
         status = append_stream_number(&call, diag);
-    return status == STATUS_OK ? append_call_write(&call, diag) : status;
+    if (status == STATUS_OK)
+        status = append_call_write(&call, diag);
+    /* The conflict may come from tags that another program has declared. */
+    if (status == STATUS_CONFLICT)
+        event_tags_expect(store);
+    return status;
 }

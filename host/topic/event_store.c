@@ -86,6 +86,9 @@ enum status event_store_open(const char *dialect, const struct names *names,
         if (status == STATUS_OK)
             status = topic_statement(topic, t, SQL_EVENT_STREAMS,
                                      &streams->many_text, &streams->many, diag);
+        if (status == STATUS_OK)
+            status = topic_statement(topic, t, SQL_TAG_EVENTS,
+                                     &streams->at_text, &streams->at, diag);
     }
     if (status != STATUS_OK) {
         event_store_close(opened);
@@ -103,6 +106,7 @@ void event_store_close(struct event_store *store)
         buffer_free(&store->streams[t].text);
         buffer_free(&store->streams[t].read_text);
         buffer_free(&store->streams[t].many_text);
+        buffer_free(&store->streams[t].at_text);
     }
     mem_free(store->streams);
     map_free(&store->scratch_streams);

@@ -6,6 +6,7 @@
 #define HOST_TOPIC_EVENT_STORE_PARTS_H
 
 #include "topic/event_store.h"
+#include "topic/event_tags.h"
 #include "topic/topic_parts.h"
 
 /** The stream statements of one table. */
@@ -16,6 +17,8 @@ struct stream_sql {
     struct db_sql read; /* reads one stream */
     struct buffer many_text;
     struct db_sql many; /* reads several streams */
+    struct buffer at_text;
+    struct db_sql at; /* reads events by position */
 };
 
 struct event_store {
@@ -23,6 +26,9 @@ struct event_store {
     struct stream_sql *streams; /* indexed like the topic's tables */
     struct arena own_names;     /* keys of topic.own */
     struct map scratch_streams; /* scratch space for one append call */
+    /* whether appends lock their tags before they draw positions */
+    enum { TAGS_NONE, TAGS_UNKNOWN, TAGS_WATCHED } tags;
+    char tag_key[TAG_DIGEST_LEN + 1];
 };
 
 #endif

@@ -20,6 +20,7 @@ local route = require "moontide.declare_route"
 local saga = require "moontide.declare_saga"
 local sources = require "moontide.declare_sources"
 local saga_steps = require "moontide.declare_steps"
+local tags = require "moontide.declare_tags"
 local take = require "moontide.declare_take"
 local types = require "moontide.types"
 
@@ -509,6 +510,7 @@ function declare.finish()
   saga_steps.check_all(ordered)
   sources.check_all(consumers, consumers.sources)
   table.sort(event_types, by_name)
+  tags.check_all(event_types)
   table.sort(publishers, by_name)
   check_publishers(publishers)
   envelope.check_all(publishers, consumers)

@@ -11,6 +11,7 @@ if type(native) ~= "table" then
   native = require "moontide.core"
 end
 assert(name)
+local tags = require "moontide.declare_tags"
 local take = require "moontide.declare_take"
 local types = require "moontide.types"
 
@@ -18,7 +19,7 @@ local fail, describe, show = take.fail, take.describe, take.show
 
 local RESERVED = "read-model." -- of the messages that topics of read models have
 
-local KEYS = { "revision", "upcast", "into", "fields", "extra_fields", "store", "recorded", "table" }
+local KEYS = { "revision", "upcast", "into", "fields", "extra_fields", "store", "recorded", "table", "tags" }
 local STEP_KEYS = { "rename", "default", "remove" }
 
 local function check_step(d, key, step)
@@ -195,4 +196,5 @@ return function(d, spec)
     d.fields = take.fields(d, spec.fields, "fields", spec.extra_fields)
   end
   take_extra_fields(d, spec.extra_fields)
+  tags.take(d, spec)
 end

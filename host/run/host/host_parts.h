@@ -17,6 +17,7 @@
 #include "run/host/host_outbox.h"
 #include "run/host/host_shadow.h"
 #include "run/host/host_tables.h"
+#include "run/host/host_tags.h"
 #include "run/host/host_tasks.h"
 #include "run/upkeep/compactor.h"
 #include "run/upkeep/mark_watch.h"
@@ -88,6 +89,7 @@ struct host {
     struct host_live live;
     struct host_inbox inbox;
     struct host_intake *intake;
+    struct host_tags tags;
     struct host_jobs *jobs;
     struct host_shadow *shadow;
     struct host_outbox outbox;

@@ -28,6 +28,8 @@ enum status host_tasks_step(struct host *host, bool *worked, struct diag *diag)
         status = host_replies_step(host, worked, diag);
     if (status == STATUS_OK)
         status = host_jobs_step(host, worked, diag);
+    if (status == STATUS_OK)
+        status = host_tags_step(host, worked, diag);
     return host_intake_step(host, status, worked, diag);
 }
 

@@ -13,6 +13,7 @@
 #include "script/call/publish_call.h"
 #include "script/call/returned.h"
 #include "script/call/saga_call.h"
+#include "script/call/tag_call.h"
 #include "script/value/json_codec.h"
 #include "script/value/native.h"
 #include "script/value/value.h"
@@ -443,6 +444,7 @@ const struct handler_ops handler_call_ops = {
     .state_encode = handler_state_encode,
     .on_error = handler_on_error,
     .reset = handler_reset,
+    .event_tags = tag_call_event,
     .batch_end = handler_batch_end,
 };
 

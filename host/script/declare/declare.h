@@ -34,6 +34,7 @@ struct declare_code {
     int *messages;  /* two per step: command and compensation */
     int map;        /* a route's `map`; LUA_NOREF: none */
     int on_failed;  /* LUA_NOREF: none */
+    int query;      /* of a decision */
     int on_end;     /* LUA_NOREF: none */
 };
 

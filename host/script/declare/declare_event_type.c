@@ -21,6 +21,26 @@ static int *take_steps(const struct declare_build *b)
     return steps;
 }
 
+static void take_tags(const struct declare_build *b, struct event_type *type)
+{
+    struct declare_build rule = *b;
+    struct event_tag *tags;
+
+    lua_getfield(b->L, b->at, "tag_rules");
+    type->ntags = lua_objlen(b->L, -1);
+    tags = arena_alloc(b->set->arena, type->ntags * sizeof(*tags) + 1);
+    for (size_t i = 0; i < type->ntags; i++) {
+        lua_rawgeti(b->L, -1, (int)i + 1);
+        rule.at = lua_gettop(b->L);
+        tags[i].name = declare_text(&rule, "name");
+        tags[i].members = declare_texts(&rule, "members", &tags[i].nmembers);
+        tags[i].paths = declare_text(&rule, "paths");
+        lua_pop(b->L, 1);
+    }
+    lua_pop(b->L, 1);
+    type->tags = tags;
+}
+
 static void take_event_type(const struct declare_build *b,
                             struct event_type *type)
 {
@@ -32,6 +52,7 @@ static void take_event_type(const struct declare_build *b,
     type->oldest = (int)declare_integer(b, b->at, "oldest");
     type->extra_fields = declare_boolean(b, b->at, "extra_fields");
     type->into = declare_texts(b, "into", &type->ninto);
+    take_tags(b, type);
     lua_getfield(b->L, b->at, "fields");
     type->has_fields = lua_istable(b->L, -1);
     type->fields = declare_fields(b, &type->nfields);

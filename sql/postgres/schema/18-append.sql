@@ -67,6 +67,7 @@ DECLARE
     octet       integer;
     random      bytea;
     missing_key text;
+    tag_guard   regproc;
     checked     CONSTANT text := 'moontide.keys_checked_'
                                  || '${event_store_table}'::regclass::oid;
 BEGIN
@@ -149,6 +150,15 @@ BEGIN
     THEN
         RAISE EXCEPTION 'the event store ends below its high-water mark: this '
             'is an older copy of the database' USING ERRCODE = 'MT003';
+    END IF;
+
+    -- With tags, their locks come before the positions; see the script "tags".
+    SELECT t.tgfoid INTO tag_guard FROM pg_catalog.pg_trigger AS t
+     WHERE t.tgrelid = '${event_store_table}'::regclass
+       AND t.tgname = 'moontide_tags';
+    IF FOUND THEN
+        EXECUTE format('SELECT %s($1, $2, $3)', tag_guard)
+          USING types, revisions::bigint[], payloads;
     END IF;
 
     SELECT coalesce(max(e.sequence_no), -1) INTO last_no

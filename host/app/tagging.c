@@ -1,0 +1,78 @@
+#include "app/tagging.h"
+
+#include "app/optional_tables.h"
+#include "app/tries.h"
+
+bool tagging_is_used(const struct script *script)
+{
+    const struct event_types *types = script != NULL
+                                          ? script_event_types(script)
+                                          : NULL;
+
+    for (size_t i = 0; types != NULL && i < types->count; i++)
+        if (types->items[i].ntags > 0)
+            return true;
+    return false;
+}
+
+/* The result has no handler, so it cannot index events. */
+static struct tag_index rules_of(struct application *app,
+                                 const struct script *script)
+{
+    return (struct tag_index){
+        .db = app->db,
+        .catalog = app->catalog,
+        .names = &app->settings->names,
+        .store = app->store,
+        .types = script_event_types(script),
+    };
+}
+
+struct tag_index tagging_index(struct application *app, struct script *script)
+{
+    struct tag_index index = rules_of(app, script);
+
+    index.handler = script_handler(script);
+    return index;
+}
+
+struct changing {
+    struct tag_index index;
+    enum tag_change how;
+    size_t changed;
+};
+
+static enum status change_once(void *arg, struct diag *diag)
+{
+    struct changing *c = arg;
+
+    return tag_rules_change(&c->index, c->how, &c->changed, diag);
+}
+
+enum status tagging_change(struct application *app, const struct script *script,
+                           enum tag_change how, size_t *changed,
+                           struct diag *diag)
+{
+    struct changing c = {rules_of(app, script), how, 0};
+    enum status status = optional_tables_require(
+        app,
+        TABLE_BIT(TABLE_EVENT_TAGS) | TABLE_BIT(TABLE_TAG_RULES) |
+            TABLE_BIT(TABLE_TAG_HEADS),
+        diag);
+
+    if (status == STATUS_OK)
+        status = tries_run(app->db, change_once, &c, diag);
+    event_tags_expect(app->store);
+    *changed = c.changed;
+    return status;
+}
+
+enum status tagging_prepare(struct application *app,
+                            const struct script *script, struct diag *diag)
+{
+    size_t changed;
+
+    return tagging_is_used(script)
+               ? tagging_change(app, script, TAGS_DECLARE, &changed, diag)
+               : STATUS_OK;
+}

@@ -1,0 +1,26 @@
+/*
+ * Tagging -- prepares the tables and rules for the tags that scripts declare.
+ */
+#ifndef HOST_APP_TAGGING_H
+#define HOST_APP_TAGGING_H
+
+#include "app/application.h"
+#include "model/tags/tag_index.h"
+
+/** Whether the scripts declare a tag. NULL declares none. */
+bool tagging_is_used(const struct script *script);
+
+/** Valid while the application's database and the scripts are open. */
+struct tag_index tagging_index(struct application *app, struct script *script);
+
+/** Requires the tables, and changes the rules. Retries for a few seconds. */
+enum status tagging_change(struct application *app, const struct script *script,
+                           enum tag_change how, size_t *changed,
+                           struct diag *diag) MUST_CHECK;
+
+/** Stores the declared rules. Does nothing if the scripts declare no tag. */
+enum status tagging_prepare(struct application *app,
+                            const struct script *script,
+                            struct diag *diag) MUST_CHECK;
+
+#endif

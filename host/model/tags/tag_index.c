@@ -1,0 +1,456 @@
+#include "model/tags/tag_index.h"
+
+#include "base/clock.h"
+#include "base/refusal.h"
+#include "topic/event_page.h"
+
+#include <inttypes.h>
+
+#define PAGE_EVENTS 1000
+#define PAGE_BYTES  ((size_t)8 * 1024 * 1024)
+/* A decision finishes a backfill of up to this many positions itself. */
+#define SHORT_BACKFILL 1000
+#define FIRST_PROBE    64 /* rows that the search for the rarest tag reads */
+
+/* One round of indexing. */
+struct step {
+    const struct tag_index *index;
+    const struct tag *tags; /* only the rules with these names; NULL: all */
+    size_t ntags;
+    struct arena arena;
+    struct tag_rules all;
+    struct tag_rules rules; /* those to work on */
+    int64_t end;            /* without a trigger: the last position */
+    int64_t pending_after;  /* earlier pending events were tried */
+    int64_t unreadable;     /* the position of an event that failed, or 0 */
+    struct failure failure;
+};
+
+static bool is_wanted(const struct step *s, struct text name)
+{
+    for (size_t i = 0; i < s->ntags; i++)
+        if (text_equal(s->tags[i].name, name))
+            return true;
+    return s->tags == NULL;
+}
+
+static enum status read_rules(struct step *s, struct diag *diag)
+{
+    enum status status;
+
+    arena_reset(&s->arena);
+    status = tag_rules_read(s->index, &s->arena, &s->all, diag);
+    s->rules = (struct tag_rules){
+        arena_alloc(&s->arena, s->all.count * sizeof(*s->all.items) + 1), 0};
+    for (size_t i = 0; i < s->all.count; i++)
+        if (s->all.items[i].agrees && is_wanted(s, s->all.items[i].name))
+            s->rules.items[s->rules.count++] = s->all.items[i];
+    return status;
+}
+
+static enum status begin(struct step *s, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    if (!event_tags_by_trigger(s->index->db))
+        status = tag_rules_end(s->index, &s->end, diag);
+    return status == STATUS_OK ? read_rules(s, diag) : status;
+}
+
+static int64_t target_of(const struct step *s, const struct tag_rule *rule)
+{
+    return event_tags_by_trigger(s->index->db) ? rule->backfill_to : s->end;
+}
+
+static bool has_work(const struct step *s)
+{
+    for (size_t i = 0; i < s->rules.count; i++) {
+        const struct tag_rule *rule = &s->rules.items[i];
+
+        if (rule->indexed_to < target_of(s, rule) || rule->first_pending > 0)
+            return true;
+    }
+    return false;
+}
+
+/* Adds the event's rows. Returns false if the scripts cannot read the event. */
+static bool add_tags(struct step *s, const struct message *message,
+                     struct tag_rows *rows)
+{
+    const struct handler *handler = &s->index->handler;
+    struct tag *tags;
+    size_t count;
+
+    if (handler->ops->event_tags(handler->code, message, &s->arena, &tags,
+                                 &count, &s->failure) != STATUS_OK) {
+        s->unreadable = message->position;
+        return false;
+    }
+    for (size_t i = 0; i < count; i++) {
+        char digest[TAG_DIGEST_LEN + 1];
+
+        tag_rules_digest(s->index, &tags[i], digest);
+        tag_rows_add(rows, text_of(digest), message->position);
+    }
+    return true;
+}
+
+static enum status store_tags(struct step *s, const struct message *messages,
+                              size_t count, struct diag *diag)
+{
+    struct tag_rows rows = {.arena = &s->arena};
+
+    for (size_t i = 0; i < count; i++) {
+        if (add_tags(s, &messages[i], &rows))
+            continue;
+        for (size_t k = 0; k < s->all.count; k++)
+            if (text_equal(s->all.items[k].type, messages[i].type))
+                tag_rows_add(&rows, s->all.items[k].pending_tag,
+                             messages[i].position);
+    }
+    return event_tags_write(s->index->store, s->index->db, DB_UPSERT, &rows,
+                            diag);
+}
+
+/* Indexes the next page for the rules that are behind. *more: there was one. */
+static enum status scan_page(struct step *s, bool *more, struct diag *diag)
+{
+    struct text *types = arena_alloc(&s->arena,
+                                     s->rules.count * sizeof(*types) + 1);
+    struct tag_rules behind = {
+        arena_alloc(&s->arena, s->rules.count * sizeof(*behind.items) + 1), 0};
+    struct event_range range = {INT64_MAX, 0, PAGE_EVENTS, PAGE_BYTES};
+    struct event_page page = {.arena = ARENA_EMPTY};
+    enum status status;
+
+    for (size_t i = 0; i < s->rules.count; i++) {
+        const struct tag_rule *rule = &s->rules.items[i];
+
+        if (rule->indexed_to >= target_of(s, rule))
+            continue;
+        if (rule->indexed_to < range.after)
+            range.after = rule->indexed_to;
+        if (target_of(s, rule) > range.upto)
+            range.upto = target_of(s, rule);
+        types[behind.count] = rule->type;
+        behind.items[behind.count++] = *rule;
+    }
+    *more = behind.count > 0;
+    if (!*more)
+        return STATUS_OK;
+    status = event_page_read(
+        event_store_topic(s->index->store), s->index->db,
+        &(struct event_filter){.types = types, .ntypes = behind.count}, &range,
+        &page, diag);
+    if (status == STATUS_OK)
+        status = store_tags(s, page.messages, page.count, diag);
+    for (size_t i = 0; i < behind.count; i++)
+        if (behind.items[i].indexed_to < page.through)
+            behind.items[i].indexed_to = page.through;
+    event_page_free(&page);
+    return status == STATUS_OK
+               ? tag_rules_write(s->index, DB_UPSERT, &behind, diag)
+               : status;
+}
+
+static enum status read_events(const struct tag_index *index,
+                               const struct tag_rows *rows,
+                               struct message **messages, size_t *count,
+                               struct diag *diag)
+{
+    int64_t *positions = arena_alloc(rows->arena,
+                                     rows->count * sizeof(*positions) + 1);
+
+    for (size_t i = 0; i < rows->count; i++)
+        positions[i] = rows->items[i].position;
+    return event_tags_events(index->store, index->db, positions, rows->count,
+                             rows->arena, messages, count, diag);
+}
+
+/* Indexes a page of one rule's pending events. If it is full, lowers *through
+ * to its last position. */
+static enum status resolve_rule(struct step *s, const struct tag_rule *rule,
+                                int64_t *through, struct diag *diag)
+{
+    const struct tag_index *index = s->index;
+    struct tag_rows pending = {.arena = &s->arena};
+    struct tag_rows found = pending, resolved = pending;
+    struct message *messages = NULL;
+    size_t count = 0, at = 0;
+    enum status status = event_tags_page(index->store, index->db,
+                                         rule->pending_tag, s->pending_after,
+                                         PAGE_EVENTS, &pending, diag);
+
+    if (status == STATUS_OK)
+        status = read_events(index, &pending, &messages, &count, diag);
+    for (size_t i = 0; status == STATUS_OK && i < pending.count; i++) {
+        int64_t position = pending.items[i].position;
+        bool exists = at < count && messages[at].position == position;
+
+        if (!exists || add_tags(s, &messages[at++], &found))
+            tag_rows_add(&resolved, rule->pending_tag, position);
+        if (i + 1 == PAGE_EVENTS && position < *through)
+            *through = position;
+    }
+    if (status == STATUS_OK)
+        status = event_tags_write(index->store, index->db, DB_UPSERT, &found,
+                                  diag);
+    return status == STATUS_OK ? event_tags_write(index->store, index->db,
+                                                  DB_DELETE, &resolved, diag)
+                               : status;
+}
+
+/* Does a bounded amount of work, in the caller's transaction. */
+static enum status work(struct step *s, bool *more, struct diag *diag)
+{
+    int64_t through = INT64_MAX;
+    enum status status = tag_rules_lock(s->index, diag);
+
+    if (status == STATUS_OK)
+        status = read_rules(s, diag);
+    if (status == STATUS_OK)
+        status = scan_page(s, more, diag);
+    if (status != STATUS_OK || *more)
+        return status;
+    for (size_t i = 0; status == STATUS_OK && i < s->rules.count; i++)
+        if (s->rules.items[i].first_pending > 0)
+            status = resolve_rule(s, &s->rules.items[i], &through, diag);
+    *more = through < INT64_MAX;
+    s->pending_after = *more ? through : 0;
+    return status;
+}
+
+enum status tag_index_update(struct tag_index *index, int64_t until_us,
+                             bool *done, struct diag *diag)
+{
+    struct step s = {.index = index, .pending_after = index->pending_after};
+    enum status status = begin(&s, diag);
+    bool more = status == STATUS_OK && has_work(&s);
+
+    while (more && status == STATUS_OK) {
+        status = db_begin(index->db, diag);
+        if (status == STATUS_OK)
+            status = work(&s, &more, diag);
+        if (status == STATUS_OK)
+            status = db_commit(index->db, NULL, diag);
+        db_rollback(index->db);
+        if (until_us != 0 && clock_monotonic() >= until_us)
+            break;
+    }
+    if (status == STATUS_OK)
+        index->pending_after = s.pending_after;
+    *done = status == STATUS_OK && !more;
+    arena_free(&s.arena);
+    return status;
+}
+
+static enum status check_rule(const struct step *s,
+                              const struct event_type *type,
+                              const struct event_tag *tag, struct diag *diag)
+{
+    const struct tag_rule *rule = tag_rules_find(&s->all, type, tag);
+
+    if (rule == NULL || !rule->agrees)
+        diag_set(diag, STATUS_REFUSED,
+                 "the database has %s tag \"" TEXT_FORMAT
+                 "\" of event type \"%s\"; deploy the newest scripts, or run "
+                 "`moontide tags index --again` to use these",
+                 rule == NULL ? "no" : "another definition of the",
+                 TEXT_ARGS(tag->name), type->name);
+    else if (rule->backfill_to - rule->indexed_to > SHORT_BACKFILL)
+        diag_set(diag, STATUS_REFUSED,
+                 "the tag \"" TEXT_FORMAT "\" is being indexed, at position "
+                 "%" PRId64 " of %" PRId64 "; wait for a running host to "
+                 "finish, or run `moontide tags index`",
+                 TEXT_ARGS(tag->name), rule->indexed_to, rule->backfill_to);
+    else
+        return STATUS_OK;
+    return refusal_mark(diag, REFUSAL_TAGS);
+}
+
+static enum status check_rules(const struct step *s, struct diag *diag)
+{
+    const struct event_types *types = s->index->types;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; i < types->count; i++)
+        for (size_t k = 0; status == STATUS_OK && k < types->items[i].ntags;
+             k++)
+            if (is_wanted(s, types->items[i].tags[k].name))
+                status = check_rule(s, &types->items[i],
+                                    &types->items[i].tags[k], diag);
+    return status;
+}
+
+enum status tag_index_complete(const struct tag_index *index,
+                               const struct tag *tags, size_t count,
+                               struct diag *diag)
+{
+    struct step s = {.index = index, .tags = tags, .ntags = count};
+    enum status status = begin(&s, diag);
+    bool more = status == STATUS_OK && has_work(&s);
+
+    if (status == STATUS_OK)
+        status = check_rules(&s, diag);
+    while (status == STATUS_OK && more && s.unreadable == 0) {
+        status = work(&s, &more, diag);
+        if (status == STATUS_OK)
+            status = check_rules(&s, diag);
+    }
+    if (status == STATUS_OK && s.unreadable != 0) {
+        diag_set(diag, STATUS_REFUSED,
+                 "the tags of the event at position %" PRId64
+                 " are unknown: %s",
+                 s.unreadable, s.failure.reason);
+        status = refusal_mark(diag, REFUSAL_TAGS);
+    }
+    arena_free(&s.arena);
+    return status;
+}
+
+enum status tag_index_digest(const struct tag_index *index,
+                             const struct tag *tag,
+                             char out[TAG_DIGEST_LEN + 1], struct diag *diag)
+{
+    if (*event_tags_key(index->store) == '\0') {
+        struct arena arena = ARENA_EMPTY;
+        struct tag_rules rules;
+        enum status status = tag_rules_read(index, &arena, &rules, diag);
+
+        arena_free(&arena);
+        if (status != STATUS_OK)
+            return status;
+    }
+    if (*event_tags_key(index->store) == '\0') {
+        diag_set(diag, STATUS_REFUSED,
+                 "the database has no tags yet; start a host, or run `moontide "
+                 "tags index`");
+        return refusal_mark(diag, REFUSAL_TAGS);
+    }
+    tag_rules_digest(index, tag, out);
+    return STATUS_OK;
+}
+
+static enum status read_page(const struct tag_index *index,
+                             const struct tag *tag, int64_t after, size_t limit,
+                             struct tag_rows *rows, struct diag *diag)
+{
+    char digest[TAG_DIGEST_LEN + 1];
+    enum status status = tag_index_digest(index, tag, digest, diag);
+
+    return status == STATUS_OK
+               ? event_tags_page(index->store, index->db, text_of(digest),
+                                 after, limit, rows, diag)
+               : status;
+}
+
+enum status tag_index_rarest(const struct tag_index *index,
+                             const struct tag *tags, size_t count,
+                             size_t *rarest, struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    enum status status = STATUS_OK;
+    bool found = count == 1;
+
+    *rarest = 0;
+    for (size_t limit = FIRST_PROBE; status == STATUS_OK && !found; limit *= 8)
+        for (size_t i = 0; status == STATUS_OK && !found && i < count; i++) {
+            struct tag_rows rows = {.arena = &arena};
+
+            arena_reset(&arena);
+            status = read_page(index, &tags[i], 0, limit, &rows, diag);
+            found = rows.count < limit;
+            *rarest = i;
+        }
+    arena_free(&arena);
+    return status;
+}
+
+static bool has_all(const struct tag_index *index,
+                    const struct message *message, const struct tag_item *item,
+                    struct arena *arena)
+{
+    const struct handler *handler = &index->handler;
+    struct failure failure;
+    struct tag *tags;
+    size_t count;
+
+    /* The index is the only evidence about an unreadable event. */
+    return handler->ops->event_tags(handler->code, message, arena, &tags,
+                                    &count, &failure) != STATUS_OK ||
+           tag_item_is_in(item, tags, count);
+}
+
+enum status tag_index_read(const struct tag_index *index,
+                           const struct tag *tags, size_t ntags, int64_t after,
+                           size_t limit, struct arena *arena,
+                           struct message **messages, size_t *count,
+                           struct diag *diag)
+{
+    const struct tag_item item = {.tags = tags, .ntags = ntags};
+    const size_t page_size = limit < PAGE_EVENTS ? limit : PAGE_EVENTS;
+    struct arena scratch = ARENA_EMPTY;
+    size_t rarest;
+    enum status status = tag_index_rarest(index, tags, ntags, &rarest, diag);
+
+    *messages = NULL;
+    *count = 0;
+    while (status == STATUS_OK && *count < limit) {
+        struct tag_rows rows = {.arena = &scratch};
+        struct message *page = NULL;
+        size_t n = 0;
+
+        arena_reset(&scratch);
+        status = read_page(index, &tags[rarest], after, page_size, &rows, diag);
+        if (status == STATUS_OK)
+            status = read_events(index, &rows, &page, &n, diag);
+        for (size_t i = 0; i < n && *count < limit; i++) {
+            if (!has_all(index, &page[i], &item, &scratch))
+                continue;
+            message_keep(arena, &page[i]);
+            *messages = arena_grow(arena, *messages, *count, sizeof(*page));
+            (*messages)[(*count)++] = page[i];
+        }
+        if (rows.count < page_size)
+            break;
+        after = rows.items[rows.count - 1].position;
+    }
+    arena_free(&scratch);
+    return status;
+}
+
+enum status tag_index_replace(const struct tag_index *index,
+                              const struct message *messages, size_t count,
+                              struct diag *diag)
+{
+    struct step s = {.index = index};
+    struct tag_rows former = {.arena = &s.arena};
+    int64_t *positions;
+    enum status status = tag_rules_lock(index, diag);
+
+    if (status == STATUS_OK)
+        status = read_rules(&s, diag);
+    positions = arena_alloc(&s.arena, count * sizeof(*positions) + 1);
+    for (size_t i = 0; i < count; i++)
+        positions[i] = messages[i].position;
+    if (status == STATUS_OK)
+        status = event_tags_at(index->store, index->db, positions, count,
+                               &former, diag);
+    if (status == STATUS_OK)
+        status = event_tags_write(index->store, index->db, DB_DELETE, &former,
+                                  diag);
+    if (status == STATUS_OK)
+        status = store_tags(&s, messages, count, diag);
+    /* Programs with other scripts must compute their own tags again. */
+    former = (struct tag_rows){.arena = &s.arena};
+    for (size_t i = 0; i < count; i++)
+        for (size_t k = 0; k < s.all.count; k++)
+            if (!s.all.items[k].agrees &&
+                text_equal(s.all.items[k].type, messages[i].type))
+                tag_rows_add(&former, s.all.items[k].pending_tag, positions[i]);
+    if (status == STATUS_OK)
+        status = event_tags_write(index->store, index->db, DB_UPSERT, &former,
+                                  diag);
+    arena_free(&s.arena);
+    return status;
+}

@@ -1,0 +1,374 @@
+#include "model/tags/tag_rules.h"
+
+#include "base/json.h"
+#include "sql_statements.h"
+
+#include <sodium.h>
+
+enum {
+    TYPE,
+    NAME,
+    REVISION,
+    PATHS,
+    PENDING_TAG,
+    INDEXED_TO,
+    BACKFILL_TO,
+    NCOLUMNS
+};
+#define NKEYS 2
+
+static const struct db_column COLUMNS[NCOLUMNS] = {
+    [TYPE] = {"event_type", DB_TEXT, DB_KEY},
+    [NAME] = {"tag_name", DB_TEXT, DB_KEY},
+    [REVISION] = {"revision", DB_INT64, DB_SET},
+    [PATHS] = {"paths", DB_TEXT, DB_SET},
+    [PENDING_TAG] = {"pending_tag", DB_TEXT, DB_SET},
+    [INDEXED_TO] = {"indexed_to", DB_INT64, DB_SET},
+    [BACKFILL_TO] = {"backfill_to", DB_INT64, DB_SET},
+};
+
+/* Whether two definitions share a revision, and are equal in all that they
+ * share. A program leaves events of other revisions pending. */
+static bool paths_agree(struct text a, struct text b)
+{
+    struct json_members left, right;
+    struct json_value x, y;
+    struct text revision, other;
+    bool shared = false;
+
+    if (text_equal(a, b))
+        return true;
+    if (json_check(a, NULL, NULL) != STATUS_OK ||
+        json_first(a).kind != JSON_OBJECT)
+        return false;
+    left = json_members_of(json_first(a));
+    while (json_members_next(&left, NULL, &revision, &x)) {
+        right = json_members_of(json_first(b));
+        while (json_members_next(&right, NULL, &other, &y)) {
+            if (!text_equal(revision, other))
+                continue;
+            if (!text_equal(x.raw, y.raw))
+                return false;
+            shared = true;
+        }
+    }
+    return shared;
+}
+
+struct reading {
+    const struct tag_index *index;
+    struct arena *arena;
+    struct tag_rules *rules;
+    struct text key;
+};
+
+static void add_rule(struct tag_rules *rules, const struct tag_rule *rule,
+                     struct arena *arena)
+{
+    rules->items = arena_grow(arena, rules->items, rules->count, sizeof(*rule));
+    rules->items[rules->count++] = *rule;
+}
+
+static enum status take_rule(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct reading *r = arg;
+    struct tag_rule rule = {
+        .type = arena_copy(r->arena, db_get_text(row, TYPE)),
+        .name = arena_copy(r->arena, db_get_text(row, NAME)),
+        .revision = db_get_int64(row, REVISION),
+        .paths = arena_copy(r->arena, db_get_text(row, PATHS)),
+        .pending_tag = arena_copy(r->arena, db_get_text(row, PENDING_TAG)),
+        .indexed_to = db_get_int64(row, INDEXED_TO),
+        .backfill_to = db_get_int64(row, BACKFILL_TO),
+        .first_pending = db_is_null(row, NCOLUMNS)
+                             ? 0
+                             : db_get_int64(row, NCOLUMNS),
+    };
+    const struct event_type *type = event_types_find(r->index->types,
+                                                     rule.type);
+
+    (void)diag;
+    if (rule.type.len == 0) {
+        r->key = rule.paths;
+        return STATUS_OK;
+    }
+    for (size_t i = 0; type != NULL && i < type->ntags; i++)
+        if (text_equal(type->tags[i].name, rule.name))
+            rule.declared = &type->tags[i];
+    rule.agrees = rule.declared != NULL &&
+                  paths_agree(rule.paths, rule.declared->paths);
+    add_rule(r->rules, &rule, r->arena);
+    return STATUS_OK;
+}
+
+enum status tag_rules_read(const struct tag_index *index, struct arena *arena,
+                           struct tag_rules *rules, struct diag *diag)
+{
+    struct reading reading = {index, arena, rules, TEXT_LITERAL("")};
+    char *key = event_tags_key(index->store);
+    bool had_key = *key != '\0';
+    enum status status;
+
+    *rules = (struct tag_rules){.count = 0};
+    status = db_rows_each(index->db,
+                          catalog_sql(index->catalog, SQL_TAG_RULES_READ), NULL,
+                          0, take_rule, &reading, diag);
+    if (status != STATUS_OK)
+        return status;
+    if (reading.key.len != TAG_DIGEST_LEN &&
+        (reading.key.len > 0 || rules->count > 0))
+        return diag_set(diag, STATUS_PERMANENT,
+                        "table %s has lost the key of its digests; delete all "
+                        "of its rows, and run `moontide tags index`",
+                        index->names->table[TABLE_TAG_RULES]);
+    if (text_equal(reading.key, text_of(key)))
+        return STATUS_OK;
+    memcpy(key, reading.key.data, reading.key.len);
+    key[reading.key.len] = '\0';
+    return had_key ? diag_set(diag, STATUS_CONFLICT,
+                              "the key of the tags has changed")
+                   : STATUS_OK;
+}
+
+static enum status query(const struct tag_index *index,
+                         enum sql_statement statement, int64_t *value,
+                         struct diag *diag)
+{
+    bool found;
+
+    *value = 0;
+    return db_query_int64(index->db, catalog_sql(index->catalog, statement),
+                          NULL, 0, value, &found, diag);
+}
+
+enum status tag_rules_lock(const struct tag_index *index, struct diag *diag)
+{
+    int64_t ignored;
+
+    return query(index, SQL_TAG_RULES_LOCK, &ignored, diag);
+}
+
+enum status tag_rules_end(const struct tag_index *index, int64_t *end,
+                          struct diag *diag)
+{
+    return query(index, SQL_SCHEMA_EVENT_COUNTER_READ, end, diag);
+}
+
+enum status tag_rules_write(const struct tag_index *index, enum db_bulk what,
+                            const struct tag_rules *rules, struct diag *diag)
+{
+    const size_t width = what == DB_DELETE ? NKEYS : NCOLUMNS;
+    const struct db_table table = {index->names->table[TABLE_TAG_RULES],
+                                   COLUMNS, width, DB_HOST};
+    struct arena arena = ARENA_EMPTY;
+    struct db_value *values;
+    enum status status;
+
+    if (rules->count == 0)
+        return STATUS_OK;
+    values = arena_alloc(&arena, rules->count * width * sizeof(*values));
+    for (size_t i = 0; i < rules->count; i++) {
+        const struct tag_rule *rule = &rules->items[i];
+        const struct db_value row[NCOLUMNS] = {
+            db_text_value(rule->type),        db_text_value(rule->name),
+            db_integer(rule->revision),       db_text_value(rule->paths),
+            db_text_value(rule->pending_tag), db_integer(rule->indexed_to),
+            db_integer(rule->backfill_to)};
+
+        memcpy(values + i * width, row, width * sizeof(*row));
+    }
+    status = db_queue_bulk(index->db, what, &table, values, rules->count, 0,
+                           diag);
+    if (status == STATUS_OK)
+        status = db_flush(index->db, NULL, diag);
+    arena_free(&arena);
+    return status;
+}
+
+const struct tag_rule *tag_rules_find(const struct tag_rules *rules,
+                                      const struct event_type *type,
+                                      const struct event_tag *tag)
+{
+    for (size_t i = 0; i < rules->count; i++)
+        if (text_equal(rules->items[i].name, tag->name) &&
+            text_equal(rules->items[i].type, text_of(type->name)))
+            return &rules->items[i];
+    return NULL;
+}
+
+/* The trigger in sql/postgres/schema/60-tags.sql computes the same digest. */
+static void digest_with(const char *key, const struct tag *tag,
+                        char out[TAG_DIGEST_LEN + 1])
+{
+    const struct text parts[] = {text_of(key), tag->name, TEXT_LITERAL("="),
+                                 tag->value};
+    unsigned char hash[crypto_hash_sha256_BYTES];
+    crypto_hash_sha256_state state;
+
+    crypto_hash_sha256_init(&state);
+    for (size_t i = 0; i < sizeof(parts) / sizeof(parts[0]); i++)
+        crypto_hash_sha256_update(&state, (const unsigned char *)parts[i].data,
+                                  parts[i].len);
+    crypto_hash_sha256_final(&state, hash);
+    sodium_bin2hex(out, TAG_DIGEST_LEN + 1, hash, TAG_DIGEST_LEN / 2);
+}
+
+void tag_rules_digest(const struct tag_index *index, const struct tag *tag,
+                      char out[TAG_DIGEST_LEN + 1])
+{
+    digest_with(event_tags_key(index->store), tag, out);
+}
+
+/* --- changing the rules --------------------------------------------------- */
+
+struct change {
+    const struct tag_index *index;
+    enum tag_change how;
+    struct arena arena;
+    struct tag_rules stored, written;
+    bool unwatched; /* an event table lacks its trigger */
+    int64_t end;
+};
+
+static void plan_rule(struct change *c, const struct event_type *type,
+                      const struct event_tag *tag)
+{
+    const struct tag_rule *stored = tag_rules_find(&c->stored, type, tag);
+    char pending[TAG_DIGEST_LEN + 1];
+    struct tag_rule rule = {
+        .type = text_of(type->name),
+        .name = tag->name,
+        .revision = type->revision,
+        .paths = tag->paths,
+        .backfill_to = c->end,
+    };
+
+    if (stored != NULL && c->how != TAGS_AGAIN) {
+        if (stored->revision > type->revision ||
+            text_equal(stored->paths, tag->paths))
+            return;
+        if (stored->agrees) {
+            rule.indexed_to = stored->indexed_to;
+            rule.backfill_to = stored->backfill_to;
+        }
+    }
+    digest_with("", &(struct tag){tag->name, rule.type}, pending);
+    pending[0] = '?';
+    rule.pending_tag = arena_copy(&c->arena, text_of(pending));
+    add_rule(&c->written, &rule, &c->arena);
+}
+
+static enum status plan(struct change *c, struct diag *diag)
+{
+    const struct event_types *types = c->index->types;
+    enum status status = tag_rules_read(c->index, &c->arena, &c->stored, diag);
+
+    c->written = (struct tag_rules){.count = 0};
+    if (status != STATUS_OK)
+        return status;
+    if (c->how == TAGS_PRUNE) {
+        for (size_t i = 0; i < c->stored.count; i++)
+            if (c->stored.items[i].declared == NULL)
+                add_rule(&c->written, &c->stored.items[i], &c->arena);
+        return STATUS_OK;
+    }
+    for (size_t i = 0; i < types->count; i++)
+        for (size_t k = 0; k < types->items[i].ntags; k++)
+            plan_rule(c, &types->items[i], &types->items[i].tags[k]);
+    return STATUS_OK;
+}
+
+static enum status write_key(const struct tag_index *index, struct diag *diag)
+{
+    unsigned char bytes[TAG_DIGEST_LEN / 2];
+    char key[TAG_DIGEST_LEN + 1];
+    struct tag_rule row = {.type = TEXT_LITERAL(""),
+                           .name = TEXT_LITERAL(""),
+                           .paths = {key, TAG_DIGEST_LEN},
+                           .pending_tag = TEXT_LITERAL("")};
+
+    randombytes_buf(bytes, sizeof(bytes));
+    sodium_bin2hex(key, sizeof(key), bytes, sizeof(bytes));
+    return tag_rules_write(index, DB_UPSERT, &(struct tag_rules){&row, 1},
+                           diag);
+}
+
+/* Events that were written without the trigger are in no index. */
+static enum status restart_all(struct change *c, struct diag *diag)
+{
+    enum status status = tag_rules_read(c->index, &c->arena, &c->stored, diag);
+
+    for (size_t i = 0; i < c->stored.count; i++) {
+        c->stored.items[i].indexed_to = 0;
+        c->stored.items[i].backfill_to = c->end;
+    }
+    return status == STATUS_OK
+               ? tag_rules_write(c->index, DB_UPSERT, &c->stored, diag)
+               : status;
+}
+
+static enum status declare(struct change *c, struct diag *diag)
+{
+    const struct tag_index *index = c->index;
+    enum status status = event_tags_watch(index->store, index->db, true, true,
+                                          &c->unwatched, diag);
+
+    if (status == STATUS_OK)
+        status = tag_rules_end(index, &c->end, diag);
+    if (status == STATUS_OK && c->unwatched)
+        status = restart_all(c, diag);
+    if (status == STATUS_OK)
+        status = plan(c, diag);
+    if (status == STATUS_OK && *event_tags_key(index->store) == '\0')
+        status = write_key(index, diag);
+    return status == STATUS_OK
+               ? tag_rules_write(index, DB_UPSERT, &c->written, diag)
+               : status;
+}
+
+static enum status prune(struct change *c, struct diag *diag)
+{
+    const struct tag_index *index = c->index;
+    enum status status = plan(c, diag);
+
+    if (status == STATUS_OK)
+        status = tag_rules_write(index, DB_DELETE, &c->written, diag);
+    if (status == STATUS_OK && c->written.count == c->stored.count)
+        status = event_tags_watch(index->store, index->db, false, true,
+                                  &c->unwatched, diag);
+    return status;
+}
+
+static enum status commit(struct change *c, struct diag *diag)
+{
+    struct db *db = c->index->db;
+    int64_t ignored;
+    enum status status = db_begin(db, diag);
+
+    if (status == STATUS_OK)
+        status = query(c->index, SQL_TAG_APPENDS_LOCK, &ignored, diag);
+    if (status == STATUS_OK)
+        status = tag_rules_lock(c->index, diag);
+    if (status == STATUS_OK)
+        status = c->how == TAGS_PRUNE ? prune(c, diag) : declare(c, diag);
+    if (status == STATUS_OK)
+        status = db_commit(db, NULL, diag);
+    db_rollback(db);
+    return status;
+}
+
+enum status tag_rules_change(const struct tag_index *index, enum tag_change how,
+                             size_t *changed, struct diag *diag)
+{
+    struct change c = {.index = index, .how = how};
+    enum status status = plan(&c, diag);
+
+    if (status == STATUS_OK && how != TAGS_PRUNE)
+        status = event_tags_watch(index->store, index->db, true, false,
+                                  &c.unwatched, diag);
+    if (status == STATUS_OK && (c.written.count > 0 || c.unwatched))
+        status = commit(&c, diag);
+    *changed = c.written.count;
+    arena_free(&c.arena);
+    return status;
+}

@@ -1,0 +1,24 @@
+/*
+ * Host tags -- keeps the index of tags up to date in the background, so that
+ * decisions find little left to index. Private to run/host.
+ */
+#ifndef HOST_RUN_HOST_HOST_TAGS_H
+#define HOST_RUN_HOST_HOST_TAGS_H
+
+#include "base/status.h"
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct host;
+
+/** Initially zero. */
+struct host_tags {
+    int64_t poll_at;       /* monotonic */
+    int64_t pending_after; /* see struct tag_index */
+};
+
+enum status host_tags_step(struct host *host, bool *worked,
+                           struct diag *diag) MUST_CHECK;
+
+#endif

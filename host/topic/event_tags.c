@@ -1,0 +1,250 @@
+#include "topic/event_tags.h"
+
+#include "sql_statements.h"
+#include "topic/append_call.h"
+#include "topic/event_store_parts.h"
+
+#include <stdlib.h>
+
+void tag_rows_add(struct tag_rows *rows, struct text tag, int64_t position)
+{
+    rows->items = arena_grow(rows->arena, rows->items, rows->count,
+                             sizeof(*rows->items));
+    rows->items[rows->count++] = (struct tag_row){arena_copy(rows->arena, tag),
+                                                  position};
+}
+
+bool event_tags_by_trigger(const struct db *db)
+{
+    return (db_abilities(db) & DB_CAN_SEQUENCE) != 0;
+}
+
+char *event_tags_key(struct event_store *store)
+{
+    return store->tag_key;
+}
+
+void event_tags_expect(struct event_store *store)
+{
+    if (store->tags == TAGS_NONE)
+        store->tags = TAGS_UNKNOWN;
+}
+
+static const struct db_sql *sql_of(const struct event_store *store,
+                                   enum sql_statement statement)
+{
+    return catalog_sql(store->topic.catalog, statement);
+}
+
+static enum status has_trigger(struct event_store *store, struct db *db,
+                               size_t table, bool *has, struct diag *diag)
+{
+    const struct db_value name = db_string(store->topic.tables[table].name);
+    int64_t count = 0;
+    bool found;
+    enum status status = db_query_int64(db, sql_of(store, SQL_TAG_TRIGGER_READ),
+                                        &name, 1, &count, &found, diag);
+
+    *has = count > 0;
+    return status;
+}
+
+static enum status queue_locks(struct append_call *call, struct diag *diag)
+{
+    struct arena *arena = &call->topic->scratch;
+    struct text *types = arena_alloc(arena, call->nnew * sizeof(*types));
+    struct text *payloads = arena_alloc(arena, call->nnew * sizeof(*payloads));
+    int64_t *revisions = arena_alloc(arena, call->nnew * sizeof(*revisions));
+    size_t count = 0;
+
+    for (size_t i = 0; i < call->count; i++) {
+        if (!append_is_new(&call->items[i]))
+            continue;
+        types[count] = call->events[i].type;
+        revisions[count] = call->events[i].revision;
+        payloads[count++] = call->events[i].payload;
+    }
+    return db_queue(call->db, sql_of(call->store, SQL_TAG_EVENTS_LOCK),
+                    (struct db_value[]){db_texts(types, count),
+                                        db_integers(revisions, count),
+                                        db_texts(payloads, count)},
+                    3, DB_ANY_ROWS, 0, diag);
+}
+
+enum status event_tags_lock_new(struct append_call *call, struct diag *diag)
+{
+    struct event_store *store = call->store;
+
+    if (store->tags == TAGS_NONE || !event_tags_by_trigger(call->db))
+        return STATUS_OK;
+    if (store->tags == TAGS_UNKNOWN) {
+        bool has;
+        enum status status = has_trigger(store, call->db, 0, &has, diag);
+
+        if (status != STATUS_OK)
+            return status;
+        store->tags = has ? TAGS_WATCHED : TAGS_NONE;
+    }
+    return store->tags == TAGS_WATCHED ? queue_locks(call, diag) : STATUS_OK;
+}
+
+enum status event_tags_watch(struct event_store *store, struct db *db,
+                             bool wanted, bool change, bool *differs,
+                             struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    *differs = false;
+    if (!event_tags_by_trigger(db))
+        return STATUS_OK;
+    for (size_t t = 0; status == STATUS_OK && t < store->topic.ntables; t++) {
+        const struct db_value params[] = {
+            db_string(store->topic.tables[t].name), db_boolean(wanted)};
+        bool has;
+
+        status = has_trigger(store, db, t, &has, diag);
+        if (status != STATUS_OK || has == wanted)
+            continue;
+        *differs = true;
+        if (change)
+            status = db_execute(db, sql_of(store, SQL_TAG_TRIGGER_SET), params,
+                                2, NULL, diag);
+    }
+    return status;
+}
+
+enum status event_tags_lock(struct event_store *store, struct db *db,
+                            const struct text *tags, size_t count,
+                            struct diag *diag)
+{
+    const struct db_value param = db_texts(tags, count);
+    int64_t end;
+    bool found;
+
+    if (event_tags_by_trigger(db))
+        return db_queue(db, sql_of(store, SQL_TAG_HEADS_LOCK), &param, 1,
+                        DB_ANY_ROWS, 0, diag);
+    return db_query_int64(db, sql_of(store, SQL_TAG_APPENDS_LOCK), NULL, 0,
+                          &end, &found, diag);
+}
+
+enum status event_tags_decided(struct event_store *store, struct db *db,
+                               const struct text *tags, size_t count,
+                               int64_t position, struct diag *diag)
+{
+    const struct db_value params[] = {db_texts(tags, count),
+                                      db_integer(position)};
+
+    if (!event_tags_by_trigger(db))
+        return STATUS_OK;
+    return db_queue(db, sql_of(store, SQL_TAG_HEADS_DECIDED), params, 2,
+                    DB_ANY_ROWS, 0, diag);
+}
+
+static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
+{
+    (void)diag;
+    tag_rows_add(arg, db_get_text(row, 0), db_get_int64(row, 1));
+    return STATUS_OK;
+}
+
+enum status event_tags_page(struct event_store *store, struct db *db,
+                            struct text tag, int64_t after, size_t limit,
+                            struct tag_rows *rows, struct diag *diag)
+{
+    const struct db_value params[] = {db_text_value(tag), db_integer(after),
+                                      db_integer((int64_t)limit)};
+
+    return db_rows_each(db, sql_of(store, SQL_TAG_PAGE), params, 3, take_row,
+                        rows, diag);
+}
+
+enum status event_tags_all(struct event_store *store, struct db *db,
+                           const struct text *tags, size_t count,
+                           struct tag_rows *rows, struct diag *diag)
+{
+    const struct db_value param = db_texts(tags, count);
+
+    return db_rows_each(db, sql_of(store, SQL_TAG_POSITIONS), &param, 1,
+                        take_row, rows, diag);
+}
+
+enum status event_tags_at(struct event_store *store, struct db *db,
+                          const int64_t *positions, size_t count,
+                          struct tag_rows *rows, struct diag *diag)
+{
+    const struct db_value param = db_integers(positions, count);
+
+    return db_rows_each(db, sql_of(store, SQL_TAG_ROWS_AT), &param, 1, take_row,
+                        rows, diag);
+}
+
+enum status event_tags_write(struct event_store *store, struct db *db,
+                             enum db_bulk what, const struct tag_rows *rows,
+                             struct diag *diag)
+{
+    static const struct db_column columns[] = {
+        {"tag", DB_TEXT, DB_KEY}, {"global_position", DB_INT64, DB_KEY}};
+    const struct db_table table = {
+        store->topic.tables[0].fill[TABLE_EVENT_TAGS].value, columns, 2,
+        DB_HOST};
+    struct db_value *values;
+    enum status status;
+
+    if (rows->count == 0)
+        return STATUS_OK;
+    values = arena_alloc(rows->arena, 2 * rows->count * sizeof(*values));
+    for (size_t i = 0; i < rows->count; i++) {
+        values[2 * i] = db_text_value(rows->items[i].tag);
+        values[2 * i + 1] = db_integer(rows->items[i].position);
+    }
+    status = db_queue_bulk(db, what, &table, values, rows->count, 0, diag);
+    return status == STATUS_OK ? db_flush(db, NULL, diag) : status;
+}
+
+struct reading {
+    struct arena *arena;
+    struct message *messages;
+    size_t count;
+};
+
+static enum status take_event(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct reading *reading = arg;
+
+    (void)diag;
+    reading->messages = arena_grow(reading->arena, reading->messages,
+                                   reading->count, sizeof(*reading->messages));
+    topic_message_copy(reading->arena, row,
+                       &reading->messages[reading->count++]);
+    return STATUS_OK;
+}
+
+static int by_position(const void *a, const void *b)
+{
+    const struct message *x = a, *y = b;
+
+    return (x->position > y->position) - (x->position < y->position);
+}
+
+enum status event_tags_events(struct event_store *store, struct db *db,
+                              const int64_t *positions, size_t npositions,
+                              struct arena *arena, struct message **messages,
+                              size_t *count, struct diag *diag)
+{
+    const struct db_value param = db_integers(positions, npositions);
+    struct reading reading = {.arena = arena};
+    enum status status = STATUS_OK;
+
+    for (size_t t = 0; status == STATUS_OK && reading.count < npositions &&
+                       t < store->topic.ntables;
+         t++)
+        status = db_rows_each(db, &store->streams[t].at, &param, 1, take_event,
+                              &reading, diag);
+    if (reading.count > 1)
+        qsort(reading.messages, reading.count, sizeof(*reading.messages),
+              by_position);
+    *messages = reading.messages;
+    *count = reading.count;
+    return status;
+}

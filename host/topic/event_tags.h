@@ -1,0 +1,91 @@
+/*
+ * Event tags -- the rows that list the events of each tag, and the locks that
+ * order appends and decisions. A tag is a digest here; model/tags computes it.
+ *
+ * Where positions come from a sequence, a trigger writes the rows and locks the
+ * tags of every append. Elsewhere the position counter orders all appends, and
+ * hosts write the rows afterwards.
+ */
+#ifndef HOST_TOPIC_EVENT_TAGS_H
+#define HOST_TOPIC_EVENT_TAGS_H
+
+#include "base/arena.h"
+#include "db/db.h"
+#include "topic/event_store.h"
+#include "topic/message.h"
+
+#define TAG_DIGEST_LEN 32
+
+struct append_call; /* topic/append_call.h */
+
+struct tag_row {
+    struct text tag;
+    int64_t position;
+};
+
+/** A list that grows in `arena`. */
+struct tag_rows {
+    struct arena *arena;
+    struct tag_row *items;
+    size_t count;
+};
+
+void tag_rows_add(struct tag_rows *rows, struct text tag, int64_t position);
+
+/** Whether a trigger indexes new events in this database. */
+bool event_tags_by_trigger(const struct db *db);
+
+/** The store's copy of the key of the digests: TAG_DIGEST_LEN + 1 bytes, and ""
+ * until the caller fills it. */
+char *event_tags_key(struct event_store *store);
+
+/** Makes the next append check whether it must lock tags. */
+void event_tags_expect(struct event_store *store);
+
+/** For an append, before it draws positions: queues the locks of its tags. */
+enum status event_tags_lock_new(struct append_call *call,
+                                struct diag *diag) MUST_CHECK;
+
+/** Sets *differs if an event table's trigger is not as `wanted`. With `change`,
+ * also creates or drops the trigger. */
+enum status event_tags_watch(struct event_store *store, struct db *db,
+                             bool wanted, bool change, bool *differs,
+                             struct diag *diag) MUST_CHECK;
+
+/** Excludes appends with these tags until the transaction ends. */
+enum status event_tags_lock(struct event_store *store, struct db *db,
+                            const struct text *tags, size_t count,
+                            struct diag *diag) MUST_CHECK;
+
+/** Records that decisions read these distinct, locked tags and appended up to
+ * `position`. Appends with a lower position then fail and are repeated. */
+enum status event_tags_decided(struct event_store *store, struct db *db,
+                               const struct text *tags, size_t count,
+                               int64_t position, struct diag *diag) MUST_CHECK;
+
+/* These three add rows to `rows`: a page of one tag in position order, all rows
+ * of distinct tags, and all rows of distinct positions. */
+enum status event_tags_page(struct event_store *store, struct db *db,
+                            struct text tag, int64_t after, size_t limit,
+                            struct tag_rows *rows,
+                            struct diag *diag) MUST_CHECK;
+enum status event_tags_all(struct event_store *store, struct db *db,
+                           const struct text *tags, size_t count,
+                           struct tag_rows *rows, struct diag *diag) MUST_CHECK;
+enum status event_tags_at(struct event_store *store, struct db *db,
+                          const int64_t *positions, size_t count,
+                          struct tag_rows *rows, struct diag *diag) MUST_CHECK;
+
+/** Stores distinct rows unless they exist (DB_UPSERT), or deletes existing rows
+ * (DB_DELETE). Sends the queue. */
+enum status event_tags_write(struct event_store *store, struct db *db,
+                             enum db_bulk what, const struct tag_rows *rows,
+                             struct diag *diag) MUST_CHECK;
+
+/** Reads the events at distinct positions into `arena`, in position order. */
+enum status event_tags_events(struct event_store *store, struct db *db,
+                              const int64_t *positions, size_t npositions,
+                              struct arena *arena, struct message **messages,
+                              size_t *count, struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,7 @@
+-- Every rule, and the first event that it must still index.
+SELECT r.event_type, r.tag_name, r.revision, r.paths, r.pending_tag,
+       r.indexed_to, r.backfill_to,
+       (SELECT min(t.global_position) FROM ${event_tags_table} AS t
+         WHERE t.tag = r.pending_tag)
+  FROM ${tag_rules_table} AS r
+ ORDER BY r.tag_name, r.event_type
