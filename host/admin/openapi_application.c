@@ -150,6 +150,15 @@ static void add_command(struct openapi_document *document,
                                   aggregate->name),
     };
 
+    if (aggregate->by_tags)
+        operation = (struct openapi_operation){
+            .route = route_of(document, "decisions.run"),
+            .path = openapi_format(document, "/v1/decisions/%s",
+                                   segment(document, text_of(aggregate->name))),
+            .id = openapi_format(document, "decisions.%s.run", aggregate->name),
+            .summary = openapi_format(document, "Run the decision %s",
+                                      aggregate->name),
+        };
     if (args->name != NULL) {
         operation.body = openapi_begin_schema(
             document,

@@ -32,6 +32,7 @@
     X(ID_REUSED, 409, REFUSAL_ID)                                              \
     X(HALTED, 409, REFUSAL_HALTED)                                             \
     X(DEAD_LETTER, 409, REFUSAL_DEAD_LETTER)                                   \
+    X(TAGS, 409, REFUSAL_TAGS) \
     X(TOO_LARGE, 413, "too-large")                                             \
     X(MEDIA_TYPE, 415, "unsupported-media-type")                               \
     X(REJECTED, 422, "rejected")                                               \

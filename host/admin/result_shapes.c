@@ -16,6 +16,12 @@ const struct admin_shape admin_named_shapes[] = {
         "occurred_at": "time", "error?": "string"}),
     SHAPE("EventPage", {
         "events": ["Event"], "next": "integer", "more": "boolean"}),
+    SHAPE("TagRules", {
+        "rules": [{
+            "tag": "string", "type": "string", "state": "string",
+            "indexed_to": "integer", "backfill_to": "integer",
+            "first_pending": "integer|null"}],
+        "changed": "integer"}),
     SHAPE("CommandResult", {
         "outcome": "=accepted", "command_id": "string", "repeated": "boolean",
         "events": [{
@@ -225,6 +231,10 @@ const struct admin_shape admin_result_shapes[] = {
     SHAPE("events.ticket", {
         "url": "string", "ticket": "string", "expires_at": "time"}),
     SHAPE("commands.run", "CommandResult"),
+    SHAPE("decisions.run", "CommandResult"),
+    SHAPE("tags.list", "TagRules"),
+    SHAPE("tags.index", "TagRules"),
+    SHAPE("tags.prune", "TagRules"),
     SHAPE("read-models.show", "ReadModel"),
     SHAPE("read-models.list", {
         "read_models": ["ReadModel"], "cursor": "string|null"}),

@@ -6,13 +6,25 @@
 #include "input/event_record.h"
 #include "telemetry/traceparent.h"
 
+static struct aggregate_command target_of(const struct op_call *call)
+{
+    if (op_param_find(call->op, "decision") != NULL)
+        return aggregate_decision(text_of(op_text(call, "decision")));
+    return (struct aggregate_command){
+        .aggregate = text_of(op_text(call, "aggregate")),
+        .id = text_of(op_text(call, "id")),
+        .name = text_of(op_text(call, "name")),
+        .has_expected = op_text(call, "expected") != NULL,
+        .expected = op_integer(call, "expected"),
+    };
+}
+
 static void prepare(struct admin_request *request)
 {
     const char *key = admin_header(request, "Idempotency-Key");
     const char *body = request->body.len > 0 ? request->body.data : "{}";
 
-    if (!admin_access_require(request,
-                              text_of(op_text(&request->call, "aggregate"))))
+    if (!admin_access_require(request, target_of(&request->call).aggregate))
         return;
     if (key != NULL && key[0] == '\0')
         admin_problem(request, 400, "Idempotency-Key is empty");
@@ -25,19 +37,13 @@ static void prepare(struct admin_request *request)
 
 static struct aggregate_command command_of(struct admin_request *request)
 {
-    const struct op_call *call = &request->call;
     const char *key = admin_header(request, "Idempotency-Key");
-    struct aggregate_command command = {
-        .aggregate = text_of(op_text(call, "aggregate")),
-        .id = text_of(op_text(call, "id")),
-        .name = text_of(op_text(call, "name")),
-        .args = request->body.len > 0 ? buffer_text(&request->body) : TEXT_NONE,
-        .metadata = text_of(admin_header(request, "Moontide-Metadata")),
-        .has_command_id = key != NULL || request->state != NULL,
-        .has_expected = op_text(call, "expected") != NULL,
-        .expected = op_integer(call, "expected"),
-    };
+    struct aggregate_command command = target_of(&request->call);
 
+    command.args = request->body.len > 0 ? buffer_text(&request->body)
+                                         : TEXT_NONE;
+    command.metadata = text_of(admin_header(request, "Moontide-Metadata"));
+    command.has_command_id = key != NULL || request->state != NULL;
     if (request->state != NULL)
         command.command_id = *(struct uuid *)request->state;
     else if (key != NULL)
@@ -133,12 +139,31 @@ static const struct op op = {
     .doc = "Run a command; 422 if the aggregate rejects it",
     .params = params};
 
+static const struct op_param decision_params[] = {
+    OP_PARAM_REQUIRED("decision", "the name of the decision"),
+    {.name = NULL},
+};
+
+static const struct op decision_op = {
+    .name = "decisions.run",
+    .doc = "Run a decision; 422 if it rejects the arguments",
+    .params = decision_params};
+
 const struct admin_route admin_command_routes[] = {
     {.method = "POST",
      .path = "/v1/commands/{aggregate}/{id}/{name}",
      .scope = ADMIN_WRITE,
      .narrow = ADMIN_COMMANDS | ADMIN_WRITE,
      .op = &op,
+     .body_schema = "{\"type\":\"object\",\"additionalProperties\":true}",
+     .headers = headers,
+     .prepare = prepare,
+     .task = {run, ADMIN_LANE_COMMAND, true}},
+    {.method = "POST",
+     .path = "/v1/decisions/{decision}",
+     .scope = ADMIN_WRITE,
+     .narrow = ADMIN_COMMANDS | ADMIN_WRITE,
+     .op = &decision_op,
      .body_schema = "{\"type\":\"object\",\"additionalProperties\":true}",
      .headers = headers,
      .prepare = prepare,

@@ -265,7 +265,8 @@ enum status application_tables(struct application *app,
     if (status == STATUS_OK)
         status = schedules_prepare(app, script, diag);
     if (status == STATUS_OK)
-        status = tagging_prepare(app, script, diag);
+        status = former == script ? tagging_add(app, script, diag)
+                                  : tagging_prepare(app, script, diag);
     if (status != STATUS_OK)
         return status;
     for (size_t i = 0; i < count; i++) {

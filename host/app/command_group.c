@@ -51,7 +51,8 @@ static enum status decide(struct member *member, struct dispatch **dispatch,
 static enum status commit(struct application *app, struct dispatch **dispatches,
                           size_t count, struct diag *diag)
 {
-    enum status status = db_begin(app->db, diag);
+    enum status status = db_in_transaction(app->db) ? STATUS_OK
+                                                    : db_begin(app->db, diag);
 
     if (status == STATUS_OK)
         status = aggregate_write(dispatches, count, diag);
@@ -65,6 +66,14 @@ static enum status commit(struct application *app, struct dispatch **dispatches,
     return status;
 }
 
+/* An aggregate detects other writers when it appends. A decision excludes them
+ * before it reads, so its transaction starts earlier. */
+static enum status begin_early(const struct member *member, struct diag *diag)
+{
+    return member->command->by_tags ? db_begin(member->group->app->db, diag)
+                                    : STATUS_OK;
+}
+
 static enum status try_alone(void *arg, struct diag *diag)
 {
     struct member *member = arg;
@@ -72,10 +81,13 @@ static enum status try_alone(void *arg, struct diag *diag)
     enum status status;
 
     aggregates_reset(member->group->aggregates);
-    status = decide(member, &dispatch, diag);
-    if (status != STATUS_OK || member->outcome.repeated)
-        return status;
-    return commit(member->group->app, &dispatch, 1, diag);
+    status = begin_early(member, diag);
+    if (status == STATUS_OK)
+        status = decide(member, &dispatch, diag);
+    if (status == STATUS_OK && !member->outcome.repeated)
+        return commit(member->group->app, &dispatch, 1, diag);
+    db_rollback(member->group->app->db);
+    return status;
 }
 
 static void run_alone(struct member *member)
@@ -88,6 +100,7 @@ static void run_alone(struct member *member)
      * so its id is not fresh and its preloaded state may be stale. */
     member->command->fresh_id = false;
     member->command->preloaded = NULL;
+    member->command->selection = NULL;
     if (status == STATUS_OK)
         status = tries_run(group->app->db, try_alone, member, &diag);
     if (backoff_helps(status) && status != STATUS_BUSY)
@@ -97,7 +110,7 @@ static void run_alone(struct member *member)
     for (size_t i = 0; status == STATUS_BUSY && i < group->count; i++) {
         struct member *other = &group->members[i];
 
-        if (!other->done &&
+        if (!other->done && !other->command->by_tags &&
             text_equal(other->command->id, member->command->id) &&
             text_equal(other->command->aggregate, member->command->aggregate))
             finish(other, status, &diag);
@@ -105,7 +118,8 @@ static void run_alone(struct member *member)
 }
 
 /* Selects the commands of the next round: the first unfinished command of each
- * aggregate. */
+ * aggregate, or decisions with distinct ids. The two kinds never share a round,
+ * because a decision could not see the events of a command in its round. */
 static size_t choose_round(struct group *group)
 {
     struct map seen = MAP_EMPTY;
@@ -113,10 +127,14 @@ static size_t choose_round(struct group *group)
 
     for (size_t i = 0; i < group->count; i++) {
         struct member *member = &group->members[i];
+        const struct aggregate_command *command = member->command;
+        const struct text id = {(const char *)command->command_id.bytes,
+                                sizeof(command->command_id.bytes)};
         bool first = false;
 
-        if (!member->done)
-            map_put(&seen, member->command->id, 0, &first);
+        if (!member->done &&
+            (count == 0 || command->by_tags == group->commands[0]->by_tags))
+            map_put(&seen, command->by_tags ? id : command->id, 0, &first);
         if (!first)
             continue;
         group->commands[count] = member->command;
@@ -131,6 +149,7 @@ static void run_round(struct group *group)
     struct diag diag;
     size_t chosen = choose_round(group), count = 0;
     bool together = group->outage.status == STATUS_OK &&
+                    begin_early(group->round[0], &diag) == STATUS_OK &&
                     aggregates_preload(group->aggregates, group->app->db,
                                        group->commands, chosen,
                                        &diag) == STATUS_OK;
@@ -139,6 +158,11 @@ static void run_round(struct group *group)
         struct member *member = group->round[i];
         enum status status = STATUS_OK;
 
+        if (together &&
+            aggregates_invalidate(group->aggregates, member->command)) {
+            member->command->fresh_id = false;
+            continue;
+        }
         if (together)
             status = decide(member, &group->dispatches[count], &diag);
         together &= !backoff_helps(status);
@@ -150,6 +174,7 @@ static void run_round(struct group *group)
     if (together && count > 0)
         together = commit(group->app, group->dispatches, count, &diag) ==
                    STATUS_OK;
+    db_rollback(group->app->db);
     for (size_t i = 0; i < count; i++)
         if (together)
             finish(group->round[i], STATUS_OK, &diag);

@@ -13,6 +13,7 @@ struct aggregates_options command_options(struct application *app)
 {
     struct aggregates_options options = {
         .handler = script_handler(app->script),
+        .types = script_event_types(app->script),
         .dialect = db_dialect(app->db),
         .names = &app->settings->names,
         .catalog = app->catalog,

@@ -3,6 +3,8 @@
 #include "app/optional_tables.h"
 #include "app/tries.h"
 
+#define CATCH_UP_US CLOCK_SECOND
+
 bool tagging_is_used(const struct script *script)
 {
     const struct event_types *types = script != NULL
@@ -75,4 +77,49 @@ enum status tagging_prepare(struct application *app,
     return tagging_is_used(script)
                ? tagging_change(app, script, TAGS_DECLARE, &changed, diag)
                : STATUS_OK;
+}
+
+enum status tagging_add(struct application *app, const struct script *script,
+                        struct diag *diag)
+{
+    size_t changed;
+
+    return tagging_is_used(script)
+               ? tagging_change(app, script, TAGS_ADD, &changed, diag)
+               : STATUS_OK;
+}
+
+struct updating {
+    struct tag_index *index;
+    int64_t for_us;
+    bool done;
+};
+
+static enum status update_once(void *arg, struct diag *diag)
+{
+    struct updating *u = arg;
+
+    return tag_index_update(u->index, clock_monotonic() + u->for_us, &u->done,
+                            diag);
+}
+
+enum status tagging_update(struct tag_index *index, int64_t for_us, bool *done,
+                           struct diag *diag)
+{
+    struct updating u = {index, for_us, false};
+    enum status status = tries_run(index->db, update_once, &u, diag);
+
+    *done = u.done;
+    return status;
+}
+
+enum status tagging_catch_up(struct application *app, struct diag *diag)
+{
+    struct tag_index index = tagging_index(app, app->script);
+    enum status status = tagging_add(app, app->script, diag);
+    bool done;
+
+    return status == STATUS_OK && tagging_is_used(app->script)
+               ? tagging_update(&index, CATCH_UP_US, &done, diag)
+               : status;
 }

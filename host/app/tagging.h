@@ -23,4 +23,18 @@ enum status tagging_prepare(struct application *app,
                             const struct script *script,
                             struct diag *diag) MUST_CHECK;
 
+/** Like tagging_prepare, for a program that is not a deployment: it leaves the
+ * stored rules as they are. */
+enum status tagging_add(struct application *app, const struct script *script,
+                        struct diag *diag) MUST_CHECK;
+
+/** Runs tag_index_update for about `for_us`, and retries after a conflict. */
+enum status tagging_update(struct tag_index *index, int64_t for_us, bool *done,
+                           struct diag *diag) MUST_CHECK;
+
+/** For a subcommand that reads by tag, perhaps without a running host: adds
+ * missing rules, and indexes for a moment. */
+enum status tagging_catch_up(struct application *app,
+                             struct diag *diag) MUST_CHECK;
+
 #endif

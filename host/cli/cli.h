@@ -150,6 +150,8 @@ enum status cli_job_requests(struct cli *cli, struct diag *diag);
 enum status cli_schedules(struct cli *cli, struct diag *diag);
 enum status cli_jobs(struct cli *cli, struct diag *diag);
 enum status cli_outbox(struct cli *cli, struct diag *diag);
+enum status cli_decide(struct cli *cli, struct diag *diag);
+enum status cli_tags(struct cli *cli, struct diag *diag);
 enum status cli_topics(struct cli *cli, struct diag *diag);
 enum status cli_sagas(struct cli *cli, struct diag *diag);
 enum status cli_deadlines(struct cli *cli, struct diag *diag);

@@ -2,6 +2,7 @@
 #include "cli/output.h"
 
 #include "app/command_run.h"
+#include "app/tagging.h"
 #include "base/encoding.h"
 #include "base/json.h"
 
@@ -109,13 +110,14 @@ static enum status take_arguments(struct cli *cli, struct buffer *read_json,
                                   struct aggregate_command *command,
                                   struct diag *diag)
 {
+    const size_t at = command->by_tags ? 1 : 3;
     const struct settings *settings;
     enum status status;
 
-    if (cli->nargs <= 3)
+    if ((size_t)cli->nargs <= at)
         return STATUS_OK;
-    if (strcmp(cli->args[3], "-") != 0) {
-        command->args = text_of(cli->args[3]);
+    if (strcmp(cli->args[at], "-") != 0) {
+        command->args = text_of(cli->args[at]);
         status = json_check(command->args, NULL, diag);
         if (status != STATUS_OK)
             diag_wrap(diag, "the command's arguments");
@@ -164,8 +166,8 @@ static enum status take_command(struct cli *cli, struct buffer *read_json,
 {
     enum status status = take_id(cli, command, diag);
 
-    command->has_expected = cli_given(cli, "expected");
-    if (status == STATUS_OK)
+    command->has_expected = !command->by_tags && cli_given(cli, "expected");
+    if (status == STATUS_OK && command->has_expected)
         status = cli_integer(cli, "expected", 0, -1, INT64_MAX,
                              &command->expected, diag);
     if (status == STATUS_OK)
@@ -191,7 +193,10 @@ static enum status dispatch(struct cli *cli,
 
     if (status != STATUS_OK)
         return status;
-    status = command_open(&app, &aggregates, diag);
+    if (command->by_tags)
+        status = tagging_catch_up(&app, diag);
+    if (status == STATUS_OK)
+        status = command_open(&app, &aggregates, diag);
     if (status == STATUS_OK) {
         status = command_run(&app, aggregates, command, &outcome, diag);
         if (status == STATUS_OK)
@@ -202,13 +207,9 @@ static enum status dispatch(struct cli *cli,
     return status;
 }
 
-enum status cli_command(struct cli *cli, struct diag *diag)
+static enum status run(struct cli *cli, struct aggregate_command command,
+                       struct diag *diag)
 {
-    struct aggregate_command command = {
-        .aggregate = text_of(cli->args[0]),
-        .id = text_of(cli->args[1]),
-        .name = text_of(cli->args[2]),
-    };
     struct buffer read_json = BUFFER_EMPTY;
     enum status status = take_command(cli, &read_json, &command, diag);
 
@@ -216,4 +217,20 @@ enum status cli_command(struct cli *cli, struct diag *diag)
         status = dispatch(cli, &command, diag);
     buffer_free(&read_json);
     return status;
+}
+
+enum status cli_command(struct cli *cli, struct diag *diag)
+{
+    const struct aggregate_command command = {
+        .aggregate = text_of(cli->args[0]),
+        .id = text_of(cli->args[1]),
+        .name = text_of(cli->args[2]),
+    };
+
+    return run(cli, command, diag);
+}
+
+enum status cli_decide(struct cli *cli, struct diag *diag)
+{
+    return run(cli, aggregate_decision(text_of(cli->args[0])), diag);
 }

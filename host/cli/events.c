@@ -1,3 +1,4 @@
+#include "app/tagging.h"
 #include "cli/event_print.h"
 #include "cli/operator.h"
 #include "cli/stop.h"
@@ -58,12 +59,18 @@ enum status cli_events(struct cli *cli, struct diag *diag)
     struct application app;
     struct op_call call;
     struct op_event_reader request;
+    const bool tags = cli_given(cli, "tag"); /* the index may need an update */
     enum status status = operator_begin(cli, NULL, &call, diag);
 
     if (status == STATUS_OK)
-        status = cli_open(cli, APPLICATION_READ_ONLY, &app, diag);
+        status = cli_open(cli,
+                          tags ? APPLICATION_ROWS | APPLICATION_SCRIPTS
+                               : APPLICATION_READ_ONLY,
+                          &app, diag);
     if (status == STATUS_OK) {
         status = op_events_open(&call, &app, &request, diag);
+        if (status == STATUS_OK && tags)
+            status = tagging_catch_up(&app, diag);
         if (!cli_given(cli, "limit"))
             request.limit = INT64_MAX;
         if (status == STATUS_OK)

@@ -115,6 +115,16 @@ static const struct cli_option command_options[] = {
     {.name = NULL},
 };
 
+static const struct cli_option decide_options[] = {
+    {.name = "id",
+     .argument = "UUID",
+     .doc = "idempotency id: the decision runs only once"},
+    {.name = "metadata",
+     .argument = "JSON",
+     .doc = "metadata object for the decision and its events"},
+    {.name = NULL},
+};
+
 static const struct cli_option events_options[] = {
     {.name = "follow", .doc = "wait for new events until interrupted"},
     {.name = "export", .doc = "print the input format of append and emit"},
@@ -167,6 +177,7 @@ static const char *const schedules_words[] = {"list", "pause",  "resume",
 static const char *const outbox_words[] = {"list",  "show",   "retry", "delete",
                                            "pause", "resume", NULL};
 
+static const char *const tags_words[] = {"list", "index", "prune", NULL};
 static const char *const topics_words[] = {"list", "off", NULL};
 
 static const char *const shells[] = {"bash", "zsh", "fish", NULL};
@@ -243,6 +254,15 @@ const struct cli_subcommand cli_subcommands[] = {
      .min_args = 3,
      .max_args = 4,
      .run = cli_command},
+    {.name = "decide",
+     .arguments = "DECISION [JSON]",
+     .doc = "run a decision, which reads events by their tags",
+     .details = "JSON, the output and the exit status are those of `moontide "
+                "command`.",
+     .options = decide_options,
+     .min_args = 1,
+     .max_args = 2,
+     .run = cli_decide},
     {.name = "events",
      .arguments = "",
      .doc = "show the messages of a topic",
@@ -433,6 +453,18 @@ const struct cli_subcommand cli_subcommands[] = {
      .words = deadlines_words,
      .ops = "deadlines",
      .run = cli_deadlines},
+    {.name = "tags",
+     .arguments = "[list|index|prune]",
+     .doc = "show, finish or prune the index of tags",
+     .details =
+         "`index` stores the declared tags and indexes the existing events, as "
+         "a running host does. It continues after an interruption. `prune` "
+         "stops indexing the tags that the scripts no longer declare.",
+     .options = no_options,
+     .max_args = 1,
+     .words = tags_words,
+     .ops = "tags",
+     .run = cli_tags},
     {.name = "topics",
      .arguments = "[list|off] [TOPIC]",
      .doc = "list or switch off read model topics",

@@ -37,6 +37,13 @@ static struct aggregate_command command_at(lua_State *L, int arg)
         .args = member(L, arg, "args"),
         .metadata = member(L, arg, "metadata"),
     };
+    if (member(L, arg, "decision").data != NULL) {
+        const struct aggregate_command given = command;
+
+        command = aggregate_decision(member(L, arg, "decision"));
+        command.args = given.args;
+        command.metadata = given.metadata;
+    }
     id = member(L, arg, "command_id");
     command.has_command_id = id.data != NULL;
     if (id.data != NULL && !uuid_parse(id, &command.command_id))
@@ -106,6 +113,7 @@ int core_command_decide(lua_State *L)
         .name = asked.name,
         .args = asked.args,
         .metadata = asked.metadata,
+        .by_tags = asked.by_tags,
     };
     struct buffer *out;
     struct diag diag;

@@ -15,6 +15,7 @@ struct deciding {
     struct arena arena;
     struct message message; /* placeholder for the command */
     struct failure failure;
+    struct tag_query query; /* of a decision */
 };
 
 static struct handler_call call_of(const struct deciding *d,
@@ -25,6 +26,7 @@ static struct handler_call call_of(const struct deciding *d,
         .message = message,
         .key = d->command->id,
         .attempt = 1,
+        .query = d->command->by_tags ? &d->query : NULL,
     };
 }
 
@@ -46,6 +48,10 @@ static enum status apply(struct deciding *d, const struct append_event *event,
     };
     const struct handler_call call = call_of(d, &message);
 
+    if (d->command->by_tags && event->aggregate_type.data != NULL)
+        message.aggregate_type = event->aggregate_type;
+    if (d->command->by_tags && event->aggregate_id.data != NULL)
+        message.aggregate_id = message.key = event->aggregate_id;
     return d->handler.ops->apply_event(d->handler.code, &call, SLOT,
                                        &d->failure);
 }
@@ -70,16 +76,33 @@ static enum status encode(struct deciding *d, struct buffer *out)
                                         &d->arena, &d->failure);
 }
 
-static enum status ask(struct deciding *d, struct handler_decision *decision)
+static struct handler_command command_of(const struct deciding *d)
 {
-    const struct handler_call call = call_of(d, &d->message);
-    const struct handler_command command = {
+    return (struct handler_command){
         .name = d->command->name,
         .args = d->command->args,
         .metadata = d->command->metadata,
         .id = text_of(COMMAND_ID),
         .cause = text_of(COMMAND_ID),
     };
+}
+
+static enum status take_query(struct deciding *d)
+{
+    const struct handler_call call = call_of(d, &d->message);
+    const struct handler_command command = command_of(d);
+    struct handler_decision decision = {.count = 0};
+    enum status status = d->handler.ops->query(
+        d->handler.code, &call, &command, &d->arena, &decision, &d->failure);
+
+    d->query = decision.query;
+    return status;
+}
+
+static enum status ask(struct deciding *d, struct handler_decision *decision)
+{
+    const struct handler_call call = call_of(d, &d->message);
+    const struct handler_command command = command_of(d);
 
     *decision = (struct handler_decision){.count = 0};
     return d->handler.ops->command(d->handler.code, &call, SLOT, &command,
@@ -175,12 +198,14 @@ static enum status run(struct deciding *d, struct buffer *out)
     enum status status = d->handler.ops->state_initial(d->handler.code, &call,
                                                        SLOT, &d->failure);
 
+    if (status == STATUS_OK && command->by_tags)
+        status = take_query(d);
     if (status == STATUS_OK)
         status = apply_all(d, command->events, command->count, 0);
     if (status == STATUS_OK)
         status = decide(d, &decision);
     for (size_t i = 0; status == STATUS_OK && i < decision.count; i++)
-        if (is_own(d, &decision.events[i]))
+        if (command->by_tags || is_own(d, &decision.events[i]))
             status = apply(d, &decision.events[i], sequence++);
     if (status == STATUS_OK)
         status = write_decision(d, &decision, out);
@@ -192,8 +217,10 @@ static enum status find(struct script *script, struct deciding *d,
 {
     size_t count;
     const struct declaration *list = script_aggregates(script, &count);
-    enum status status = aggregate_find(list, count, d->command->aggregate,
-                                        &d->declaration, diag);
+    const struct aggregate_command target = {.aggregate = d->command->aggregate,
+                                             .by_tags = d->command->by_tags};
+    enum status status = aggregate_find_for(list, count, &target,
+                                            &d->declaration, diag);
 
     if (status == STATUS_OK)
         status = aggregate_has_command(d->declaration, d->command->name, diag);

@@ -162,7 +162,8 @@ static enum status run_list(struct op_call *call, struct diag *diag)
     (void)diag;
     buffer_append_string(out, "{\"declarations\":[");
     for (size_t i = 0; i < count; i++) {
-        open_declaration(out, "aggregate", d[i].name, d[i].file, d[i].line);
+        open_declaration(out, d[i].by_tags ? "decision" : "aggregate",
+                         d[i].name, d[i].file, d[i].line);
         write_texts(out, "types", d[i].types, d[i].ntypes);
         write_texts(out, "commands", d[i].commands, d[i].ncommands);
         buffer_append_string(out, ",\"target\":\"" TOPIC_EVENT_STORE "\"}");

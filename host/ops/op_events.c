@@ -4,6 +4,7 @@
 #include "base/json.h"
 #include "base/json_member.h"
 #include "ops/op_read_models.h"
+#include "ops/op_tags.h"
 #include "topic/high_water_mark.h"
 #include "topic/read_model_switch.h"
 #include "topic/topic_mark.h"
@@ -17,6 +18,10 @@ const char *const op_events_starts[] = {"beginning", "end", NULL};
 
 static const struct op_param params[] = {
     OP_EVENTS_PARAMS,
+    {.name = "tag",
+     .argument = "NAME=VALUE",
+     .repeated = true,
+     .doc = "only events with this tag, as NAME=VALUE"},
     {.name = "limit",
      .type = OP_INTEGER,
      .argument = "N",
@@ -170,6 +175,8 @@ enum status op_events_open(struct op_call *call, struct application *app,
     while ((type = op_text_at(call, "type", reader->filter.ntypes)) != NULL)
         types[reader->filter.ntypes++] = text_of(type);
     status = check_topic(app, reader->topic, diag);
+    if (status == STATUS_OK && op_param_find(call->op, "tag") != NULL)
+        status = op_tags_open(call, app, reader, diag);
     if (status != STATUS_OK || start == NULL || strcmp(start, "end") != 0)
         return status;
     status = op_events_refresh(reader, app, diag);
@@ -203,9 +210,12 @@ enum status op_events_next(struct op_event_reader *reader,
                                                : PAGE_MESSAGES,
         .byte_limit = reader->page_bytes,
     };
-    enum status status = event_page_read(
-        topics_find(&app->topics, reader->topic), app->db, &reader->filter,
-        &range, page, diag);
+    enum status status = reader->ntags > 0
+                             ? op_tags_page(reader, app, &range, page, diag)
+                             : event_page_read(
+                                   topics_find(&app->topics, reader->topic),
+                                   app->db, &reader->filter, &range, page,
+                                   diag);
 
     if (status != STATUS_OK)
         return status;

@@ -17,6 +17,7 @@
 #include "ops/op_sagas.h"
 #include "ops/op_schedules.h"
 #include "ops/op_scripts.h"
+#include "ops/op_tags.h"
 #include "ops/op_topics.h"
 
 #include <assert.h>
@@ -41,6 +42,7 @@ static const struct op *const subjects[] = {
     op_read_models,
     op_sagas,
     op_scripts,
+    op_tags,
     op_topics,
     NULL,
 };

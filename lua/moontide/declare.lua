@@ -14,6 +14,7 @@ if type(native) ~= "table" then
   native = require "moontide.core"
 end
 assert(name)
+local decision = require "moontide.declare_decision"
 local listener = require "moontide.declare_listener"
 local envelope = require "moontide.declare_envelope"
 local route = require "moontide.declare_route"
@@ -323,6 +324,7 @@ local KINDS = {
   schedule = { build = require "moontide.declare_schedule", names = "schedule" },
   event_type = { build = require "moontide.declare_event_type", names = "event type" },
   aggregate = { build = require "moontide.declare_aggregate", names = "aggregate" },
+  decision = { build = decision.build, names = "aggregate" },
   outbox = { build = require "moontide.declare_outbox", names = "outbox" },
   source = { build = require "moontide.declare_source", names = "source" },
   publisher = { build = require "moontide.declare_publisher", names = "publisher" },
@@ -491,6 +493,7 @@ function declare.finish()
   end
   local consumers, aggregates, event_types, publishers = {}, {}, {}, {}
   local lists = { aggregate = aggregates, event_type = event_types, publisher = publishers, inbox = {} }
+  lists.decision = aggregates
   publishers.outboxes = {}
   lists.outbox = publishers.outboxes
   event_types.schedules = {}
@@ -511,6 +514,7 @@ function declare.finish()
   sources.check_all(consumers, consumers.sources)
   table.sort(event_types, by_name)
   tags.check_all(event_types)
+  decision.check_all(ordered)
   table.sort(publishers, by_name)
   check_publishers(publishers)
   envelope.check_all(publishers, consumers)

@@ -148,11 +148,16 @@ end
 --- when(command[, args[, { metadata }]]): what the command makes of the events.
 function Given:when(command, args, options)
   local kit, d = self.kit, self.aggregate
-  if not d.command_functions[command] then
+  if d.by_tags and command ~= d.name then -- a decision's name is optional
+    args, options = command, args
+  end
+  if d.by_tags then
+    command = d.name
+  elseif not d.command_functions[command] then
     error(("aggregate '%s' has no command '%s'"):format(d.name, tostring(command)), 2)
   end
   local asked = {
-    aggregate = d.name, id = self.id, command = command, events = {},
+    aggregate = d.name, id = self.id, command = command, events = {}, decision = d.by_tags and d.name or nil,
     args = kit.encode(args == nil and kit.object() or args),
     metadata = options and options.metadata and kit.encode(options.metadata) or nil,
   }
@@ -165,8 +170,10 @@ end
 
 return function(kit)
   return function(aggregate, events, id)
-    if type(aggregate) ~= "table" or aggregate.kind ~= "aggregate" then
-      error("given takes a declaration of moontide.aggregate", 2)
+    if type(aggregate) ~= "table" or aggregate.kind ~= "aggregate" and aggregate.kind ~= "decision" then
+      error("given takes a declaration of moontide.aggregate or moontide.decision", 2)
+    elseif aggregate.by_tags and aggregate.file:match "_spec%.lua$" then
+      error("given needs the decision's event types; declare the decision in the scripts folder", 2)
     end
     return setmetatable({ kit = kit, aggregate = aggregate, events = events or {}, id = id or ID }, Given)
   end

@@ -35,7 +35,7 @@ local moontide = {
 
 for _, kind in ipairs {
   "projection", "sql_projection", "listener", "saga", "schedule", "event_type", "aggregate",
-  "publisher", "route", "inbox", "outbox", "source",
+  "publisher", "route", "inbox", "outbox", "source", "decision",
 } do
   moontide[kind] = declare.kind(kind)
 end

@@ -37,31 +37,46 @@ void aggregates_close(struct aggregates *aggregates)
 
 /* --- validating the request ----------------------------------------------- */
 
-enum status aggregate_find(const struct declaration *declarations, size_t count,
-                           struct text name,
-                           const struct declaration **declaration,
-                           struct diag *diag)
+enum status aggregate_find_for(const struct declaration *declarations,
+                               size_t count,
+                               const struct aggregate_command *command,
+                               const struct declaration **declaration,
+                               struct diag *diag)
 {
+    const char *kind = command->by_tags ? "decision" : "aggregate";
     const char **names;
+    size_t nnames = 0;
     char wanted[256];
     const char *near;
 
     for (size_t i = 0; i < count; i++)
-        if (text_equal(text_of(declarations[i].name), name)) {
+        if (declarations[i].by_tags == command->by_tags &&
+            text_equal(text_of(declarations[i].name), command->aggregate)) {
             *declaration = &declarations[i];
             return STATUS_OK;
         }
     names = mem_alloc((count + 1) * sizeof(*names));
     for (size_t i = 0; i < count; i++)
-        names[i] = declarations[i].name;
-    text_clean(name, wanted, sizeof(wanted));
+        if (declarations[i].by_tags == command->by_tags)
+            names[nnames++] = declarations[i].name;
+    text_clean(command->aggregate, wanted, sizeof(wanted));
     near = text_nearest(wanted, names);
     mem_free(names);
     return diag_set(diag, STATUS_USAGE,
-                    "no aggregate is called '%.200s'%s%s%s; `moontide check` "
+                    "no %s is called '%.200s'%s%s%s; `moontide check` "
                     "lists them",
-                    wanted, near != NULL ? "; did you mean '" : "",
+                    kind, wanted, near != NULL ? "; did you mean '" : "",
                     near != NULL ? near : "", near != NULL ? "'?" : "");
+}
+
+enum status aggregate_find(const struct declaration *declarations, size_t count,
+                           struct text name,
+                           const struct declaration **declaration,
+                           struct diag *diag)
+{
+    const struct aggregate_command command = {.aggregate = name};
+
+    return aggregate_find_for(declarations, count, &command, declaration, diag);
 }
 
 enum status aggregate_has_command(const struct declaration *declaration,
@@ -147,7 +162,7 @@ static enum status decide(struct dispatch *d, struct handler_decision *decision)
     char id[UUID_TEXT_LEN + 1], cause[UUID_TEXT_LEN + 1];
     const struct handler_command asked = {
         .name = command->name,
-        .args = command->args.data != NULL ? command->args : TEXT_LITERAL("{}"),
+        .args = aggregate_args(d),
         .metadata = command->metadata,
         .id = {id, UUID_TEXT_LEN},
         .cause = {cause, UUID_TEXT_LEN},
@@ -162,8 +177,19 @@ static enum status decide(struct dispatch *d, struct handler_decision *decision)
 
 static bool is_own(const struct dispatch *d, const struct append_event *event)
 {
-    return text_equal(event->aggregate_id, d->command->id) &&
+    return !d->command->by_tags &&
+           text_equal(event->aggregate_id, d->command->id) &&
            text_equal(event->aggregate_type, text_of(d->declaration->name));
+}
+
+static enum status try_tagged(struct dispatch *d, struct append_event *event,
+                              struct message *message)
+{
+    enum status status = aggregate_tags_place(d, event, message);
+
+    message->aggregate_type = event->aggregate_type;
+    message->aggregate_id = message->key = event->aggregate_id;
+    return status == STATUS_OK ? aggregate_apply(d, message) : status;
 }
 
 /* The aggregate's own events must directly follow the loaded ones. Each is
@@ -181,13 +207,15 @@ static enum status place_events(struct dispatch *d,
 
         if (event->aggregate_type.data == NULL)
             event->aggregate_type = text_of(d->declaration->name);
-        if (event->aggregate_id.data == NULL)
+        if (event->aggregate_id.data == NULL && !d->command->by_tags)
             event->aggregate_id = d->command->id;
         event->expect = APPEND_ANY;
-        if (!is_own(d, event))
+        if (is_own(d, event)) {
+            event->expect = last < 0 ? APPEND_NONE : APPEND_AT;
+            event->expected = last++;
+        } else if (!d->command->by_tags) {
             continue;
-        event->expect = last < 0 ? APPEND_NONE : APPEND_AT;
-        event->expected = last++;
+        }
         message.type = event->type;
         message.revision = event->revision;
         message.payload = event->payload;
@@ -197,7 +225,8 @@ static enum status place_events(struct dispatch *d,
             message.occurred_at = event->occurred_at;
         if (event->has_id)
             message.id = event->id;
-        status = aggregate_apply(d, &message);
+        status = d->command->by_tags ? try_tagged(d, event, &message)
+                                     : aggregate_apply(d, &message);
         if (status == STATUS_FAILED)
             failure_add(d->failure,
                         "; at event %zu that command '" TEXT_FORMAT
@@ -226,7 +255,7 @@ static enum status judge_refusal(struct dispatch *d, struct diag *diag)
 static enum status blame(struct dispatch *d, enum status status, size_t bad,
                          struct diag *diag)
 {
-    if (status == STATUS_REFUSED)
+    if (status == STATUS_REFUSED && !d->command->by_tags)
         status = judge_refusal(d, diag);
     if (status == STATUS_INVALID && bad < d->decision.count) {
         failure_set(d->failure, false, "error",
@@ -297,7 +326,7 @@ static enum status append(struct dispatch **all, size_t count,
         return count == 1 ? blame(all[0], status, bad, diag) : status;
     for (size_t i = 0; i < count; results += all[i++]->decision.count)
         take_results(all[i], &all[i]->decision, results);
-    return STATUS_OK;
+    return aggregate_tags_decided(all, count, diag);
 }
 
 /* Refuses a wrong expected sequence number, unless a concurrent retry of the
@@ -320,7 +349,8 @@ static enum status refuse_unexpected(struct dispatch *d, struct diag *diag)
 static enum status run(struct dispatch *d, struct diag *diag)
 {
     struct handler_decision *decision = &d->decision;
-    enum status status = aggregate_load(d, diag);
+    enum status status = d->command->by_tags ? aggregate_tags_load(d, diag)
+                                             : aggregate_load(d, diag);
 
     if (status == STATUS_OK && d->command->has_expected &&
         d->command->expected != d->last)
@@ -392,6 +422,8 @@ void aggregates_reset(struct aggregates *aggregates)
 {
     arena_reset(&aggregates->arena);
     aggregates->now_us = 0;
+    aggregates->new_tags = NULL;
+    aggregates->nnew_tags = 0;
 }
 
 enum status aggregate_decide(struct aggregates *aggregates, struct db *db,
@@ -412,6 +444,7 @@ enum status aggregate_decide(struct aggregates *aggregates, struct db *db,
         .db = db,
         .command = command,
         .now_us = aggregates->now_us,
+        .last = -1,
         .outcome = outcome,
         .failure = failure,
     };
@@ -423,8 +456,8 @@ enum status aggregate_decide(struct aggregates *aggregates, struct db *db,
         .version = -1,
         .snapshot = -1,
     };
-    status = aggregate_find(options->declarations, options->count,
-                            command->aggregate, &d->declaration, diag);
+    status = aggregate_find_for(options->declarations, options->count, command,
+                                &d->declaration, diag);
     if (d->declaration == NULL)
         return status;
     status = check_command(d, diag);

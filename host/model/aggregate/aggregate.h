@@ -1,7 +1,8 @@
 /*
  * Aggregate -- runs commands in the caller's transaction. It loads an aggregate
  * from its latest snapshot and later events, calls the declared command, and
- * appends the resulting events.
+ * appends the resulting events. A decision (declaration.by_tags) runs in the
+ * same way, but loads the events that its query selects.
  *
  * This module never begins, commits or rolls back. `moontide command` gives a
  * command its own transaction (app/command_run.c). Listeners and sagas call
@@ -12,17 +13,20 @@
 
 #include "base/clock.h"
 #include "base/log.h"
+#include "model/event_types.h"
 #include "model/handler.h"
 #include "schema/names.h"
 #include "telemetry/telemetry.h"
 #include "topic/event_stream.h"
 
-struct aggregates; /* model/aggregate/aggregate.c */
+struct tag_selection; /* model/tags/tag_selection.h */
+struct aggregates;    /* model/aggregate/aggregate.c */
 
 /** All pointers are borrowed and must outlive the struct aggregates. */
 struct aggregates_options {
-    const struct declaration *declarations; /* aggregates only */
+    const struct declaration *declarations; /* aggregates and decisions */
     size_t count;
+    const struct event_types *types;
     struct handler handler;
     const char *dialect;
     const struct names *names;
@@ -69,9 +73,21 @@ struct aggregate_command {
     struct uuid cause;
     bool fresh_id; /* command_id is known to have no result */
     const struct event_stream *preloaded; /* NULL if not preloaded */
+    bool by_tags;                         /* the command is for a decision */
+    struct tag_selection *selection;      /* NULL if not preloaded */
     bool has_expected;
     int64_t expected; /* expected last sequence number; -1: no events */
 };
+
+/** Returns the command that runs a decision, without arguments. */
+struct aggregate_command aggregate_decision(struct text name);
+
+/** Like aggregate_find, but finds a decision if the command is for one. */
+enum status aggregate_find_for(const struct declaration *declarations,
+                               size_t count,
+                               const struct aggregate_command *command,
+                               const struct declaration **declaration,
+                               struct diag *diag) MUST_CHECK;
 
 /** An event that a command produced. */
 struct aggregate_event {
@@ -122,12 +138,18 @@ enum status aggregate_dispatch(struct aggregates *aggregates, struct db *db,
 struct dispatch;
 
 /** Sets `fresh_id` and `preloaded` for commands of distinct aggregates, which
- * saves up to three queries per command. All commands must have ids. */
+ * saves up to three queries per command. All commands must have ids. Also
+ * locks and selects the events of decisions, which need a transaction that
+ * lasts until aggregate_write. */
 enum status aggregates_preload(struct aggregates *aggregates, struct db *db,
                                struct aggregate_command **commands,
                                size_t count, struct diag *diag) MUST_CHECK;
-/** Loads the aggregate and runs the command, without writing. Needs no
- * transaction. Also returns REFUSED if `expected` is wrong. */
+/** Whether a decision since the last reset has returned an event that this
+ * preloaded decision may have to see. It must then wait for the next reset. */
+bool aggregates_invalidate(const struct aggregates *aggregates,
+                           const struct aggregate_command *command);
+/** Loads the aggregate and runs the command, without writing. Only a decision
+ * needs a transaction. Also returns REFUSED if `expected` is wrong. */
 enum status aggregate_decide(struct aggregates *aggregates, struct db *db,
                              const struct aggregate_command *command,
                              struct aggregate_outcome *outcome,

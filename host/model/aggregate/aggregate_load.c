@@ -1,6 +1,7 @@
 #include "model/aggregate/aggregate_parts.h"
 
 #include "model/aggregate/snapshot.h"
+#include "model/tags/tag_selection.h"
 #include "topic/event_stream.h"
 
 #include <inttypes.h>
@@ -15,7 +16,14 @@ struct handler_call aggregate_call_of(const struct dispatch *d,
         .message = message,
         .key = d->command->id,
         .attempt = 1,
+        .query = d->selection != NULL ? &d->selection->query : NULL,
     };
+}
+
+struct text aggregate_args(const struct dispatch *d)
+{
+    return d->command->args.data != NULL ? d->command->args
+                                         : TEXT_LITERAL("{}");
 }
 
 /* A placeholder message for calls that have a command but no event. */
@@ -96,7 +104,7 @@ static enum status begin_with_snapshot(struct dispatch *d,
     return STATUS_OK;
 }
 
-static enum status restart(struct dispatch *d)
+enum status aggregate_restart(struct dispatch *d)
 {
     const struct handler *handler = &d->aggregates->options.handler;
     const struct message message = aggregate_command_message(d);
@@ -202,7 +210,7 @@ enum status aggregate_load(struct dispatch *d, struct diag *diag)
     d->outcome->snapshot = snapshot.found ? snapshot.sequence : -1;
     if (status != STATUS_OK || snapshot.found)
         return status;
-    status = restart(d);
+    status = aggregate_restart(d);
     if (status == STATUS_OK)
         status = apply_stream(d, 0, &snapshot, &ahead, diag);
     return status;

@@ -17,7 +17,9 @@ struct aggregates {
     struct arena arena; /* reset for each dispatch */
     struct arena page;  /* reset for each page of a stream */
     struct buffer json;
-    int64_t now_us; /* time of all dispatches since the last reset */
+    int64_t now_us;       /* time of all dispatches since the last reset */
+    struct tag *new_tags; /* of the events that decisions have returned */
+    size_t nnew_tags;
 };
 
 /* The state of a running command. */
@@ -31,6 +33,7 @@ struct dispatch {
     int64_t last; /* sequence number of the stream's last event, -1: none */
     struct snapshot snapshot; /* to be written, if `found` */
     bool outdated; /* loaded from a snapshot written by different code */
+    struct tag_selection *selection; /* only for a decision */
     struct handler_decision decision;
     struct aggregate_outcome *outcome;
     struct failure *failure;
@@ -54,6 +57,12 @@ enum status aggregate_take_snapshot(struct dispatch *d) MUST_CHECK;
 enum status aggregate_keep_snapshot(struct dispatch *d,
                                     struct diag *diag) MUST_CHECK;
 
+/** Fills the slot with the initial state. */
+enum status aggregate_restart(struct dispatch *d) MUST_CHECK;
+
+/** The command's arguments as JSON. */
+struct text aggregate_args(const struct dispatch *d);
+
 /** Folds one event into the slot. */
 enum status aggregate_apply(struct dispatch *d,
                             const struct message *message) MUST_CHECK;
@@ -69,6 +78,23 @@ enum status aggregate_moved(struct dispatch *d, bool *moved,
 struct message aggregate_command_message(const struct dispatch *d);
 struct handler_call aggregate_call_of(const struct dispatch *d,
                                       const struct message *message);
+
+/** aggregate_tags.c: the part of aggregates_preload for decisions. */
+enum status aggregate_tags_preload(struct aggregates *a, struct db *db,
+                                   struct aggregate_command **commands,
+                                   size_t count, struct diag *diag) MUST_CHECK;
+
+/** Like aggregate_load, for a decision. Its tags stay locked. */
+enum status aggregate_tags_load(struct dispatch *d,
+                                struct diag *diag) MUST_CHECK;
+
+/** Gives a decision's new event its default stream, and notes its tags. */
+enum status aggregate_tags_place(struct dispatch *d, struct append_event *event,
+                                 const struct message *message) MUST_CHECK;
+
+/** Call it after the append; see event_tags_decided. */
+enum status aggregate_tags_decided(struct dispatch **all, size_t count,
+                                   struct diag *diag) MUST_CHECK;
 
 /**
  * aggregate_result.c: looks up a stored result by the command's id, and fills

@@ -64,7 +64,7 @@ static enum status preload_streams(struct aggregates *a, struct db *db,
     enum status status;
 
     for (size_t i = 0; i < count; i++) {
-        if (!text_equal(commands[i]->aggregate, type) ||
+        if (commands[i]->by_tags || !text_equal(commands[i]->aggregate, type) ||
             aggregate_check_id(commands[i]->id, NULL) != STATUS_OK)
             continue;
         streams[n] = (struct event_stream){.id = commands[i]->id};
@@ -94,5 +94,7 @@ enum status aggregates_preload(struct aggregates *aggregates, struct db *db,
     for (size_t i = 0; status == STATUS_OK && i < options->count; i++)
         status = preload_streams(aggregates, db, &options->declarations[i],
                                  commands, count, diag);
-    return status;
+    return status == STATUS_OK
+               ? aggregate_tags_preload(aggregates, db, commands, count, diag)
+               : status;
 }

@@ -2,6 +2,7 @@
 
 #include "base/map.h"
 #include "base/memory.h"
+#include "base/refusal.h"
 #include "consumer/store/deadline.h"
 #include "model/effect/effect_tally.h"
 #include "model/typed/typed_emit.h"
@@ -382,7 +383,12 @@ enum status effects_dispatch(struct effects *effects,
                                     command, outcome, failure, diag);
     if (status == STATUS_OK)
         tally(effects, "aggregate", command->aggregate);
-    return status;
+    if (status != STATUS_REFUSED || strcmp(diag->constraint, REFUSAL_TAGS) != 0)
+        return status;
+    /* The message is not at fault, so it waits without using an attempt. */
+    failure_set(failure, false, "tags", "%s", diag->message);
+    failure->waits = true;
+    return STATUS_FAILED;
 }
 
 static enum status send_typed(struct effects *effects, struct diag *diag)

@@ -244,7 +244,7 @@ static void plan_rule(struct change *c, const struct event_type *type,
     };
 
     if (stored != NULL && c->how != TAGS_AGAIN) {
-        if (stored->revision > type->revision ||
+        if (c->how == TAGS_ADD || stored->revision > type->revision ||
             text_equal(stored->paths, tag->paths))
             return;
         if (stored->agrees) {

@@ -67,6 +67,7 @@ void tag_rules_digest(const struct tag_index *index, const struct tag *tag,
                       char out[TAG_DIGEST_LEN + 1]);
 
 enum tag_change {
+    TAGS_ADD,     /* stores only the rules that are missing */
     TAGS_DECLARE, /* stores new and changed rules, but no older revision */
     TAGS_AGAIN,   /* stores every declared rule, and restarts its backfill */
     TAGS_PRUNE,   /* deletes the rules that the scripts do not declare */

@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "script/call/aggregate_check.h"
 #include "script/call/ctx.h"
+#include "script/call/decision_call.h"
 #include "script/call/event_check.h"
 #include "script/call/handler_parts.h"
 #include "script/call/returned.h"
@@ -52,6 +53,8 @@ static int apply_part(lua_State *L, struct handler_job *job)
     push_apply(L, job);
     push_state(L, job);
     handler_parts_push_event(L, job);
+    if (job->call->query != NULL && !decision_call_matches(L, job))
+        return 0;
     lua_call(L, 2, LUA_MULTRET);
     one = returned_one(L, first, shown, sizeof(shown));
     if (one && lua_isnil(L, -1)) /* `apply` changed the state in place */
@@ -83,14 +86,18 @@ int aggregate_call_enter_apply(lua_State *L)
 enum status aggregate_call_apply(void *self, const struct handler_call *call,
                                  size_t slot, struct failure *failure)
 {
+    struct arena tags = ARENA_EMPTY;
     struct handler_job job = {
         .call = call,
         .failure = failure,
         .slot = slot,
-        .needs_all = true,
+        .needs_all = call->query == NULL,
+        .arena = &tags,
     };
+    enum status status = handler_run(self, ENTRY_APPLY_EVENT, &job, NULL);
 
-    return handler_run(self, ENTRY_APPLY_EVENT, &job, NULL);
+    arena_free(&tags);
+    return status;
 }
 
 /* --- command: its ctx
@@ -162,12 +169,15 @@ static void push_ctx(lua_State *L, const struct handler_job *job)
 
 static int bad_decision(lua_State *L, struct handler_job *job, const char *what)
 {
+    const struct declaration *d = job->call->declaration;
     char where[LIMITS_TEXT_SIZE];
 
     lua_rawgeti(L, LUA_REGISTRYINDEX, handler_run_command(job));
     handler_run_where(L, lua_gettop(L), where, sizeof(where));
-    failure_set(job->failure, false, "error", "%s: command \"%.*s\" %s", where,
-                TEXT_ARGS(job->command->name), what);
+    failure_set(job->failure, false, "error", "%s: %s \"%.*s\" %s", where,
+                d->by_tags ? "decision" : "command",
+                TEXT_ARGS(d->by_tags ? text_of(d->name) : job->command->name),
+                what);
     return handler_run_fail(job);
 }
 
@@ -453,8 +463,9 @@ static bool check_arguments(struct handler_job *job)
             event_check_record(job->code->state, &d->arguments[i],
                                job->command->args, &diag) == STATUS_OK)
             continue;
-        failure_set(job->failure, true, "error", "command '%s': %s",
-                    d->commands[i].data, diag.message);
+        failure_set(job->failure, true, "error", "%s '%s': %s",
+                    d->by_tags ? "decision" : "command",
+                    d->by_tags ? d->name : d->commands[i].data, diag.message);
         job->failed = job->decision->invalid = true;
         return false;
     }
@@ -468,16 +479,41 @@ int aggregate_call_enter_command(lua_State *L)
 
     if (!check_arguments(job))
         return 0;
-    lua_rawgeti(L, LUA_REGISTRYINDEX, handler_run_command(job));
-    push_state(L, job);
     /* If the arguments cannot be decoded, report the command as invalid instead
      * of as a script error. */
     job->decision->invalid = true;
     push_json(L, job->command->args, "args");
     push_ctx(L, job);
     job->decision->invalid = false;
+    if (job->asks_query) {
+        lua_pop(L, 1);
+        decision_call_query(L, job);
+        return 0;
+    }
+    push_state(L, job);
+    lua_insert(L, first);
+    lua_rawgeti(L, LUA_REGISTRYINDEX, handler_run_command(job));
+    lua_insert(L, first);
     lua_call(L, 3, LUA_MULTRET);
     return take_decision(L, job, first);
+}
+
+enum status aggregate_call_query(void *self, const struct handler_call *call,
+                                 const struct handler_command *command,
+                                 struct arena *arena,
+                                 struct handler_decision *decision,
+                                 struct failure *failure)
+{
+    struct handler_job job = {
+        .call = call,
+        .failure = failure,
+        .command = command,
+        .decision = decision,
+        .asks_query = true,
+        .arena = arena,
+    };
+
+    return handler_run(self, ENTRY_COMMAND, &job, NULL);
 }
 
 enum status aggregate_call_command(void *self, const struct handler_call *call,

@@ -19,6 +19,11 @@ int aggregate_call_enter_command(lua_State *L);
 enum status aggregate_call_apply(void *self, const struct handler_call *call,
                                  size_t slot,
                                  struct failure *failure) MUST_CHECK;
+enum status aggregate_call_query(void *self, const struct handler_call *call,
+                                 const struct handler_command *command,
+                                 struct arena *arena,
+                                 struct handler_decision *decision,
+                                 struct failure *failure);
 enum status aggregate_call_command(void *self, const struct handler_call *call,
                                    size_t slot,
                                    const struct handler_command *command,

@@ -10,7 +10,8 @@ static const struct declaration *find_aggregate(const struct declare_set *set,
 {
     for (size_t i = set->count; i < set->total - set->event_types.nlisteners;
          i++)
-        if (text_equal(text_of(set->items[i].name), name))
+        if (!set->items[i].by_tags &&
+            text_equal(text_of(set->items[i].name), name))
             return &set->items[i];
     return NULL;
 }

@@ -279,6 +279,33 @@ static struct text check_text(lua_State *L, int index, const char *what)
     return text;
 }
 
+/* A decision has no id and no command name, so its arguments and options are
+ * moved to the places that they have for an aggregate. */
+static struct aggregate_command take_target(const struct handler_code *code,
+                                            lua_State *L)
+{
+    struct aggregate_command command = {
+        .aggregate = check_text(L, 2, "aggregate")};
+
+    for (size_t i = code->set->count; i < code->set->total; i++) {
+        const struct declaration *d = &code->set->items[i];
+
+        if (!d->by_tags || !text_equal(text_of(d->name), command.aggregate))
+            continue;
+        if (lua_isstring(L, 3) || !lua_isnil(L, 5))
+            luaL_error(L,
+                       "ctx:dispatch: \"%s\" is a decision, which takes only a "
+                       "table of arguments and options",
+                       d->name);
+        lua_insert(L, 3);
+        lua_insert(L, 3);
+        return aggregate_decision(command.aggregate);
+    }
+    command.id = check_text(L, 3, "id");
+    command.name = check_text(L, 4, "command");
+    return command;
+}
+
 static void set_text(lua_State *L, const char *name, struct text text)
 {
     lua_pushlstring(L, text.data, text.len);
@@ -347,7 +374,7 @@ int ctx_effect_dispatch(lua_State *L)
     struct handler_code *code = ctx_check(L, "dispatch");
     struct effects *effects = ctx_option_effects(code, L, "dispatch");
     struct handler_sql *sql = code->call->sql;
-    struct aggregate_command command = {.has_cause = true};
+    struct aggregate_command command;
     struct aggregate_outcome outcome;
     struct failure failure = {.permanent = false};
     struct text id;
@@ -356,9 +383,8 @@ int ctx_effect_dispatch(lua_State *L)
 
     lua_settop(L, 6);
     luaL_checkstack(L, 24, NULL);
-    command.aggregate = check_text(L, 2, "aggregate");
-    command.id = check_text(L, 3, "id");
-    command.name = check_text(L, 4, "command");
+    command = take_target(code, L);
+    command.has_cause = true;
     ctx_option_check(L, 6, "dispatch", names);
     if (!lua_isnil(L, 5))
         command.args = ctx_option_json(code, L, 5, "dispatch", "args");

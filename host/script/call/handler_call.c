@@ -444,6 +444,7 @@ const struct handler_ops handler_call_ops = {
     .state_encode = handler_state_encode,
     .on_error = handler_on_error,
     .reset = handler_reset,
+    .query = aggregate_call_query,
     .event_tags = tag_call_event,
     .batch_end = handler_batch_end,
 };

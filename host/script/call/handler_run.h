@@ -57,6 +57,7 @@ struct handler_job {
     enum error_policy policy;
     const struct handler_command *command;
     struct handler_decision *decision;
+    bool asks_query; /* ENTRY_COMMAND: call `query`, not the command */
     void *arg;
     struct buffer *out;
     struct db_value *fields;

@@ -178,6 +178,8 @@ static enum declaration_kind kind_of(const struct declare_build *b)
         DECLARATION_AGGREGATE,  DECLARATION_ROUTE};
     struct text word = declare_text(b, "kind");
 
+    if (declare_boolean(b, b->at, "by_tags"))
+        return DECLARATION_AGGREGATE;
     for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++)
         if (text_equal(text_of(declaration_kind_word(kinds[i])), word))
             return kinds[i];
@@ -290,6 +292,8 @@ static void take_aggregate(struct declare_build *b, size_t index)
     }
     lua_pop(b->L, 1);
     d->arguments = take_arguments(b, d);
+    d->by_tags = declare_boolean(b, b->at, "by_tags");
+    b->code->query = declare_function(b, "query");
     d->snapshot_every = declare_integer(b, b->at, "snapshot_every");
     d->snapshot_version = (int)declare_integer(b, b->at, "snapshot_version");
     if (d->snapshot_every > 0)

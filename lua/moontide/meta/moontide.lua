@@ -125,6 +125,7 @@ function Ctx:read(projection, key) end
 ---@param args? any
 ---@param options? { metadata?: table, command_id?: string }
 ---@return table[]? events, string? reason, any details
+---@overload fun(self: table, decision: string, args?: table, options?: table): table[]?, string?, any
 function Ctx:dispatch(aggregate, id, command, args, options) end
 
 --- Repeating an id with the same content stages one message. Repeating it with different
@@ -569,6 +570,7 @@ function moontide.source(name) end
 ---@field into? string[] types of the parts that a step may split an event into
 ---@field fields? table<string, moontide.Type> payload fields, validated on append
 ---@field extra_fields? boolean allows undeclared members, also in nested records
+---@field tags? table<integer|string, string|string[]> payload members that decisions select by, or members by tag name
 ---@field store? "log" | "typed" "typed": a table of its own instead of a topic
 ---@field recorded? boolean typed: store it even without a deferred listener
 ---@field table? string typed: the name of its table
@@ -618,6 +620,23 @@ function CommandCtx:now() end
 ---@param name string the aggregate type
 ---@return fun(spec: moontide.AggregateSpec): moontide.Declaration
 function moontide.aggregate(name) end
+
+--- Matches the events that have all of the tags and, if given, one of the types.
+---@class moontide.QueryItem
+---@field tags table<string, string|number|boolean>
+---@field types? string[]
+
+---@class moontide.DecisionSpec
+---@field args? table<string, moontide.Type> checked before `query` runs
+---@field query fun(args: any): moontide.QueryItem | moontide.QueryItem[] selects the events that match any item
+---@field initial? fun(): table the state before the first event; default {}
+---@field apply table<string, moontide.Apply> events of other types are skipped
+---@field run moontide.Command
+
+--- Declares a command that decides on the events with given tags, in any stream.
+---@param name string
+---@return fun(spec: moontide.DecisionSpec): moontide.Declaration
+function moontide.decision(name) end
 
 --- Return this from a command to reject it. Nothing is appended.
 ---@param reason string human-readable text

@@ -125,6 +125,7 @@ function Outcome:leaves(state) end
 ---@param args? any
 ---@param options? { metadata?: table }
 ---@return moontide.testing.Outcome
+---@overload fun(self: table, args?: table, options?: { metadata?: table }): moontide.testing.Outcome
 function Outcome:when(command, args, options) end
 
 ---@class moontide.testing.Given
@@ -133,9 +134,10 @@ local Given = {} -- luacheck: ignore 241
 ---@param args? any
 ---@param options? { metadata?: table }
 ---@return moontide.testing.Outcome
+---@overload fun(self: table, args?: table, options?: { metadata?: table }): moontide.testing.Outcome
 function Given:when(command, args, options) end
 
---- Creates an aggregate from these events, without a database.
+--- Creates an aggregate, or the state of a decision, from these events, without a database.
 ---@param aggregate table
 ---@param events? table[]
 ---@param id? string default "A-1"
@@ -348,6 +350,13 @@ function Host:unsubscribe(consumer, options) end
 ---@param options? { id?: string, metadata?: table } an id makes the command idempotent
 ---@return moontide.testing.CommandOutcome
 function Host:command(aggregate, id, command, args, options) end
+
+--- Runs a decision.
+---@param decision string
+---@param args? any
+---@param options? { id?: string, metadata?: table } an id makes the decision idempotent
+---@return moontide.testing.CommandOutcome
+function Host:decide(decision, args, options) end
 
 function Host:close() end
 

@@ -1,0 +1,244 @@
+#include "model/tags/tag_selection.h"
+
+#include <stdlib.h>
+
+#define PAGE_EVENTS 500
+
+struct texts {
+    struct text *items;
+    size_t count;
+};
+
+static void add_text(struct texts *list, struct text text, struct arena *arena)
+{
+    list->items = arena_grow(arena, list->items, list->count, sizeof(text));
+    list->items[list->count++] = text;
+}
+
+/* A row begins with its tag, so this orders rows too. */
+static int by_text(const void *a, const void *b)
+{
+    return text_compare(*(const struct text *)a, *(const struct text *)b);
+}
+
+static int by_number(const void *a, const void *b)
+{
+    const int64_t x = *(const int64_t *)a, y = *(const int64_t *)b;
+
+    return (x > y) - (x < y);
+}
+
+/* Sorts the items, removes duplicates, and returns the new count. */
+static size_t distinct(void *items, size_t count, size_t size,
+                       int (*order)(const void *, const void *))
+{
+    char *bytes = items;
+    size_t kept = 1;
+
+    if (count < 2)
+        return count;
+    qsort(items, count, size, order);
+    for (size_t i = 1; i < count; i++)
+        if (order(bytes + (kept - 1) * size, bytes + i * size) != 0)
+            memmove(bytes + kept++ * size, bytes + i * size, size);
+    return kept;
+}
+
+static struct texts all_digests(struct tag_selection **selections, size_t count,
+                                struct arena *arena)
+{
+    struct texts all = {NULL, 0};
+
+    for (size_t i = 0; i < count; i++)
+        for (size_t k = 0; k < selections[i]->ndigests; k++)
+            add_text(&all, selections[i]->digests[k], arena);
+    all.count = distinct(all.items, all.count, sizeof(*all.items), by_text);
+    return all;
+}
+
+struct opening {
+    const struct tag_index *index;
+    struct arena *arena;
+    struct tag *tags; /* of all queries */
+    size_t ntags;
+    /* For each item of each query, the digest of its rarest tag. */
+    struct texts rarest;
+};
+
+static enum status take_digests(struct opening *o, struct tag_selection *s,
+                                struct diag *diag)
+{
+    struct texts digests = {NULL, 0};
+
+    for (size_t i = 0; i < s->query.count; i++)
+        for (size_t k = 0; k < s->query.items[i].ntags; k++) {
+            const struct tag *tag = &s->query.items[i].tags[k];
+            char digest[TAG_DIGEST_LEN + 1];
+            enum status status = tag_index_digest(o->index, tag, digest, diag);
+
+            if (status != STATUS_OK)
+                return status;
+            add_text(&digests, arena_copy(o->arena, text_of(digest)), o->arena);
+            o->tags = arena_grow(o->arena, o->tags, o->ntags, sizeof(*tag));
+            o->tags[o->ntags++] = *tag;
+        }
+    s->digests = digests.items;
+    s->ndigests = digests.count;
+    return STATUS_OK;
+}
+
+static enum status take_rarest(struct opening *o, const struct tag_selection *s,
+                               struct diag *diag)
+{
+    const struct text *digests = s->digests;
+
+    for (size_t i = 0; i < s->query.count; i++) {
+        const struct tag_item *item = &s->query.items[i];
+        size_t rarest;
+        enum status status = tag_index_rarest(o->index, item->tags, item->ntags,
+                                              &rarest, diag);
+
+        if (status != STATUS_OK)
+            return status;
+        add_text(&o->rarest, digests[rarest], o->arena);
+        digests += item->ntags;
+    }
+    return STATUS_OK;
+}
+
+/* Adds the positions of one tag from rows that are sorted by tag. */
+static void take_positions(struct tag_selection *s, struct text digest,
+                           const struct tag_rows *rows)
+{
+    size_t low = 0, high = rows->count;
+
+    while (low < high) {
+        size_t middle = low + (high - low) / 2;
+
+        if (text_compare(rows->items[middle].tag, digest) < 0)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    for (; low < rows->count && text_equal(rows->items[low].tag, digest);
+         low++) {
+        s->positions = arena_grow(rows->arena, s->positions, s->count,
+                                  sizeof(*s->positions));
+        s->positions[s->count++] = rows->items[low].position;
+    }
+}
+
+static enum status load(const struct tag_index *index,
+                        const struct tag_rows *rows,
+                        struct tag_selection **selections, size_t count,
+                        struct diag *diag)
+{
+    int64_t *positions = arena_alloc(rows->arena,
+                                     rows->count * sizeof(*positions));
+    struct message *messages;
+    size_t n;
+    enum status status;
+
+    for (size_t i = 0; i < rows->count; i++)
+        positions[i] = rows->items[i].position;
+    n = distinct(positions, rows->count, sizeof(*positions), by_number);
+    status = event_tags_events(index->store, index->db, positions, n,
+                               rows->arena, &messages, &n, diag);
+    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
+        selections[i]->loaded = messages;
+        selections[i]->nloaded = n;
+    }
+    return status;
+}
+
+static enum status find(struct opening *o, struct tag_selection **selections,
+                        size_t count, struct diag *diag)
+{
+    const struct text *rarest = o->rarest.items;
+    struct tag_rows rows = {.arena = o->arena};
+    struct texts wanted = {NULL, 0};
+    enum status status;
+
+    for (size_t i = 0; i < o->rarest.count; i++)
+        add_text(&wanted, rarest[i], o->arena);
+    wanted.count = distinct(wanted.items, wanted.count, sizeof(*wanted.items),
+                            by_text);
+    status = event_tags_all(o->index->store, o->index->db, wanted.items,
+                            wanted.count, &rows, diag);
+    if (status != STATUS_OK || rows.count == 0)
+        return status;
+    qsort(rows.items, rows.count, sizeof(*rows.items), by_text);
+    for (size_t i = 0; i < count; i++) {
+        struct tag_selection *s = selections[i];
+
+        for (size_t k = 0; k < s->query.count; k++)
+            take_positions(s, *rarest++, &rows);
+        s->count = distinct(s->positions, s->count, sizeof(*s->positions),
+                            by_number);
+    }
+    return count > 1 && rows.count <= PAGE_EVENTS
+               ? load(o->index, &rows, selections, count, diag)
+               : STATUS_OK;
+}
+
+enum status tag_selections_open(const struct tag_index *index,
+                                struct tag_selection **selections, size_t count,
+                                struct arena *arena, struct diag *diag)
+{
+    struct opening o = {.index = index, .arena = arena};
+    enum status status = STATUS_OK;
+    struct texts locked;
+
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        status = take_digests(&o, selections[i], diag);
+    if (status != STATUS_OK || o.ntags == 0)
+        return status;
+    locked = all_digests(selections, count, arena);
+    event_tags_expect(index->store);
+    status = event_tags_lock(index->store, index->db, locked.items,
+                             locked.count, diag);
+    if (status == STATUS_OK)
+        status = tag_index_complete(index, o.tags, o.ntags, diag);
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        status = take_rarest(&o, selections[i], diag);
+    return status == STATUS_OK ? find(&o, selections, count, diag) : status;
+}
+
+enum status tag_selection_read(const struct tag_index *index,
+                               const struct tag_selection *selection,
+                               size_t *next, struct arena *arena,
+                               struct message **messages, size_t *count,
+                               struct diag *diag)
+{
+    const int64_t *positions = selection->positions + *next;
+    size_t n = selection->count - *next, at = 0;
+
+    if (n > PAGE_EVENTS)
+        n = PAGE_EVENTS;
+    *next += n;
+    if (selection->loaded == NULL)
+        return event_tags_events(index->store, index->db, positions, n, arena,
+                                 messages, count, diag);
+    *messages = arena_alloc(arena, n * sizeof(**messages));
+    *count = 0;
+    for (size_t i = 0; i < selection->nloaded; i++) {
+        const struct message *message = &selection->loaded[i];
+
+        while (at < n && positions[at] < message->position)
+            at++;
+        if (at < n && positions[at] == message->position)
+            (*messages)[(*count)++] = *message;
+    }
+    return STATUS_OK;
+}
+
+enum status tag_selections_decided(const struct tag_index *index,
+                                   struct tag_selection **selections,
+                                   size_t count, int64_t position,
+                                   struct arena *arena, struct diag *diag)
+{
+    const struct texts digests = all_digests(selections, count, arena);
+
+    return event_tags_decided(index->store, index->db, digests.items,
+                              digests.count, position, diag);
+}

@@ -1,0 +1,113 @@
+--- Decisions. The host runs one as an aggregate with the single command
+-- "decide", so the declaration has the fields of declare_aggregate.lua, and
+-- `query`, which gives a checked list of { tags, types }.
+local take = require "moontide.declare_take"
+local types = require "moontide.types"
+
+local fail, describe, sorted_keys = take.fail, take.describe, take.sorted_keys
+
+local decision = { COMMAND = "decide" }
+
+local KEYS = { "query", "initial", "apply", "args", "run" }
+
+---@param d table
+---@param spec table
+function decision.build(d, spec)
+  take.only(d, spec, KEYS)
+  for _, key in ipairs { "query", "apply", "run" } do
+    if spec[key] == nil then fail(d, "%s is missing; a decision needs query, apply and run", key) end
+  end
+  d.source, d.by_tags = "event-store", true
+  d.snapshot_every, d.snapshot_version = 0, 1
+  d.initial = take.a_function(d, spec, "initial")
+  d.own_query = take.a_function(d, spec, "query")
+  d.handlers, d.types = take.by_type(d, "apply", spec.apply, "an apply")
+  d.commands, d.command_args = { decision.COMMAND }, {}
+  d.command_functions = { [decision.COMMAND] = take.a_function(d, spec, "run") }
+  if #d.types == 0 then
+    fail(d, "apply is empty, so the decision would see no event")
+  elseif spec.args ~= nil then
+    if type(spec.args) ~= "table" or types.is(spec.args) then
+      fail(d, "args must be a table of names and types, like { email = t.text() }")
+    end
+    d.command_args[decision.COMMAND] = take.fields(d, spec.args, "args")
+  end
+end
+
+---@param list any
+---@return boolean
+local function is_list(list)
+  return type(list) == "table" and #list > 0 and #sorted_keys(list) == #list
+end
+
+---@param tags table<string, string[]>?
+---@param wanted table<string, any>
+---@return boolean
+local function has_all(tags, wanted)
+  for tag in pairs(wanted) do
+    if not (tags and tags[tag]) then return false end
+  end
+  return true
+end
+
+--- An item that can match no event would let every command pass.
+---@param d table
+---@param tags_of table<string, table> the tags of each event type
+---@param where string
+---@param item any
+local function check_item(d, tags_of, where, item)
+  if type(item) ~= "table" then fail(d, "%s is %s, not a table with tags", where, describe(item)) end
+  take.only(d, item, { "tags", "types" }, where .. ": ")
+  if type(item.tags) ~= "table" or next(item.tags) == nil or item.tags[1] ~= nil then
+    fail(d, "%s has no tag, or a nil value; write tags = { name = value }", where)
+  end
+  for _, event_type in ipairs(take.list(d, where .. ".types", item.types) or {}) do
+    if not has_all(tags_of[event_type], item.tags) then
+      fail(d, '%s: event type "%s" does not declare the tags %s', where, event_type,
+        table.concat(sorted_keys(item.tags), ", "))
+    elseif not (d.handlers[event_type] or d.handlers["*"]) then
+      fail(d, '%s: event type "%s" has no apply', where, event_type)
+    end
+  end
+  for event_type in pairs(d.handlers["*"] and tags_of or d.handlers) do
+    if has_all(tags_of[event_type], item.tags) then return end
+  end
+  fail(d, "%s: no event type in apply declares the tags %s", where, table.concat(sorted_keys(item.tags), ", "))
+end
+
+---@param d table
+---@param tags_of table<string, table>
+---@return fun(args: any): table[]
+local function checked_query(d, tags_of)
+  local query = d.own_query
+  return function(args)
+    local items = query(args)
+    if type(items) == "table" and items.tags ~= nil and items[1] == nil then items = { items } end
+    if not is_list(items) then
+      fail(d, "query must return a list of items, like { { tags = { course = args.course } } }")
+    end
+    for i, item in ipairs(items) do check_item(d, tags_of, "query item " .. i, item) end
+    return items
+  end
+end
+
+---@param declarations table[] of all kinds
+function decision.check_all(declarations)
+  local tags_of = {}
+  for _, d in ipairs(declarations) do
+    if d.kind == "event_type" and next(d.tags) then tags_of[d.name] = d.tags end
+  end
+  for _, d in ipairs(declarations) do
+    if d.kind == "decision" then
+      for _, event_type in ipairs(d.types) do
+        if event_type ~= "*" and not tags_of[event_type] then
+          fail(d, 'apply["%s"] would never run, because the type has no tags; declare them, as in '
+            .. 'moontide.event_type "%s" { tags = { "member" } }', event_type, event_type)
+        end
+      end
+      d.query = checked_query(d, tags_of)
+    end
+  end
+end
+
+return decision

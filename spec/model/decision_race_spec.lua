@@ -1,0 +1,113 @@
+-- Decisions against writers in other sessions, and on the command line and over HTTP.
+local application = require "spec.support.application"
+local dialect = require "spec.support.dialect"
+local http = require "spec.support.http"
+local moontide = require "moontide"
+local process = require "spec.support.process"
+local tagged = require "spec.support.tagged"
+
+local encode = moontide.json.encode
+
+dialect.each(function(database)
+  describe("a decision in a program", function()
+    local app
+
+    before_each(function()
+      app = application.new { database = database }
+      app:write("handlers/spec.lua", tagged.HEAD .. tagged.COURSES)
+      assert.matches("^accepted, 1 event", app:ok("decide", "join", '{"course": "first", "student_id": 99}'))
+    end)
+    after_each(function() app:close() end)
+
+    local function joined(course, student) return encode { course = course, student_id = student } end
+
+    local function append_sql(stream, course, student)
+      return tagged.append_sql(database, stream, "Joined", joined(course, student))
+    end
+
+    local function positions(...)
+      return app:positions(...)
+    end
+
+    it("exits with 3 if it rejects, and its events are listed by tag", function()
+      app:ok("decide", "join", joined("a", 1))
+      app:ok("decide", "join", joined("a", 99))
+      assert.matches('rejected: full {"students":2}', app:fails(3, "decide", "join", joined("a", 2)), 1, true)
+      assert.same({ 2, 3 }, positions("--tag", "course=a"))
+      assert.same({ 3 }, positions("--tag", "course=a", "--tag", "student=99"))
+      assert.same({ 1 }, positions("--tag", "student=99", "--limit", "1"))
+      assert.matches("no event type declares the tag 'cours'", app:fails(64, "events", "--tag", "cours=a"))
+      assert.matches("student +Joined +ready", app:ok "tags")
+    end)
+
+    it("keeps both limits for concurrent HTTP requests #slow", function()
+      local api = http.serve(app)
+      local requests, accepted, students, courses = {}, 0, {}, {}
+      for i = 1, 36 do
+        requests[i] = api:send("POST", "/v1/decisions/join", joined("c" .. i % 6, math.floor((i - 1) / 6)))
+      end
+      for _, request in ipairs(requests) do
+        local response = request:response()
+        assert.is_true(response.code == 200 or response.code == 422, response.body)
+        if response.code == 200 then
+          local payload = response.json.events[1].payload
+          students[payload.course] = (students[payload.course] or 0) + 1
+          courses[payload.student_id] = (courses[payload.student_id] or 0) + 1
+          assert.is_true(students[payload.course] <= 2 and courses[payload.student_id] <= 2)
+          accepted = accepted + 1
+        end
+      end
+      assert.is_true(accepted >= 10)
+      local key = { ["Idempotency-Key"] = "k" }
+      assert.is_false(api:post("/v1/decisions/join", joined("k", 50), key).json.repeated)
+      assert.is_true(api:post("/v1/decisions/join", joined("k", 50), key).json.repeated)
+      assert.equal(400, api:post("/v1/decisions/join", "{}").code)
+      assert.equal(404, api:post("/v1/decisions/other", "{}").code)
+      process.wait_until(function() return #api:get("/v1/events?tag=course%3Dk").json.events == 1 end, 15, "the event")
+      assert.equal("decisions.join.run", app:json("openapi").paths["/v1/decisions/join"].post.operationId)
+      api:stop()
+    end)
+
+    if database.sql_dialect == "sqlite" then return end
+
+    -- The slow writer has the lower position. A check for events after the highest position seen would miss it.
+    it("waits for a slow writer, although a later position has committed", function()
+      local fast = "BEGIN IMMEDIATE;" .. append_sql("fast", "b", 1)
+      if database.gap_free then app.db:hold(fast).commit() end
+      local slow = app.db:hold("BEGIN IMMEDIATE;" .. append_sql("slow", "a", 5) .. append_sql("slow", "a", 6))
+      if not database.gap_free then app.db:hold(fast).commit() end
+      local decision = app:start("decide", "join", joined("a", 1))
+      process.wait_until(function() return slow.blocks() or not decision:alive() end, 15, "the decision")
+      slow.commit()
+      assert.matches("rejected: full", decision:wait(30).err)
+    end)
+
+    if database.sql_dialect ~= "postgres" then return end
+
+    it("does not wait for a writer of other tags", function()
+      local slow = app.db:hold("BEGIN;" .. append_sql("slow", "a", 5))
+      app:ok("decide", "join", joined("b", 1))
+      slow.commit()
+    end)
+
+    it("makes a writer repeat that drew an earlier position without the locks", function()
+      for i, student in ipairs { 1, 1.5 } do -- the trigger leaves a fraction to the scripts
+        local old = app.db:hold "BEGIN; CREATE TEMP TABLE drawn AS SELECT nextval('event_store_global_position') AS n;"
+        app:ok("decide", "join", joined("a", i))
+        old.send(([[INSERT INTO event_store (id, aggregate_id, aggregate_type, sequence_no, event_type, payload,
+          partition_key, global_position) SELECT gen_random_uuid(), 'old', 'other', 0, 'Joined', '%s', 0, n
+          FROM drawn;]]):format(joined(i == 1 and "a" or "b", student + 10)))
+        old.commit()
+        assert.matches("a decision on the same tag was faster", old.said())
+      end
+    end)
+
+    it("makes a writer repeat whose snapshot is older than the tags #slow", function()
+      local old = app.db:hold "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT count(*) FROM event_store;"
+      app:ok("tags", "index", "--again")
+      old.send(append_sql("old", "a", 1))
+      old.commit()
+      assert.matches("could not serialize", old.said())
+    end)
+  end)
+end)
