@@ -12,7 +12,7 @@ import { empty, heading, href, link, muted, panel, table, tone } from "./widgets
 /** @typedef {import("./flow_layout.js").Link & {declared: boolean, count?: number}} Edge */
 /** @typedef {{boxes: Map<string, Box>, edges: Edge[]}} Graph */
 
-const ENDPOINTS = ["aggregate", "inbox", "outbox", "publisher"]; // These may share a name with a handler.
+const ENDPOINTS = ["aggregate", "decision", "inbox", "outbox", "publisher"]; // These may share a name with a handler.
 const ZOOM_STEP = 1.4, SCALE_MAX = 2;
 const NAME_MAX = 19; // Longer names lose their middle, because similar names often differ at the end.
 const CHROME_HEIGHT = 250, MIN_HEIGHT = 320; // as for .map in style.css
@@ -67,7 +67,7 @@ function graph({ declarations, status }, observed) {
   /** @param {string} from @param {string} to @param {number} [total] of an observed connection */
   function connect(from, to, total) {
     const key = JSON.stringify([from, to]);
-    edges.set(key, { from, to, feedback: to.startsWith("aggregate "), declared: total === undefined || edges.has(key), count: total });
+    edges.set(key, { from, to, feedback: /^(aggregate|decision) /.test(to), declared: total === undefined || edges.has(key), count: total });
   }
   for (const d of declarations) {
     const id = `${d.kind} ${d.name}`, changes = `read-model:${d.name}`;

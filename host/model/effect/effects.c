@@ -382,7 +382,8 @@ enum status effects_dispatch(struct effects *effects,
         status = aggregate_dispatch(effects->aggregates, effects->options.db,
                                     command, outcome, failure, diag);
     if (status == STATUS_OK)
-        tally(effects, "aggregate", command->aggregate);
+        tally(effects, command->by_tags ? "decision" : "aggregate",
+              command->aggregate);
     if (status != STATUS_REFUSED || strcmp(diag->constraint, REFUSAL_TAGS) != 0)
         return status;
     /* The message is not at fault, so it waits without using an attempt. */
