@@ -356,6 +356,8 @@ const struct admin_shape admin_result_shapes[] = {
         "completed_at?": "time", "instance": "string", "version": "string",
         "outcome": "string|null", "step": "string|null",
         "step_state": "string|null",
+        "associations": [{"name": "string", "value": "string",
+            "released": "boolean"}],
         "data": "any", "steps": ["SagaStep"], "deadlines": ["Deadline"],
         "total": "integer"}),
     SHAPE("sagas.retry", "SagaRequest"),

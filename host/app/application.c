@@ -4,6 +4,7 @@
 #include "app/declared_table.h"
 #include "app/needed_rights.h"
 #include "app/old_rows.h"
+#include "app/optional_tables.h"
 #include "app/publishing.h"
 #include "app/side_by_side.h"
 #include "app/tagging.h"
@@ -267,6 +268,10 @@ enum status application_tables(struct application *app,
     if (status == STATUS_OK)
         status = former == script ? tagging_add(app, script, diag)
                                   : tagging_prepare(app, script, diag);
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        if (declarations[i].nassociations > 0)
+            status = optional_tables_require(
+                app, TABLE_BIT(TABLE_SAGA_ASSOCIATIONS), diag);
     if (status != STATUS_OK)
         return status;
     for (size_t i = 0; i < count; i++) {

@@ -79,6 +79,17 @@ static void print_shown(struct cli *cli, const struct op_saga *shown)
         output_field(cli->out, OUTPUT_FIELD_WIDTH, "deadline",
                      buffer_text(&line));
     }
+    for (size_t i = 0; i < shown->associations.count; i++) {
+        const struct saga_association_listed *item = &shown->associations
+                                                          .items[i];
+
+        buffer_clear(&line);
+        buffer_printf(&line, "%.*s=%.*s%s", TEXT_ARGS(item->name),
+                      TEXT_ARGS(item->value),
+                      item->released ? ", released" : "");
+        output_field(cli->out, OUTPUT_FIELD_WIDTH, "association",
+                     buffer_text(&line));
+    }
     output_field(cli->out, OUTPUT_FIELD_WIDTH, "data", saga->state);
     output_field_id(cli->out, OUTPUT_FIELD_WIDTH, "instance", &saga->id);
     buffer_clear(&line);

@@ -121,6 +121,12 @@ static enum status find_units(struct attempt *a, const struct consumer *c,
                                       take_key, a, failure);
     else if (m->key.data != NULL || a->unit.key.data != NULL)
         take_key(a, m->key.data != NULL ? m->key : a->unit.key);
+    /* The exported key is the saga that the alias led to. */
+    if (a->count == 1 && c->applier.ops->resolve != NULL &&
+        applier_is_alias(a->units[0].key) && a->unit.key.data != NULL) {
+        a->count = 0;
+        take_key(a, a->unit.key);
+    }
     for (size_t i = 0; i < a->count; i++)
         if (text_equal(a->units[i].key, a->unit.key)) {
             a->units += i;

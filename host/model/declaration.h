@@ -85,6 +85,17 @@ struct delivery_rule {
     size_t nformer;
 };
 
+#define DECLARATION_ASSOCIATION_VALUE_MAX 200
+
+/** A second id by which events find a saga. */
+struct declaration_association {
+    struct text name, stored_as;
+    struct text prefix; /* a value's alias is this text and the value */
+    const struct text *types;
+    size_t ntypes;
+    bool ignores_unknown; /* unknown = "ignore" */
+};
+
 struct event_filter;   /* topic/event_page.h */
 struct publisher;      /* model/publisher.h */
 struct saga_step_rule; /* model/saga/saga_steps.h */
@@ -130,6 +141,7 @@ struct declaration {
     /* SQL projections */
     const char *tables_file; /* path of the DDL for this dialect, or NULL */
     struct text tables_sql;  /* content of tables_file */
+    const char *suffix;      /* only in a shadow: ends its tables' names */
     bool resettable;         /* has a reset function */
     /* Fields for aggregates. Their `types` are the event types that `apply`
      * handles. */
@@ -153,6 +165,8 @@ struct declaration {
     size_t ndeadlines;
     const struct saga_step_rule *steps; /* of an orchestrated saga */
     size_t nsteps;
+    const struct declaration_association *associations;
+    size_t nassociations;
     bool reports_end; /* has an on_end function */
     /* routes: if `types` is empty, every type is forwarded */
     const struct publisher *publisher;

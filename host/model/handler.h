@@ -93,6 +93,13 @@ struct handler_deadline {
     struct uuid request_id;
 };
 
+/** A request from saga code to associate or dissociate a value. */
+struct handler_association {
+    const struct declaration_association *declared;
+    struct text value;
+    bool releases;
+};
+
 /** The inputs and results of one call of saga code. */
 struct handler_saga {
     enum handler_saga_function function;
@@ -115,6 +122,8 @@ struct handler_saga {
     struct text message;                /* MESSAGE: JSON, from `arena` */
     struct handler_deadline *deadlines; /* in request order */
     size_t ndeadlines;
+    struct handler_association *associations; /* in request order */
+    size_t nassociations;
 };
 
 /** Whether a deadline caused the call, so that there is no event. */

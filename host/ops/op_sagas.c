@@ -1,12 +1,14 @@
 #include "ops/op_sagas.h"
 
+#include "app/optional_tables.h"
 #include "base/json.h"
 #include "base/json_member.h"
 #include "ops/op_list.h"
 
 #include <inttypes.h>
 
-#define DEADLINES_SHOWN 1000
+#define DEADLINES_SHOWN    1000
+#define ASSOCIATIONS_SHOWN 1000
 
 #define TYPE OP_PARAM_REQUIRED("type", "the saga type")
 #define ID   OP_PARAM_REQUIRED("id", "the id of the saga")
@@ -27,6 +29,9 @@ static const struct op_param list_params[] = {
      .argument = "O",
      .choices = outcomes,
      .doc = "only sagas that ended this way"},
+    {.name = "association",
+     .argument = "NAME=VALUE",
+     .doc = "only the saga with this association; needs the type"},
     OP_PARAMS_SEARCH("the id or state", "started"),
     OP_PARAM_LIMIT,
     OP_PARAM_CURSOR,
@@ -92,11 +97,34 @@ static bool asks_for(const struct op_call *call, const char *state)
     return given != NULL && strcmp(given, state) == 0;
 }
 
+/* Restricts the filter to the saga of the `association` parameter. */
+static enum status filter_by_association(struct op_call *call,
+                                         struct saga_filter *filter,
+                                         struct diag *diag)
+{
+    const char *given = op_text(call, "association");
+    const char *equals = given != NULL ? strchr(given, '=') : NULL;
+
+    if (given == NULL)
+        return STATUS_OK;
+    if (equals == NULL || filter->type == NULL || filter->saga_id != NULL)
+        return diag_set(diag, STATUS_USAGE,
+                        "an association is given as NAME=VALUE, with a saga "
+                        "type and without an id");
+    filter->saga_id = ""; /* No saga has this id. */
+    if (!optional_tables_can_read(call->context.app, TABLE_SAGA_ASSOCIATIONS))
+        return STATUS_OK;
+    return saga_association_store_find(
+        call->env.db, call->env.catalog, filter->type,
+        (struct text){given, (size_t)(equals - given)}, text_of(equals + 1),
+        &call->arena, &filter->saga_id, diag);
+}
+
 static enum status run_list(struct op_call *call, struct diag *diag)
 {
     const char *after[2];
     enum status status = op_cursor_read(call, "ss", after, diag);
-    const struct saga_filter filter = {
+    struct saga_filter filter = {
         .type = op_text(call, "type"),
         .saga_id = op_text(call, "id"),
         .active = asks_for(call, "active"),
@@ -111,6 +139,8 @@ static enum status run_list(struct op_call *call, struct diag *diag)
     struct saga_list *list = op_data(call, sizeof(*list));
     struct buffer *out = &call->json;
 
+    if (status == STATUS_OK)
+        status = filter_by_association(call, &filter, diag);
     if (status == STATUS_OK)
         status = saga_list_read(call->env.db, call->env.catalog, &filter,
                                 (size_t)op_integer(call, "limit"), &call->arena,
@@ -134,6 +164,22 @@ static enum status run_list(struct op_call *call, struct diag *diag)
     return STATUS_OK;
 }
 
+static void write_associations(struct buffer *out,
+                               const struct saga_association_list *list)
+{
+    buffer_append_char(out, '[');
+    for (size_t i = 0; i < list->count; i++) {
+        bool first = true;
+
+        buffer_append_string(out, i > 0 ? ",{" : "{");
+        json_member_text(out, &first, "name", list->items[i].name);
+        json_member_text(out, &first, "value", list->items[i].value);
+        json_member_bool(out, &first, "released", list->items[i].released);
+        buffer_append_char(out, '}');
+    }
+    buffer_append_char(out, ']');
+}
+
 static void write_shown(struct buffer *out, const struct op_saga *shown)
 {
     struct buffer deadlines = BUFFER_EMPTY;
@@ -143,6 +189,8 @@ static void write_shown(struct buffer *out, const struct op_saga *shown)
     write_saga(out, &first, text_of(shown->type), &shown->saga);
     write_progress(out, &first, &shown->listed);
     json_member_raw(out, &first, "data", shown->saga.state);
+    json_write_key(out, &first, "associations");
+    write_associations(out, &shown->associations);
     json_write_key(out, &first, "steps");
     saga_step_operate_json(out, &shown->steps);
     /* {"deadlines": [...], "total": n} */
@@ -186,6 +234,11 @@ static enum status run_show(struct op_call *call, struct diag *diag)
             &(struct saga_filter){.type = filter.type,
                                   .saga_id = filter.saga_id},
             1, &call->arena, &list, diag);
+    if (status == STATUS_OK &&
+        optional_tables_can_read(call->context.app, TABLE_SAGA_ASSOCIATIONS))
+        status = saga_association_store_list(
+            env->db, env->catalog, &shown->saga.id, ASSOCIATIONS_SHOWN,
+            &call->arena, &shown->associations, diag);
     if (list.count > 0)
         shown->listed = list.items[0];
     if (status == STATUS_OK)

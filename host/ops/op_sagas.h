@@ -6,6 +6,7 @@
 #define HOST_OPS_OP_SAGAS_H
 
 #include "consumer/operate/operate_deadlines.h"
+#include "model/saga/saga_association_store.h"
 #include "model/saga/saga_delete.h"
 #include "model/saga/saga_list.h"
 #include "ops/ops.h"
@@ -18,6 +19,7 @@ struct op_saga {
     struct saga_instance saga;
     struct saga_listed listed; /* has the outcome and the pending step */
     struct deadline_list deadlines;
+    struct saga_association_list associations;
     struct saga_steps steps; /* empty unless orchestrated */
 };
 

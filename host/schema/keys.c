@@ -44,6 +44,7 @@ static const char *const NEEDED[TABLE_COUNT][KEYS_MAX] = {
     [TABLE_INBOX_PARTS] = {"letter_id, part_no"},
     [TABLE_JOBS] = {"id"},
     [TABLE_JOB_DETAILS] = {"job_id"},
+    [TABLE_SAGA_ASSOCIATIONS] = {"saga_type, name, value"},
     [TABLE_JOB_UNIQUES] = {"unique_text"},
     [TABLE_OUTBOX_DELAYS] = {"event_id, outbox_route"},
     [TABLE_JOB_LISTENERS] = {"listener"},

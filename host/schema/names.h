@@ -86,6 +86,8 @@
       "messaging")                                                             \
     X(SOURCES, "sources_table", "MOONTIDE_SOURCES", "messaging")               \
     X(SOURCE_GAPS, "source_gaps_table", "MOONTIDE_SOURCE_GAPS", "messaging")   \
+    X(SAGA_ASSOCIATIONS, "saga_associations_table",                            \
+      "MOONTIDE_SAGA_ASSOCIATIONS", "saga")                                    \
     X(ERASURES, "erasures_table", "MOONTIDE_ERASURES", "event-store")          \
     X(ERASED_EVENTS, "erased_events_table", "MOONTIDE_ERASED_EVENTS",          \
       "event-store")                                                           \

@@ -303,6 +303,7 @@ local function build_consumer(d, spec)
   elseif d.kind == "saga" then
     d.starts_now = spec.start ~= nil and check_start(d, spec.start)
     saga.build(d, spec)
+    for _, association in ipairs(d.associations) do association.field = key_fields[association.value] end
   else
     d.fields = {}
     d.reset = take.a_function(d, spec, "reset")

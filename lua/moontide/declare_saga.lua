@@ -8,6 +8,7 @@ if type(native) ~= "table" then
   native = require "moontide.core"
 end
 assert(name)
+local take_associations = require "moontide.declare_associations"
 local steps = require "moontide.declare_steps"
 local take = require "moontide.declare_take"
 
@@ -17,7 +18,9 @@ local UNKNOWN = { "ignore", "dead_letter", "error" }
 
 local RESERVED = "moontide:" -- beginning of the names of the host's own deadlines
 
-local saga = { KEYS = { "id", "starts", "unknown", "initial", "deadlines", "start", "steps", "on_end" } }
+local saga = {
+  KEYS = { "id", "starts", "unknown", "initial", "deadlines", "start", "steps", "on_end", "associations" },
+}
 
 local function take_id(d, spec)
   if spec.key ~= nil then
@@ -91,6 +94,7 @@ function saga.build(d, spec)
   d.unknown = take_unknown(d, spec.unknown)
   d.deadlines, d.deadline_functions = take_deadlines(d, spec.deadlines)
   steps.build(d, spec)
+  take_associations(d, spec)
 end
 
 return saga

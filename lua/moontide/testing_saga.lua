@@ -53,10 +53,38 @@ local function copy_event(event)
   return copy
 end
 
+local function shown(self)
+  return self.id and stored.call(self.host, "sagas.show", { type = self.declaration.name, id = self.id })
+end
+
+local function association_of(self, event_type)
+  for _, association in ipairs(self.declaration.associations) do
+    if require("moontide.declare_take").contains(association.events, event_type) then return association end
+  end
+end
+
+-- Puts the saga's value where the association's moontide.by takes it from, if the event has none.
+local function address_by_association(self, event, association)
+  local field = association.field
+  if field == nil or type(event.payload) ~= "table" or event.payload[field] ~= nil then return end
+  local values = self:associations()[association.name] or {}
+  if #values ~= 1 then
+    error(("the saga has %d values for %s; put %s in the payload of %s"):format(#values, association.name, field,
+      event.type), 5)
+  end
+  event.payload = self.kit.copy(event.payload)
+  event.payload[field] = values[1]
+end
+
 -- Puts the saga's id where moontide.by takes it from, and checks that the event
 -- is for this saga. Another `id` may take it from the stream: an event that names
 -- none is of one that is called as the saga.
 local function address(self, event)
+  local association = association_of(self, event.type)
+  if association then
+    address_by_association(self, event, association)
+    return self.id
+  end
   local field = self.declaration.key_field
   local nameless = field == nil and event.aggregate_id == nil and event.key == nil
   if nameless then event.key = self.id or self.first_id end
@@ -193,8 +221,18 @@ function Saga:duplicate()
   return act(self)
 end
 
-local function shown(self)
-  return self.id and stored.call(self.host, "sagas.show", { type = self.declaration.name, id = self.id })
+--- Returns the values that the saga has not released, as sorted lists by association name.
+function Saga:associations()
+  local names, values = {}, {}
+  for _, association in ipairs(self.declaration.associations) do names[association.stored_as] = association.name end
+  for _, row in ipairs((shown(self) or {}).associations or {}) do
+    local name = names[row.name] or row.name
+    if not row.released then
+      values[name] = values[name] or {}
+      table.insert(values[name], row.value)
+    end
+  end
+  return values
 end
 
 -- By due time, then by name.

@@ -1,6 +1,6 @@
 """The campaign of hosts.py with sagas in the place of projections: each key is a
 saga, and what it has caused is judged, too. Beside them run the sagas of
-races.py."""
+races.py and shipments.py."""
 
 import collections
 import json
@@ -8,6 +8,7 @@ import pathlib
 
 import hosts
 import races
+import shipments
 from campaigns import DRAIN_DEADLINE
 from databases import ROOT, comes_true
 
@@ -17,8 +18,12 @@ class Campaign(hosts.Campaign):
 
     def __init__(self, *arguments):
         super().__init__(*arguments)
-        self.faults.update({"race answers": 6, "delete sagas by hand": 3})
+        self.faults.update({"race answers": 6, "delete sagas by hand": 3, "ship orders": 6})
         self.races = races.Races(self)
+        self.shipments = shipments.Shipments(self.races)
+
+    def ship_orders(self) -> bool:
+        return self.shipments.wave()
 
     def race_answers(self):
         return self.races.once()
@@ -33,7 +38,8 @@ class Campaign(hosts.Campaign):
         """Applied, and no deadline waits: each is due at once."""
         return super().is_drained() and comes_true(
             lambda: self.database.query("SELECT count(*) FROM SAGA_DEADLINES")[0][0] == 0,
-            DRAIN_DEADLINE) and self.races.is_over()
+            DRAIN_DEADLINE) and self.races.is_over() and comes_true(
+                self.shipments.is_over, DRAIN_DEADLINE)
 
     def captured(self, event_type):
         rows = self.database.query(
@@ -67,6 +73,7 @@ class Campaign(hosts.Campaign):
         rule("what deadlines did to sagas and what they caused agree", not wrong,
              str(wrong[:3]))
         self.races.judge(rule)
+        self.shipments.judge(rule)
 
 
 def run(rule, program, folder, database, chance, count):

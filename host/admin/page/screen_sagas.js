@@ -67,6 +67,11 @@ async function detail(type, id, declared) {
         `The saga ${id} is deleted with its steps and deadlines. No compensations run.`)),
     saga.steps.length > 0 && panel("Steps", timeline(saga, declared?.steps ?? [])),
     saga.deadlines.length > 0 && panel("Deadlines", table(saga.deadlines, deadlineList.key, deadlineList.cells)),
+    saga.associations.length > 0 && panel("Associations", table(saga.associations, (a) => `${a.name}=${a.value}`, {
+      "Name": (a) => a.name,
+      "Value": (a) => a.value,
+      "Released": (a) => a.released ? "yes" : "no",
+    })),
     panel("State", json(saga.data)),
   ];
 }

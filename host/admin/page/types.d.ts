@@ -106,7 +106,8 @@ declare namespace Api {
     "deadlines": Page & { deadlines: Deadline[] };
     "events/search": { events: Event[]; next: number; more: boolean };
     "sagas": Page & { sagas: Saga[] };
-    "sagas/{type}/{id}": Saga & { data: unknown; steps: Step[]; deadlines: Deadline[] };
+    "sagas/{type}/{id}": Saga & { data: unknown; steps: Step[]; deadlines: Deadline[];
+      associations: { name: string; value: string; released: boolean }[] };
     "read-models/{projection}": { read_models: ReadModel[]; cursor: string | null };
     "read-models/{projection}/{key}": ReadModel;
     "outbox": Page & { messages: Outgoing[] };

@@ -1,6 +1,7 @@
 #include "consumer/batch/outcome.h"
 
 #include "base/hash.h"
+#include "consumer/batch/alias.h"
 #include "consumer/batch/entries.h"
 
 /* The jitter is deterministic, so that every host computes the same retry
@@ -31,6 +32,8 @@ static enum error_policy decide(struct consumer *c, const struct unit *unit,
     enum error_policy policy = ON_ERROR_HALT;
     struct failure refused;
 
+    if (alias_is_parking(failure))
+        return ON_ERROR_DEAD_LETTER_KEY;
     if (failure->dead_letter)
         return ON_ERROR_DEAD_LETTER;
     if (!c->options.policy.decides)

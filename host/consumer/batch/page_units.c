@@ -1,6 +1,7 @@
 #include "consumer/batch/page_units.h"
 
 #include "base/hash.h"
+#include "consumer/batch/alias.h"
 #include "consumer/batch/entries.h"
 #include "consumer/batch/outcome.h"
 #include "consumer/batch/units.h"
@@ -19,6 +20,31 @@ struct key_sink {
     const struct recorded *recorded;
 };
 
+/* A message with an alias has one unit. A skip or a row at its position belongs
+ * to that unit, even if it has the key of the alias's owner. */
+static void take_alias(const struct key_sink *sink, struct text alias,
+                       int partition)
+{
+    struct consumer *c = sink->consumer;
+    struct unit unit = {.message = sink->message,
+                        .key = arena_copy(&c->arena, alias),
+                        .partition = partition,
+                        .attempt = 1};
+
+    if (sink->lock->skipped &&
+        skips_hold_any(&c->batch.skips, sink->message->position))
+        return;
+    for (size_t i = 0; i < sink->recorded->count; i++) {
+        const struct undelivered_recorded *row = &sink->recorded->rows[i];
+
+        if (row->position == sink->message->position && !row->unresolved) {
+            unit.recorded = row;
+            unit.key = row->key;
+        }
+    }
+    units_add(c, &unit);
+}
+
 static void take_key(void *arg, struct text key)
 {
     const struct key_sink *sink = arg;
@@ -27,6 +53,10 @@ static void take_key(void *arg, struct text key)
 
     if (!poll_has(sink->poll, partition))
         return;
+    if (alias_is_used(c) && applier_is_alias(key)) {
+        take_alias(sink, key, partition);
+        return;
+    }
     if (sink->lock->skipped &&
         skips_hold(&c->batch.skips, sink->message->position, key))
         return;

@@ -1,6 +1,7 @@
 #include "consumer/batch/units.h"
 
 #include "base/memory.h"
+#include "consumer/batch/alias.h"
 #include "consumer/batch/entries.h"
 #include "consumer/core/attempt_slot.h"
 #include "consumer/core/observe.h"
@@ -128,6 +129,73 @@ static enum status begin(struct consumer *c, const struct unit *units,
                     refused.message);
 }
 
+static void unit_applied(struct consumer *c, const struct units_run *run,
+                         size_t unit)
+{
+    alias_note_claims(c, &c->batch.units[unit]);
+    unit_done(c, run, unit);
+}
+
+/* Gives the unit's message a row under its new key. That key may have earlier
+ * rows outside this batch, so the unit cannot run yet. */
+static void unit_moves(struct consumer *c, const struct units_run *run,
+                       size_t unit)
+{
+    struct text key = c->batch.units[unit].key;
+
+    if (undelivered_keys_held(&c->batch.newly, key) == KEY_FREE)
+        undelivered_keys_hold(&c->batch.newly, key, KEY_WAITS);
+    run->moves(c, run->arg, unit);
+}
+
+/* Sets *runs if the applier must be called. Otherwise the unit has reached its
+ * callback. The applier must have loaded a unit that has an alias. */
+static enum status unit_admit(struct consumer *c, const struct units_run *run,
+                              size_t unit, bool *runs, struct diag *diag)
+{
+    struct unit *u = &c->batch.units[unit];
+    const struct text former = u->key;
+    enum alias_owner owner = u->alias.data != NULL ? alias_resolve(c, u)
+                                                   : ALIAS_OWNED;
+    struct failure failure;
+    enum status status = STATUS_OK;
+    bool parks = false;
+
+    *runs = false;
+    if (u->alias.data != NULL && run->moves != NULL &&
+        !text_equal(former, u->key)) {
+        unit_moves(c, run, unit);
+        return STATUS_OK;
+    }
+    if (unit_waits(c, run, unit))
+        return STATUS_OK;
+    *runs = owner == ALIAS_OWNED;
+    if (*runs)
+        return STATUS_OK;
+    status = alias_park(c, u, owner, &parks, &failure, diag);
+    if (status == STATUS_OK && parks)
+        unit_failed(c, run, unit, &failure);
+    else if (status == STATUS_OK)
+        unit_done(c, run, unit);
+    return status;
+}
+
+/* Like unit_admit, for a unit that the applier has not loaded. */
+static enum status unit_admit_alone(struct consumer *c,
+                                    const struct units_run *run, size_t unit,
+                                    bool *runs, struct diag *diag)
+{
+    enum status status;
+
+    if (c->batch.units[unit].alias.data == NULL)
+        return unit_admit(c, run, unit, runs, diag);
+    status = begin(c, &c->batch.units[unit], 1, diag);
+    if (status == STATUS_OK)
+        status = unit_admit(c, run, unit, runs, diag);
+    c->applier.ops->end(c->applier.self);
+    return status;
+}
+
 /* Returns CONFIG if a unit failed because a table that its consumer declares is
  * missing. */
 static enum status table_is_there(const struct consumer *c,
@@ -157,10 +225,12 @@ static enum status run_together(struct consumer *c, const struct units_run *run,
     status = begin(c, c->batch.units, c->batch.nunits, diag);
     for (size_t i = 0; status == STATUS_OK && i < c->batch.nunits; i++) {
         enum apply_verdict verdict = APPLY_DONE;
+        bool runs = false;
 
         if (ends_before(c, i))
             break;
-        if (unit_waits(c, run, i))
+        status = unit_admit(c, run, i, &runs, diag);
+        if (!runs)
             continue;
         status = observe_apply(c, &c->batch.units[i], i, &verdict, &failure,
                                diag);
@@ -173,7 +243,7 @@ static enum status run_together(struct consumer *c, const struct units_run *run,
             if (status == STATUS_OK)
                 unit_failed(c, run, i, &failure);
         } else if (status == STATUS_OK) {
-            unit_done(c, run, i);
+            unit_applied(c, run, i);
         }
     }
     observe_flush(c);
@@ -258,6 +328,7 @@ enum status units_apply(struct consumer *c, const struct units_run *run,
     enum status status = STATUS_OK;
 
     *repeat = false;
+    alias_begin(c, run->moves != NULL);
     if (c->batch.nunits == 0)
         return STATUS_OK;
     if (!run->per_unit && run->refused == NULL)
@@ -265,10 +336,12 @@ enum status units_apply(struct consumer *c, const struct units_run *run,
     for (size_t i = 0; status == STATUS_OK && i < c->batch.nunits; i++) {
         enum apply_verdict verdict;
         struct failure failure;
+        bool runs = false;
 
         if (ends_before(c, i))
             break;
-        if (unit_waits(c, run, i))
+        status = unit_admit_alone(c, run, i, &runs, diag);
+        if (!runs)
             continue;
         if (run->refused != NULL) {
             unit_failed(c, run, i, run->refused);
@@ -278,7 +351,7 @@ enum status units_apply(struct consumer *c, const struct units_run *run,
         if (status == STATUS_OK && verdict == APPLY_FAILED)
             unit_failed(c, run, i, &failure);
         else if (status == STATUS_OK)
-            unit_done(c, run, i);
+            unit_applied(c, run, i);
     }
     return status;
 }

@@ -21,6 +21,9 @@ struct units_run {
                            const struct failure *failure);
     void (*waits)(struct consumer *consumer, void *arg, size_t unit,
                   enum key_hold hold);
+    /* Only for units of undelivered rows. Called instead of the others if the
+     * unit's alias now resolves to another key than that of its row. */
+    void (*moves)(struct consumer *consumer, void *arg, size_t unit);
     /* Called after the handlers and before the applier queues its writes. Those
      * writes may therefore override the statements that this callback queues.
      * The batch may still be repeated. */

@@ -32,6 +32,25 @@ struct unit {
     /* The deadline to fire, or NULL for a message of the topic. For a deadline,
      * `message` is the deadline's and `key` is the saga's id. */
     const struct deadline *deadline;
+    /* The alias that determines `key` (consumer/batch/alias.h), if any. */
+    struct text alias;
+};
+
+#define APPLIER_ALIAS_PREFIX "association:"
+
+/** Whether a key of an applier with `resolve` is an alias. */
+static inline bool applier_is_alias(struct text key)
+{
+    const size_t length = sizeof(APPLIER_ALIAS_PREFIX) - 1;
+
+    return key.len >= length &&
+           memcmp(key.data, APPLIER_ALIAS_PREFIX, length) == 0;
+}
+
+enum alias_owner {
+    ALIAS_OWNED,
+    ALIAS_AWAITED, /* no owner yet; the message waits for one */
+    ALIAS_IGNORED, /* no owner; the message needs none */
 };
 
 enum apply_verdict {
@@ -94,6 +113,15 @@ struct applier_ops {
      * rows of older epochs count as absent. */
     enum status (*begin)(void *self, struct db *db, const struct unit *units,
                          size_t count, int64_t replay_epoch, struct diag *diag);
+    /** Optional, after begin. Sets *key if the unit's alias has an owner now.
+     * The key's bytes live until the next begin. */
+    enum alias_owner (*resolve)(void *self, const struct unit *unit,
+                                struct text *key);
+    /** Required with `resolve`. Iterates from *at = 0 over the aliases whose
+     * owner the last applied unit changed. *since is the first position whose
+     * messages belong to the unit's key. */
+    bool (*next_claim)(void *self, size_t *at, struct text *alias,
+                       int64_t *since);
     /** Applies units[index]. A status other than OK is a database error. */
     enum status (*apply)(void *self, struct db *db, size_t index,
                          enum apply_verdict *verdict, struct failure *failure,

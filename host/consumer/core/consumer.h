@@ -170,6 +170,13 @@ struct consumer_replay {
     struct buffer swept; /* last key that the final deletion has examined */
 };
 
+/** The aliases of the current batch. Written by alias.c. */
+struct consumer_aliases {
+    struct alias_claim *claims; /* those that may have parked messages */
+    size_t nclaims;
+    int64_t blocker; /* first undelivered position; -1: not read yet */
+};
+
 /** The current batch, whose memory is reused. Written by consumer/batch, and by
  * page.c, retry.c and fire.c. */
 struct consumer_batch {
@@ -191,7 +198,8 @@ struct consumer_batch {
     size_t nskipping, skipping_capacity;
     struct skips skips;            /* stored skips within the page */
     struct undelivered_keys newly; /* keys that this batch blocks */
-    bool met_recorded;             /* some message already had a row */
+    struct consumer_aliases aliases;
+    bool met_recorded; /* some message already had a row */
     /* Failure of the handler whose statement ended the transaction, or NULL. */
     const struct failure *ended;
 };

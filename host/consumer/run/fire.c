@@ -1,5 +1,6 @@
 #include "consumer/run/fire.h"
 
+#include "consumer/batch/alias.h"
 #include "consumer/batch/entries.h"
 #include "consumer/batch/outcome.h"
 #include "consumer/batch/transaction.h"
@@ -417,7 +418,7 @@ static enum status run_units(struct consumer *c, struct batch *batch,
     if (status == STATUS_OK)
         status = checkpoint_still(env->db, env->catalog, c->row.id,
                                   c->row.epoch, c->topic_on, diag);
-    return status;
+    return status == STATUS_OK ? alias_record(c, diag) : status;
 }
 
 static size_t limit_of(const struct consumer *c)

@@ -1,6 +1,7 @@
 #include "consumer/run/page.h"
 
 #include "base/memory.h"
+#include "consumer/batch/alias.h"
 #include "consumer/batch/blocked.h"
 #include "consumer/batch/entries.h"
 #include "consumer/batch/outcome.h"
@@ -180,6 +181,8 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
                                   c->row.epoch, c->topic_on, diag);
     if (status == STATUS_OK)
         status = entries_record(c, false, diag);
+    if (status == STATUS_OK)
+        status = alias_record(c, diag);
     if (status == STATUS_OK)
         status = late_note_holes(c, poll, *through, diag);
     if (status == STATUS_OK)

@@ -1,6 +1,7 @@
 #include "consumer/run/retry.h"
 
 #include "base/hash.h"
+#include "consumer/batch/alias.h"
 #include "consumer/batch/entries.h"
 #include "consumer/batch/keyless.h"
 #include "consumer/batch/outcome.h"
@@ -143,6 +144,17 @@ static void unit_waits(struct consumer *c, void *arg, size_t unit,
     entries_add_waiting(c, u, hold);
     attempt->apart = true;
     attempt->done++;
+}
+
+static void unit_moves(struct consumer *c, void *arg, size_t unit)
+{
+    const struct unit *u = &c->batch.units[unit];
+    struct batch *batch = arg;
+
+    entries_add_waiting(c, u, KEY_WAITS);
+    batch->attempts[u->origin].apart = true;
+    batch->attempts[u->origin].done++;
+    batch->behind = true;
 }
 
 /* Whether an earlier unit of the batch has this key. A row that cannot be
@@ -349,7 +361,7 @@ static enum status settle_rows(struct consumer *c, struct batch *batch,
                                   c->row.epoch, c->topic_on, diag);
     if (status == STATUS_OK)
         status = entries_record(c, halt, diag);
-    return status;
+    return status == STATUS_OK ? alias_record(c, diag) : status;
 }
 
 /* Moves all rows of the first row's message to the front, and returns their
@@ -401,6 +413,7 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
         .done = unit_done,
         .fails = unit_fails,
         .waits = unit_waits,
+        .moves = unit_moves,
         .arg = batch,
     };
     const struct consumer_env *env = c->env;
@@ -418,6 +431,8 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
     arena_reset(&c->arena);
     undelivered_keys_clear(&c->batch.newly);
     status = deadline_clock(env->db, env->clock, &now, diag);
+    if (status == STATUS_OK)
+        status = alias_release(c, diag);
     if (status == STATUS_OK)
         status = undelivered_due(env->db, env->catalog, c->row.id, c->source,
                                  &c->leases, now, limit, env->batch_bytes,

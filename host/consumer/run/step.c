@@ -1,5 +1,6 @@
 #include "consumer/run/step.h"
 
+#include "consumer/batch/alias.h"
 #include "consumer/batch/blocked.h"
 #include "consumer/batch/pending_commit.h"
 #include "consumer/core/declared.h"
@@ -184,6 +185,14 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
     return blocked_left(c) > 0 ? STATUS_OK : next_page(c, mark, worked, diag);
 }
 
+/* An alias can lead to any partition, so its consumer waits while a handover
+ * leaves some partitions with another process. */
+static bool has_leases(const struct consumer *c)
+{
+    return c->leases.count > 0 &&
+           (!alias_is_used(c) || leases_hold_all(&c->leases));
+}
+
 enum status step_consumer(struct consumer *c,
                           const struct high_water_mark *mark, bool *worked,
                           struct diag *diag)
@@ -191,7 +200,7 @@ enum status step_consumer(struct consumer *c,
     enum status status = STATUS_OK;
 
     *worked = false;
-    if (consumer_runs(c) && c->leases.count > 0)
+    if (consumer_runs(c) && has_leases(c))
         status = step(c, mark, worked, diag);
     else
         applier_drop_cache(&c->applier);

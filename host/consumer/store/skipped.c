@@ -186,6 +186,9 @@ enum status skips_forget(struct db *db, const struct catalog *catalog,
                     DB_ANY_ROWS, -1, diag);
 }
 
+/* Marks a position that has any skip. No real key contains a NUL. */
+#define SOME_KEY TEXT_LITERAL("\0")
+
 enum status skips_read(struct db *db, const struct catalog *catalog,
                        const char *consumer_id, const char *source,
                        int64_t after, int64_t upto, struct skips *skips,
@@ -209,6 +212,9 @@ enum status skips_read(struct db *db, const struct catalog *catalog,
 
         map_put(&skips->entries,
                 entry_key(&skips->arena, db_get_int64(rows, 0), key), 1,
+                &added);
+        map_put(&skips->entries,
+                entry_key(&skips->arena, db_get_int64(rows, 0), SOME_KEY), 1,
                 &added);
     }
     db_rows_close(rows);
@@ -241,4 +247,9 @@ void skips_free(struct skips *skips)
 {
     map_free(&skips->entries);
     arena_free(&skips->arena);
+}
+
+bool skips_hold_any(const struct skips *skips, int64_t position)
+{
+    return skips_hold(skips, position, SOME_KEY);
 }

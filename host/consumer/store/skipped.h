@@ -60,6 +60,8 @@ enum status skips_read(struct db *db, const struct catalog *catalog,
 /** Whether the message at `position` is skipped for `key`. If key.data is NULL,
  * whether it is skipped for all its keys. */
 bool skips_hold(const struct skips *skips, int64_t position, struct text key);
+/** Whether the message at `position` is skipped for any of its keys. */
+bool skips_hold_any(const struct skips *skips, int64_t position);
 void skips_clear(struct skips *skips);
 void skips_free(struct skips *skips);
 

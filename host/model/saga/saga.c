@@ -3,6 +3,7 @@
 #include "base/memory.h"
 #include "consumer/store/deadline.h"
 #include "model/handler_unit.h"
+#include "model/saga/saga_association_store.h"
 #include "model/saga/saga_declared.h"
 #include "model/saga/saga_flow.h"
 #include "model/saga/saga_request.h"
@@ -10,10 +11,8 @@
 
 struct saga {
     struct saga_batch batch;
-    /* the current page */
-    const struct unit *units;
-    size_t *unit_slot; /* slot of each unit */
-    size_t unit_capacity;
+    struct applier_ops ops;
+    const struct unit *units; /* of the current batch */
 };
 
 static const struct declaration *declaration_of(const struct saga *s)
@@ -28,6 +27,9 @@ static enum status saga_fits(void *self, struct db *db, struct diag *diag)
                                           s->batch.options.names,
                                           declaration_of(s)->name, diag);
 
+    if (status == STATUS_OK)
+        status = saga_association_store_check(db, s->batch.options.catalog,
+                                              declaration_of(s), diag);
     if (status != STATUS_OK)
         return status;
     return saga_declared_check(db, s->batch.options.catalog, declaration_of(s),
@@ -43,18 +45,32 @@ static enum status saga_begin(void *self, struct db *db,
 
     (void)replay_epoch; /* sagas are not rebuilt */
     s->units = units;
-    if (count > s->unit_capacity) {
-        s->unit_capacity = count;
-        s->unit_slot = mem_grow(s->unit_slot, count, sizeof(*s->unit_slot));
-    }
     saga_batch_begin(&s->batch);
     for (size_t i = 0; i < count; i++)
-        s->unit_slot[i] = saga_batch_add(&s->batch, units[i].key,
-                                         units[i].partition);
-    status = saga_batch_load(&s->batch, db, diag);
+        if (units[i].alias.data == NULL)
+            (void)saga_batch_add(&s->batch, units[i].key);
+    status = saga_association_load(&s->batch, db, units, count, diag);
+    if (status == STATUS_OK)
+        status = saga_batch_load(&s->batch, db, diag);
     if (status != STATUS_OK)
         return status;
     return saga_request_load(&s->batch, db, units, count, diag);
+}
+
+static enum alias_owner saga_resolve(void *self, const struct unit *unit,
+                                     struct text *key)
+{
+    struct saga *s = self;
+
+    return saga_association_resolve(&s->batch, unit, key);
+}
+
+static bool saga_next_claim(void *self, size_t *at, struct text *alias,
+                            int64_t *since)
+{
+    const struct saga *s = self;
+
+    return saga_association_next_claim(&s->batch, at, alias, since);
 }
 
 /* --- one event --------------------------------------------------------------
@@ -201,8 +217,10 @@ static enum status saga_apply(void *self, struct db *db, size_t unit,
                               struct failure *failure, struct diag *diag)
 {
     struct saga *s = self;
+    size_t slot = saga_batch_add(&s->batch, s->units[unit].key);
 
-    return saga_batch_run(&s->batch, db, s->unit_slot[unit],
+    s->batch.slots[slot].partition = s->units[unit].partition;
+    return saga_batch_run(&s->batch, db, slot,
                           s->units[unit].deadline != NULL ? work_deadline
                                                           : work_event,
                           (void *)&s->units[unit], verdict, failure, diag);
@@ -280,6 +298,11 @@ struct saga *saga_new(const struct saga_batch_options *options)
     struct saga *s = mem_alloc(sizeof(*s));
 
     saga_batch_init(&s->batch, options);
+    s->ops = saga_ops;
+    if (options->declaration->nassociations > 0) {
+        s->ops.resolve = saga_resolve;
+        s->ops.next_claim = saga_next_claim;
+    }
     return s;
 }
 
@@ -288,11 +311,10 @@ void saga_free(struct saga *s)
     if (s == NULL)
         return;
     saga_batch_free(&s->batch);
-    mem_free(s->unit_slot);
     mem_free(s);
 }
 
 struct applier saga_applier(struct saga *s)
 {
-    return (struct applier){.ops = &saga_ops, .self = s};
+    return (struct applier){.ops = &s->ops, .self = s};
 }

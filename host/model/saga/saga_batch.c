@@ -36,6 +36,7 @@ void saga_batch_free(struct saga_batch *b)
     handler_sql_free(b->sql.sql);
     map_free(&b->ids);
     map_free(&b->request_ids);
+    map_free(&b->associations.aliases);
     mem_free(b->slots);
     arena_free(&b->arena);
     buffer_free(&b->json);
@@ -54,7 +55,7 @@ void saga_batch_begin(struct saga_batch *b)
     handler_sql_batch_begin(b->sql.sql, true);
 }
 
-size_t saga_batch_add(struct saga_batch *b, struct text saga_id, int partition)
+size_t saga_batch_add(struct saga_batch *b, struct text saga_id)
 {
     bool added;
     int64_t slot = map_put(&b->ids, saga_id, (int64_t)b->nslots, &added);
@@ -65,10 +66,7 @@ size_t saga_batch_add(struct saga_batch *b, struct text saga_id, int partition)
         b->slots_capacity = b->slots_capacity == 0 ? 512 : 2 * b->nslots;
         b->slots = mem_grow(b->slots, b->slots_capacity, sizeof(*b->slots));
     }
-    b->slots[b->nslots] = (struct saga_slot){
-        .row = {.saga_id = saga_id},
-        .partition = partition,
-    };
+    b->slots[b->nslots] = (struct saga_slot){.row = {.saga_id = saga_id}};
     return b->nslots++;
 }
 
@@ -212,6 +210,9 @@ enum status saga_batch_call(struct saga_batch *b, size_t slot,
         saga_batch_begin_instance(b, slot);
     s->held = s->dirty = true;
     s->state = arena_copy(&b->arena, buffer_text(&b->json));
+    status = saga_association_change(b, call, saga, failure, diag);
+    if (status != STATUS_OK)
+        return status;
     s->completed |= saga->completed;
     return change_deadlines(b, s, saga, failure, diag);
 }
@@ -248,11 +249,13 @@ enum status saga_batch_run(struct saga_batch *b, struct db *db, size_t slot,
     effects_call_begin(b->effects);
     effects_set_source(b->effects, b->options.declaration->name);
     saga_deadlines_call_begin(b->deadlines);
+    saga_association_unit_begin(b);
     status = sql_unit_run(&b->sql, db, run_work, &run, verdict, failure, diag);
     if (status == STATUS_OK && *verdict == APPLY_DONE)
         return STATUS_OK;
     effects_call_undo(b->effects);
     saga_deadlines_call_undo(b->deadlines);
+    saga_association_undo(b);
     b->slots[slot] = before;
     /* the script's copy of the state is undefined */
     b->slots[slot].held = false;
@@ -310,6 +313,8 @@ enum status saga_batch_finish(struct saga_batch *b, struct db *db,
 
     if (status == STATUS_OK)
         status = save(b, db, diag);
+    if (status == STATUS_OK)
+        status = saga_association_save(b, db, TAG_OWN, diag);
     if (status == STATUS_OK)
         status = saga_flow_save(b, db, TAG_OWN, diag);
     if (status == STATUS_OK)

@@ -16,6 +16,7 @@
 #include "consumer/core/applier.h"
 #include "model/effect/effects.h"
 #include "model/handler.h"
+#include "model/saga/saga_association.h"
 #include "model/saga/saga_deadline.h"
 #include "model/saga/saga_instance.h"
 #include "model/saga/saga_step_store.h"
@@ -37,7 +38,7 @@ struct saga_batch_options {
 /** One saga of the transaction. Its index in the list is its slot number. */
 struct saga_slot {
     struct saga_instance row; /* as stored, or as it will be inserted */
-    int partition;            /* partition of the saga id */
+    int partition;            /* of the saga id; set before a unit runs */
     /* state after the units run so far */
     bool present; /* there is an instance */
     bool completed;
@@ -62,6 +63,7 @@ struct saga_batch {
     struct saga_slot *slots;
     size_t nslots, slots_capacity;
     struct buffer json;
+    struct saga_associations associations;
     struct map request_ids;        /* command id -> place in `requests` */
     struct saga_request *requests; /* model/saga/saga_request.c */
 };
@@ -76,8 +78,7 @@ void saga_batch_begin(struct saga_batch *batch);
  * Returns the slot for a saga id. The id's bytes must live until the batch
  * ends.
  */
-size_t saga_batch_add(struct saga_batch *batch, struct text saga_id,
-                      int partition);
+size_t saga_batch_add(struct saga_batch *batch, struct text saga_id);
 enum status saga_batch_load(struct saga_batch *batch, struct db *db,
                             struct diag *diag) MUST_CHECK;
 

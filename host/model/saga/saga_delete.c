@@ -1,6 +1,7 @@
 #include "model/saga/saga_delete.h"
 
 #include "consumer/operate/operate_deadlines.h"
+#include "model/saga/saga_association_store.h"
 #include "model/saga/saga_deadline.h"
 #include "model/saga/saga_step_store.h"
 #include "sql_statements.h"
@@ -40,12 +41,15 @@ static enum status delete_deadlines(struct db *db,
     return status;
 }
 
-static enum status delete_steps(struct db *db, const struct catalog *catalog,
+/* Deletes the rows that refer to the instances by id. */
+static enum status delete_parts(struct db *db, const struct catalog *catalog,
+                                const struct names *names,
                                 const struct saga_deleted *rows, size_t count,
                                 struct arena *arena, struct diag *diag)
 {
     struct text *ids = arena_alloc(arena, count * sizeof(*ids));
     struct db_value instances;
+    enum status status;
 
     for (size_t i = 0; i < count; i++) {
         char id[UUID_TEXT_LEN + 1];
@@ -54,6 +58,10 @@ static enum status delete_steps(struct db *db, const struct catalog *catalog,
         ids[i] = arena_copy(arena, text_of(id));
     }
     instances = db_texts(ids, count);
+    status = saga_association_store_delete(db, catalog, names, &instances,
+                                           diag);
+    if (status != STATUS_OK)
+        return status;
     return db_execute(db, catalog_sql(catalog, SQL_SAGA_STEPS_DELETE),
                       &instances, 1, NULL, diag);
 }
@@ -82,15 +90,15 @@ static enum status delete_instances(struct db *db, const char *name,
 }
 
 enum status saga_delete_rows(struct db *db, const struct catalog *catalog,
-                             const char *table, const struct saga_deleted *rows,
-                             size_t count, struct arena *arena,
-                             struct diag *diag)
+                             const struct names *names, const char *table,
+                             const struct saga_deleted *rows, size_t count,
+                             struct arena *arena, struct diag *diag)
 {
     enum status status = delete_deadlines(db, catalog, rows, count, arena,
                                           diag);
 
     if (status == STATUS_OK)
-        status = delete_steps(db, catalog, rows, count, arena, diag);
+        status = delete_parts(db, catalog, names, rows, count, arena, diag);
     if (status == STATUS_OK)
         status = delete_instances(db, table, rows, count, arena, diag);
     return status;
@@ -196,7 +204,7 @@ static enum status delete_one(const struct operate_env *env,
         status = operate_deadlines_count(env, &filter, &deletion->deadlines,
                                          diag);
     if (status == STATUS_OK)
-        status = saga_delete_rows(env->db, env->catalog,
+        status = saga_delete_rows(env->db, env->catalog, names,
                                   names_saga_table(names, found.row.saga_type),
                                   &found.row, 1, arena, diag);
     return status == STATUS_OK ? db_commit(env->db, NULL, diag) : status;

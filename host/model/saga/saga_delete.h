@@ -24,9 +24,9 @@ struct saga_deleted {
  * row has changed since it was read.
  */
 enum status saga_delete_rows(struct db *db, const struct catalog *catalog,
-                             const char *table, const struct saga_deleted *rows,
-                             size_t count, struct arena *arena,
-                             struct diag *diag) MUST_CHECK;
+                             const struct names *names, const char *table,
+                             const struct saga_deleted *rows, size_t count,
+                             struct arena *arena, struct diag *diag) MUST_CHECK;
 
 /** The result of deleting one saga. */
 struct saga_deletion {

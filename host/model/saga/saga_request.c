@@ -72,8 +72,10 @@ enum status saga_request_stage(struct saga_batch *batch,
 }
 
 /* Finds the request that the unit's message replies to, among those of the
- * unit's saga. TEXT_NONE if there is none. */
-static struct text request_of(struct saga_batch *batch, const struct unit *unit)
+ * unit's saga. TEXT_NONE if there is none. If `any_saga` is set, the request
+ * may belong to any saga. */
+static struct text request_of(struct saga_batch *batch, const struct unit *unit,
+                              bool any_saga)
 {
     char text[UUID_TEXT_LEN + 1];
     struct uuid id, sealed;
@@ -84,7 +86,7 @@ static struct text request_of(struct saga_batch *batch, const struct unit *unit)
                     &id))
         return TEXT_NONE;
     sealed = seal(batch, unit->key, id);
-    if (!uuid_equal(&id, &sealed))
+    if (!any_saga && !uuid_equal(&id, &sealed))
         return TEXT_NONE;
     uuid_format(&id, text);
     return arena_copy(&batch->arena, text_of(text));
@@ -116,7 +118,9 @@ enum status saga_request_load(struct saga_batch *batch, struct db *db,
 
     map_clear(&batch->request_ids);
     for (size_t i = 0; i < count; i++) {
-        struct text id = request_of(batch, &units[i]);
+        /* The saga of a unit with an alias is not known yet. */
+        struct text id = request_of(batch, &units[i],
+                                    units[i].alias.data != NULL);
         bool added = false;
 
         if (id.data != NULL)
@@ -139,8 +143,9 @@ bool saga_request_admit(struct saga_batch *batch, size_t slot,
     const struct saga_slot *s = &batch->slots[slot];
     const struct saga_deadline_of of = {s->row.saga_id, s->row.id,
                                         s->partition};
-    struct text id = batch->request_ids.count > 0 ? request_of(batch, unit)
-                                                  : TEXT_NONE;
+    struct text id = batch->request_ids.count > 0
+                         ? request_of(batch, unit, false)
+                         : TEXT_NONE;
     const struct saga_request *request;
 
     if (id.data == NULL)

@@ -23,8 +23,9 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
 }
 
 static enum status delete_from(struct db *db, const struct catalog *catalog,
-                               const char *table, int64_t before_us,
-                               size_t limit, size_t *count, struct diag *diag)
+                               const struct names *names, const char *table,
+                               int64_t before_us, size_t limit, size_t *count,
+                               struct diag *diag)
 {
     const struct db_value params[] = {db_timestamp(before_us),
                                       db_integer((int64_t)limit)};
@@ -35,8 +36,8 @@ static enum status delete_from(struct db *db, const struct catalog *catalog,
     status = db_rows_each(db, catalog_sql(catalog, SQL_SAGA_INSTANCES_EXPIRED),
                           params, 2, take_row, &batch, diag);
     if (status == STATUS_OK && batch.count > 0)
-        status = saga_delete_rows(db, catalog, table, batch.rows, batch.count,
-                                  &batch.arena, diag);
+        status = saga_delete_rows(db, catalog, names, table, batch.rows,
+                                  batch.count, &batch.arena, diag);
     *count += batch.count;
     arena_free(&batch.arena);
     return status;
@@ -50,15 +51,15 @@ enum status saga_retention_delete(struct db *db, const struct catalog *catalog,
     enum status status;
 
     *count = 0;
-    status = delete_from(db, catalog, names->table[TABLE_SAGA_INSTANCES],
+    status = delete_from(db, catalog, names, names->table[TABLE_SAGA_INSTANCES],
                          before_us, limit, count, diag);
     for (size_t i = 0;
          status == STATUS_OK && *count < limit && i < names->nsagas; i++) {
         const struct saga_table *own = &names->sagas[i];
 
-        status = delete_from(db,
-                             catalog_variant(catalog, text_of(own->saga_type)),
-                             own->name, before_us, limit - *count, count, diag);
+        status = delete_from(
+            db, catalog_variant(catalog, text_of(own->saga_type)), names,
+            own->name, before_us, limit - *count, count, diag);
     }
     return status;
 }

@@ -9,6 +9,7 @@
 #include "consumer/core/declared.h"
 #include "consumer/operate/table_readers.h"
 #include "db/traits.h"
+#include "model/saga/saga_association_store.h"
 #include "model/saga/saga_declared.h"
 #include "ops/status/status_declaration.h"
 #include "run/host/host_parts.h"
@@ -153,6 +154,9 @@ static enum status check_sagas(struct application *app,
         if (status == STATUS_OK && former != NULL)
             status = saga_declared_deadlines(app->db, app->catalog, former,
                                              &list[i], diag);
+        if (status == STATUS_OK && former != NULL && former->nassociations > 0)
+            status = saga_association_store_check(app->db, app->catalog,
+                                                  &list[i], diag);
     }
     db_rollback(app->db);
     buffer_free(&missing);

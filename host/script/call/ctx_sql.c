@@ -366,7 +366,7 @@ static bool is_statement_fault(enum status status)
  * undo. */
 struct asked {
     struct effects_mark effects;
-    size_t ndeadlines;
+    size_t ndeadlines, nassociations;
     bool completed;
 };
 
@@ -378,6 +378,7 @@ static struct asked asked_so_far(const struct handler_code *code)
         asked.effects = effects_mark(code->call->effects);
     if (code->saga != NULL) {
         asked.ndeadlines = code->saga->ndeadlines;
+        asked.nassociations = code->saga->nassociations;
         asked.completed = code->saga->completed;
     }
     return asked;
@@ -389,6 +390,7 @@ static void back_to(const struct handler_code *code, const struct asked *asked)
         effects_undo_to(code->call->effects, asked->effects);
     if (code->saga != NULL) {
         code->saga->ndeadlines = asked->ndeadlines;
+        code->saga->nassociations = asked->nassociations;
         code->saga->completed = asked->completed;
     }
 }

@@ -1,49 +1,14 @@
 #include "script/call/handler_keys.h"
 
 #include "base/json.h"
+#include "consumer/core/applier.h"
+#include "script/call/association_call.h"
 #include "script/call/event.h"
 #include "script/call/handler_parts.h"
-#include "script/value/int64.h"
 #include "script/value/json_codec.h"
-#include "script/value/value.h"
-
-#include <stdio.h>
+#include "script/value/key_value.h"
 
 #define KEYS_FEW 8 /* up to this many keys are compared pairwise */
-
-/* Converts the value at `index` to a key string. Returns NULL, or a description
- * of the invalid value. */
-static const char *make_key(lua_State *L, int index)
-{
-    char digits[32];
-    struct text key;
-    int64_t integer;
-
-    switch (lua_type(L, index)) {
-    case LUA_TNUMBER:
-    case INT64_CDATA:
-        if (int64_read(L, index, &integer) != INT64_VALUE)
-            return "a number that is not an exact integer";
-        snprintf(digits, sizeof(digits), "%lld", (long long)integer);
-        lua_pushstring(L, digits);
-        lua_replace(L, index);
-        return NULL;
-    case LUA_TSTRING:
-        break;
-    default:
-        return value_type_name(L, index);
-    }
-    key.data = lua_tolstring(L, index, &key.len);
-    if (key.len == 0)
-        return "an empty string";
-    if (memchr(key.data, '\0', key.len) != NULL)
-        return "a string with a NUL";
-    if (!text_utf8_valid(key))
-        return "a string that is not valid UTF-8";
-    if (text_utf8_length(key) > MESSAGE_KEY_MAX)
-        return "a string of more than 255 characters";
-    return NULL;
-}
 
 static bool is_repeated(lua_State *L, int first, int index)
 {
@@ -125,6 +90,8 @@ static void push_keys(lua_State *L, struct handler_job *job)
     int first = lua_gettop(L) + 1;
     char where[LIMITS_TEXT_SIZE];
 
+    if (association_call_push_alias(L, job))
+        return;
     lua_rawgeti(L, LUA_REGISTRYINDEX, handler_run_code(job)->key);
     if (job->retraction) {
         /* Only the unchanged previous message gives the keys that it had. */
@@ -140,8 +107,10 @@ static void push_keys(lua_State *L, struct handler_job *job)
     job->has_member = lua_gettop(L) >= first;
     spread_lists(L, first);
     for (int i = first; i <= lua_gettop(L); i++) {
-        const char *wrong = lua_isnil(L, i) ? NULL : make_key(L, i);
+        const char *wrong = lua_isnil(L, i) ? NULL : key_value_make(L, i);
 
+        if (wrong == NULL && association_call_is_alias(L, job, i))
+            wrong = "text with the reserved prefix " APPLIER_ALIAS_PREFIX;
         if (wrong == NULL)
             continue;
         lua_rawgeti(L, LUA_REGISTRYINDEX, handler_run_code(job)->key);
@@ -171,7 +140,9 @@ bool handler_keys_match(lua_State *L, struct handler_job *job)
         if (lua_isnil(L, i))
             continue;
         key.data = lua_tolstring(L, i, &key.len);
-        match = text_equal(key, job->call->key);
+        /* A message with an alias has no other key. */
+        match = text_equal(key, job->call->key) ||
+                association_call_is_alias(L, job, i);
     }
     lua_settop(L, top);
     return match;
@@ -217,6 +188,8 @@ int handler_keys_enter(lua_State *L)
     if (job->failed)
         return 0;
     drop_repeated(L, first);
+    if (!association_call_check_alone(L, job, first))
+        return 0;
     for (int i = first; i <= lua_gettop(L); i++) {
         struct text key;
 
@@ -252,6 +225,7 @@ static bool find_key(const struct handler_code *code,
                      struct text *key)
 {
     if (field.data == NULL || call->declaration->retracts ||
+        call->declaration->nassociations > 0 ||
         !is_read_as_stored(code, call) ||
         !json_find_scalar(call->message->payload, field, key))
         return false;

@@ -1,6 +1,7 @@
 #include "script/call/saga_call.h"
 
 #include "base/clock.h"
+#include "script/call/association_call.h"
 #include "script/call/ctx.h"
 #include "script/call/ctx_effect.h"
 #include "script/call/handler_parts.h"
@@ -12,8 +13,9 @@
 
 #include <math.h>
 
-static const char *const NAMES[] = {"id",       "state",   "deadline", "cancel",
-                                    "complete", "history", "request",  NULL};
+static const char *const NAMES[] = {
+    "id",      "state",   "deadline",  "cancel",     "complete",
+    "history", "request", "associate", "dissociate", NULL};
 
 /* Upvalues of saga_index. The saga's methods have only UP_CODE. */
 enum { UP_CODE = 1, UP_METHODS };
@@ -293,6 +295,18 @@ static int saga_cancel(lua_State *L)
     return 0;
 }
 
+/* saga:associate(name, value) */
+static int saga_associate(lua_State *L)
+{
+    return association_call_request(check_saga(L, "associate"), L, false);
+}
+
+/* saga:dissociate(name, value) */
+static int saga_dissociate(lua_State *L)
+{
+    return association_call_request(check_saga(L, "dissociate"), L, true);
+}
+
 void saga_call_register(struct handler_code *code, lua_State *L)
 {
     static const luaL_Reg methods[] = {
@@ -300,6 +314,8 @@ void saga_call_register(struct handler_code *code, lua_State *L)
         {"cancel", saga_cancel},
         {"request", saga_request},
         {"complete", saga_complete},
+        {"associate", saga_associate},
+        {"dissociate", saga_dissociate},
         {NULL, NULL},
     };
 
@@ -547,6 +563,8 @@ enum status saga_call_run(void *self, const struct handler_call *call,
     saga->completed = false;
     saga->deadlines = NULL;
     saga->ndeadlines = 0;
+    saga->associations = NULL;
+    saga->nassociations = 0;
     if (saga->function == HANDLER_SAGA_EVENT &&
         handler_run_fails_as_asked(self, call, failure))
         return STATUS_FAILED;

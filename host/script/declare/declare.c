@@ -2,6 +2,7 @@
 
 #include "schema/names.h"
 #include "schema/query_table.h"
+#include "script/declare/declare_associations.h"
 #include "script/declare/declare_build.h"
 #include "script/declare/declare_event_type.h"
 #include "script/declare/declare_outbox.h"
@@ -257,6 +258,7 @@ static void take_saga(const struct declare_build *b)
     }
     lua_pop(b->L, 1);
     declare_steps(b);
+    declare_associations(b);
 }
 
 static const struct declaration_field *

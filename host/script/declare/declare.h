@@ -36,6 +36,8 @@ struct declare_code {
     int on_failed;  /* LUA_NOREF: none */
     int query;      /* of a decision */
     int on_end;     /* LUA_NOREF: none */
+
+    int *associations; /* the `value` of each association */
 };
 
 /**

@@ -307,6 +307,16 @@ function Saga:deadline(name, when, payload) end
 ---@param name string
 function Saga:cancel(name) end
 
+--- Lets later events with this value reach the saga. The call fails if another active saga has the value.
+---@param name string a key of the saga's `associations`
+---@param value string | integer
+function Saga:associate(name, value) end
+
+--- Releases a value, if the saga has it.
+---@param name string
+---@param value string | integer
+function Saga:dissociate(name, value) end
+
 ---@class moontide.RequestOptions
 ---@field timeout number | string
 ---@field reply_to? string the name or destination of one of the receiver's publishers
@@ -372,7 +382,15 @@ function Saga:complete() end
 ---@field pivot? boolean nothing is undone once it has succeeded
 ---@field retriable? boolean after the pivot: sent until it succeeds
 
+--- A second id by which events find a saga.
+---@class moontide.Association
+---@field value fun(event: moontide.Event): moontide.Key
+---@field events string[] types that use this association instead of `id`
+---@field unknown? "wait" | "ignore" the policy for a value that no saga has; default "wait"
+---@field stored_as? string the first name of a renamed association
+
 ---@class moontide.SagaSpec
+---@field associations? table<string, moontide.Association>
 ---@field id fun(event: moontide.Event): moontide.Key, ... selects the saga for an event
 ---@field starts string[] types that start a saga
 ---@field on? table<string, moontide.SagaHandler> required without steps

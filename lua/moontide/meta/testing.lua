@@ -455,6 +455,10 @@ function Saga:emitted(event_type) end
 ---@return table?
 function Saga:state() end
 
+--- Returns the values that the saga has not released, as sorted lists by association name.
+---@return table<string, string[]>
+function Saga:associations() end
+
 ---@return boolean
 function Saga:ended() end
 

@@ -1,0 +1,133 @@
+#include "model/saga/saga_association_store.h"
+
+#include "schema/schema.h"
+#include "sql_statements.h"
+
+static enum status refuse_row(void *arg, struct db_rows *row, struct diag *diag)
+{
+    const struct declaration *d = arg;
+    struct text name = db_get_text(row, 0), saga_id = db_get_text(row, 1);
+
+    return diag_set(diag, STATUS_REFUSED,
+                    "%s:%d: active sagas such as '%.*s' use the association "
+                    "'%.*s', which is no longer declared; keep it, or give its "
+                    "successor stored_as = \"%.*s\"",
+                    d->file, d->line, TEXT_ARGS(saga_id), TEXT_ARGS(name),
+                    TEXT_ARGS(name));
+}
+
+enum status saga_association_store_check(struct db *db,
+                                         const struct catalog *catalog,
+                                         const struct declaration *d,
+                                         struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    struct text *names;
+    enum status status;
+
+    if (d->nassociations == 0)
+        return STATUS_OK;
+    names = arena_alloc(&arena, d->nassociations * sizeof(*names));
+    for (size_t i = 0; i < d->nassociations; i++)
+        names[i] = d->associations[i].stored_as;
+    status = db_rows_each(
+        db,
+        catalog_sql(catalog_variant(catalog, text_of(d->name)),
+                    SQL_SAGA_ASSOCIATIONS_UNDECLARED),
+        (struct db_value[]){db_string(d->name),
+                            db_texts(names, d->nassociations)},
+        2, refuse_row, (void *)d, diag);
+    arena_free(&arena);
+    return status;
+}
+
+struct listing {
+    struct arena *arena;
+    struct saga_association_list *list;
+};
+
+static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
+{
+    const struct listing *l = arg;
+    struct saga_association_list *list = l->list;
+
+    (void)diag;
+    list->items = arena_grow(l->arena, list->items, list->count,
+                             sizeof(*list->items));
+    list->items[list->count++] = (struct saga_association_listed){
+        arena_copy(l->arena, db_get_text(row, 0)),
+        arena_copy(l->arena, db_get_text(row, 1)), db_get_int64(row, 2) != 0};
+    return STATUS_OK;
+}
+
+enum status saga_association_store_list(struct db *db,
+                                        const struct catalog *catalog,
+                                        const struct uuid *instance,
+                                        size_t limit, struct arena *arena,
+                                        struct saga_association_list *list,
+                                        struct diag *diag)
+{
+    struct listing listing = {arena, list};
+    char id[UUID_TEXT_LEN + 1];
+
+    *list = (struct saga_association_list){.count = 0};
+    uuid_format(instance, id);
+    return db_rows_each(
+        db, catalog_sql(catalog, SQL_SAGA_ASSOCIATIONS_OF),
+        (struct db_value[]){db_string(id), db_integer((int64_t)limit)}, 2,
+        take_row, &listing, diag);
+}
+
+struct finding {
+    struct arena *arena;
+    const char **saga_id;
+};
+
+static enum status take_id(void *arg, struct db_rows *row, struct diag *diag)
+{
+    const struct finding *f = arg;
+
+    (void)diag;
+    *f->saga_id = arena_string(f->arena, db_get_text(row, 1));
+    return STATUS_OK;
+}
+
+enum status saga_association_store_find(struct db *db,
+                                        const struct catalog *catalog,
+                                        const char *saga_type, struct text name,
+                                        struct text value, struct arena *arena,
+                                        const char **saga_id, struct diag *diag)
+{
+    struct finding finding = {arena, saga_id};
+
+    return db_rows_each(
+        db,
+        catalog_sql(catalog_variant(catalog, text_of(saga_type)),
+                    SQL_SAGA_ASSOCIATIONS_LOAD),
+        (struct db_value[]){db_string(saga_type), db_text_value(name),
+                            db_texts(&value, 1)},
+        3, take_id, &finding, diag);
+}
+
+enum status saga_association_store_delete(struct db *db,
+                                          const struct catalog *catalog,
+                                          const struct names *names,
+                                          const struct db_value *instances,
+                                          struct diag *diag)
+{
+    bool exists = false;
+    enum status status = schema_has_table(db, names, TABLE_SAGA_ASSOCIATIONS,
+                                          &exists, diag);
+
+    if (status == STATUS_OK && exists)
+        status = db_savepoint(db, diag);
+    if (status != STATUS_OK || !exists)
+        return status;
+    status = db_execute(db, catalog_sql(catalog, SQL_SAGA_ASSOCIATIONS_DELETE),
+                        instances, 1, NULL, diag);
+    /* An application without associations needs no privilege on their table.
+     * A row that outlives its saga is never used. */
+    if (status == STATUS_PERMANENT)
+        return db_rollback_to(db, diag);
+    return status == STATUS_OK ? db_release(db, diag) : status;
+}
