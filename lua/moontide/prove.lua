@@ -143,11 +143,25 @@ local function on_host(kit, app, deliver, read, settings)
   return result, host
 end
 
+--- Returns the states of all sagas of a type, by id.
+---@param host table
+---@param name string
+---@return table<string, table>
+local function saga_states(host, name)
+  local stored, states = require "moontide.testing_rows", {}
+  for _, saga in ipairs(stored.call(host, "sagas.list", { type = name, limit = stored.ALL }).sagas) do
+    states[saga.id] = stored.call(host, "sagas.show", { type = name, id = saga.id }).data
+  end
+  return states
+end
+
 local function prove_on_hosts(kit, declaration, events, chains, options)
   local name, app = declaration.name, kit.folders(declaration.file)
-  local read = options.read or function(host) return host:read(name) end
+  local is_saga = declaration.kind == "saga"
+  local read = options.read or function(host) return is_saga and saga_states(host, name) or host:read(name) end
   local reference, host = on_host(kit, app, function(fresh) fresh.core:append(events) end, read, options.settings)
   local good, problem = pcall(function()
+    if is_saga then return end
     host:rebuild(name)
     host:run()
     compare(name, reference, read(host), "after a rebuild")
@@ -158,7 +172,8 @@ local function prove_on_hosts(kit, declaration, events, chains, options)
   for round = 1, options.shuffles do
     local seed = options.seed + round - 1
     local random = generator(seed)
-    local order = shuffle(events, chains, random)
+    -- An association makes the order between streams matter, so a saga's events keep their order.
+    local order = is_saga and events or shuffle(events, chains, random)
     local found, other = on_host(kit, app, function(fresh)
       local at = 1
       while at <= #order do
@@ -172,8 +187,8 @@ local function prove_on_hosts(kit, declaration, events, chains, options)
       end
     end, read, options.settings)
     other:close()
-    compare(name, reference, found, ("when keys interleave differently and batches are delivered again (seed = %d)")
-      :format(seed))
+    compare(name, reference, found, ("when %s and batches are delivered again (seed = %d)")
+      :format(is_saga and "batches are smaller" or "keys interleave differently", seed))
   end
   return reference
 end
@@ -193,7 +208,7 @@ end
 return function(kit)
   return function(declaration, events, options)
     if type(declaration) ~= "table" or type(declaration.file) ~= "string" or type(declaration.handlers) ~= "table" then
-      error("prove takes a declaration of moontide.projection or moontide.sql_projection", 2)
+      error("prove takes a declaration of moontide.projection, moontide.sql_projection or moontide.saga", 2)
     end
     local settings = kit.copy(options or {})
     local how = {
@@ -211,8 +226,11 @@ return function(kit)
       list[i] = flat
     end
     local here = declaration.file:match "_spec%.lua$"
+    local is_saga = declaration.kind == "saga"
+    if here and is_saga then error("prove needs a saga that a script of the application declares", 2) end
     local good, result = pcall(here and prove_here or prove_on_hosts, kit, declaration, list,
-      chains_of(kit, declaration, list), how)
+      is_saga or chains_of(kit, declaration, list), how)
+    if not good and is_saga then result = tostring(result):gsub("^projection '", "saga '") end
     if not good then error(result, 2) end
     return result
   end

@@ -72,8 +72,9 @@ local function address_by_association(self, event, association)
     error(("the saga has %d values for %s; put %s in the payload of %s"):format(#values, association.name, field,
       event.type), 5)
   end
-  event.payload = self.kit.copy(event.payload)
-  event.payload[field] = values[1]
+  local payload = { [field] = values[1] }
+  for key, value in pairs(event.payload) do payload[key] = value end
+  event.payload = payload
 end
 
 -- Puts the saga's id where moontide.by takes it from, and checks that the event

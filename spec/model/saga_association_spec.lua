@@ -71,7 +71,8 @@ dialect.each(function(database)
     end)
 
     for _, batch in ipairs { 1, 3, 500 } do
-      it(("delivers early, timely and late events in batches of %d%s"):format(batch, batch < 500 and " #slow" or ""), function()
+      local tag = batch < 500 and " #slow" or ""
+      it(("delivers early, timely and late events in batches of %d%s"):format(batch, tag), function()
         start { batch = batch }
         give {
           { shipment = "early" }, { order = "A", take = 7 }, { shipment = "7" }, { shipment = "early", take = "chain" },
@@ -99,10 +100,12 @@ dialect.each(function(database)
       assert.equal(2, rig:value "SELECT count(*) AS value FROM MOONTIDE_SAGA_ASSOCIATIONS")
     end)
 
-    for _, case in ipairs { { "wait", "dead_letter_key" }, { "ignore", "dead_letter_key" }, { "ignore", "dead_letter" } } do
+    for _, case in ipairs {
+      { "wait", "dead_letter_key" }, { "ignore", "dead_letter_key" }, { "ignore", "dead_letter" },
+    } do
       local options = { unknown = case[1], policy = case[2] }
       it(("keeps the events of a blocked saga with unknown = %s and %s%s"):format(case[1], case[2],
-        case[1] == "wait" and " #slow" or ""), function()
+        (case[1] == "wait" or case[2] == "dead_letter") and " #slow" or ""), function()
         start(options)
         give { { order = "A", take = "S", broken = true }, { shipment = "S" }, { order = "B", take = "T" } }
         give { { shipment = "T" }, { shipment = "other" }, { shipment = "S" } }
@@ -135,7 +138,7 @@ dialect.each(function(database)
       assert.same({ { A = "1 2", B = "3 4 5" }, {} }, { seen(), rig:waiting() })
     end)
 
-    it("delivers an event that waits in another source, also for a deadline's association", function()
+    it("delivers an event that waits in another source, also for a deadline's association #slow", function()
       start()
       rig.host:emit("Ship", { shipment = "S", n = "captured" }, { key = "x" })
       give { { order = "A", later = "S" } }
@@ -144,10 +147,12 @@ dialect.each(function(database)
       assert.same({ { A = "1 captured" }, {} }, { seen(), rig:waiting() })
     end)
 
-    it("shows associations to operators, and deletes them with their saga", function()
+    it("shows associations to operators, and deletes them with their saga #slow", function()
       start()
-      give { { order = "A", take = "S" }, { order = "A", take = "T", drop = "T" }, { order = "B", take = "U", done = true } }
-      assert.same({ { name = "shipment", value = "S", released = false }, { name = "shipment", value = "T", released = true } },
+      give { { order = "A", take = "S" }, { order = "A", take = "T", drop = "T" } }
+      give { { order = "B", take = "U", done = true } }
+      assert.same({ { name = "shipment", value = "S", released = false },
+        { name = "shipment", value = "T", released = true } },
         rig.app:json("sagas", "show", "order", "A").associations)
       assert.matches("association +shipment=T, released", rig.app:moontide("sagas", "show", "order", "A").out)
       local found = rig.app:json("sagas", "--type", "order", "--association", "shipment=U")
@@ -203,20 +208,19 @@ end)
 
 dialect.only("sqlite", function(database)
   describe("the testing kit", function()
-    it("drives and proves a saga with associations", function()
+    it("drives and proves a saga with associations #slow", function()
       local app = application.new { database = database }
       finally(function() app:close() end)
       app:write("handlers/order.lua", [[
         local moontide = require "moontide"
-        local calls = 0
         return moontide.saga "order" { id = moontide.by "order", starts = { "Placed" },
           associations = { shipment = { value = moontide.by "number", events = { "Delivered" } } },
           on = {
-            Placed = function(saga, event) saga:associate("shipment", event.payload.number) end,
-            Delivered = function(saga, event)
-              calls = calls + 1
-              saga.state.delivered = event.payload.counts and calls or true
+            Placed = function(saga, event, ctx)
+              saga:associate("shipment", event.payload.number)
+              if event.payload.counts then saga.state.stored = #ctx:query "SELECT id FROM SAGA_INSTANCES" end
             end,
+            Delivered = function(saga) saga.state.delivered = true end,
           } }]])
       app:write("spec/order_spec.lua", [[
         local moontide, testing = require "moontide", require "moontide.testing"
@@ -233,8 +237,9 @@ dialect.only("sqlite", function(database)
           local of = { aggregate_type = "thing", aggregate_id = "1" }
           local events = { event("Delivered", { number = 1 }, of), event("Placed", { order = "A", number = 1 }, of) }
           assert.same({ A = { delivered = true } }, testing.prove(order, events, { shuffles = 1 }))
-          events[3] = event("Delivered", { number = 1, counts = true }, of)
-          assert.error_matches(function() testing.prove(order, events) end, "saga 'order': key .A., member 'delivered'")
+          assert.error_matches(function() testing.prove(order, { events[1] }) end, "no saga is associated")
+          for n = 1, 6 do events[n] = event("Placed", { order = n, number = n, counts = true }, of) end
+          assert.error_matches(function() testing.prove(order, events) end, "saga 'order': key .*, member 'stored'")
         end)]])
       assert.matches("2 successes / 0 failures", app:ok "test")
     end)

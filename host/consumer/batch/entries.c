@@ -1,6 +1,7 @@
 #include "consumer/batch/entries.h"
 
 #include "base/memory.h"
+#include "consumer/batch/alias.h"
 #include "consumer/core/observe.h"
 
 #include <stdio.h>
@@ -53,6 +54,11 @@ static void log_entry(const struct consumer *c,
     double seconds;
     char follows[96];
 
+    if (alias_is_parking(e->failure)) {
+        entries_log_failure(c, e->message, LOG_WARN, e->failure,
+                            "until then it is listed as a dead letter");
+        return;
+    }
     switch (e->status) {
     case UNDELIVERED_FAILED:
         level = LOG_WARN;
