@@ -238,6 +238,20 @@ const struct admin_shape admin_result_shapes[] = {
     SHAPE("read-models.show", "ReadModel"),
     SHAPE("read-models.list", {
         "read_models": ["ReadModel"], "cursor": "string|null"}),
+    SHAPE("read-models.at", {
+        "key": "string", "state": "any", "position": "integer",
+        "topic": "string", "notes": ["string"]}),
+    SHAPE("read-models.history", {
+        "entries": [{
+            "event": "Event", "outcome": "string", "pending": "boolean",
+            "status": "string|null", "reason": "string|null",
+            "changes": [{"path": "string", "before?": "any", "after?": "any"}]}],
+        "earlier": "boolean", "more": "boolean", "key": "string",
+        "state": "any", "position": "integer", "topic": "string",
+        "notes": ["string"]}),
+    SHAPE("aggregates.show", {
+        "aggregate": "string", "id": "string", "state": "any",
+        "version": "integer", "loaded": "integer", "snapshot": "integer|null"}),
     SHAPE("projections.wait", "Waited"),
     SHAPE("inbox.receive", {"outcome": "string", "event_id": "string|null"}),
     SHAPE("session", {"caller": "string", "scopes": ["string"]}),

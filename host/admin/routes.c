@@ -9,6 +9,7 @@
 #include "admin/route_command.h"
 #include "admin/route_inbox.h"
 #include "admin/route_read.h"
+#include "admin/route_replay.h"
 #include "admin/route_status.h"
 #include "admin/route_stream.h"
 #include "admin/ticket.h"
@@ -22,6 +23,7 @@ static const struct admin_route *const lists[] = {
     admin_console_routes,
     admin_inbox_routes,
     admin_read_routes,
+    admin_replay_routes,
     admin_stream_routes,
     admin_status_routes,
     admin_history_routes,

@@ -8,7 +8,7 @@ static bool describe(const struct script *script,
                      const struct admin_grant *grant, struct arena *arena,
                      struct buffer *out)
 {
-    bool projection = grant->scope == ADMIN_READ_MODELS;
+    bool projection = (grant->scope & (ADMIN_READ_MODELS | ADMIN_HISTORY)) != 0;
     const char *name = arena_string(arena, grant->name), *near;
     const char *current = projection ? op_read_current_name(script, name)
                                      : name;

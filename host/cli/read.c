@@ -1,4 +1,5 @@
 #include "cli/operator.h"
+#include "cli/read_history.h"
 #include "cli/read_materialize.h"
 #include "cli/read_table.h"
 #include "ops/live_fields.h"
@@ -173,8 +174,11 @@ enum status cli_read(struct cli *cli, struct diag *diag)
     static const char *const positional[] = {"projection", "key", NULL};
     struct application app;
     struct op_call call;
-    enum status status = operator_begin(cli, positional, &call, diag);
+    enum status status;
 
+    if (read_history_wanted(cli))
+        return read_history(cli, diag);
+    status = operator_begin(cli, positional, &call, diag);
     if (status == STATUS_OK && cli_given(cli, "materialize"))
         status = check_materialize(cli, diag);
     if (status == STATUS_OK)

@@ -134,6 +134,17 @@ static const struct cli_option events_options[] = {
 static const struct cli_option read_options[] = {
     {.name = "materialize",
      .doc = "compute the read model of KEY from its messages, and compare"},
+    {.name = "at",
+     .argument = "WHEN",
+     .doc = "show KEY as it was at a position, a time, or an age like 2h"},
+    {.name = "history",
+     .doc = "list the events of KEY with their changes, 100 unless --limit"},
+    {.name = "after",
+     .argument = "P",
+     .doc = "with --history: start after this position"},
+    {.name = "last", .doc = "with --history: list the final events"},
+    {.name = "partial",
+     .doc = "with --at or --history: replay although messages were deleted"},
     {.name = NULL},
 };
 
@@ -277,12 +288,23 @@ const struct cli_subcommand cli_subcommands[] = {
      .doc = "show the read models of a projection",
      .details = "Exits with status 1 if KEY has no read model. With "
                 "--materialize, exits with status 3 if the stored read model "
-                "does not match its messages.",
+                "does not match its messages. --at and --history replay the "
+                "events of KEY with the current handlers, and write nothing.",
      .options = read_options,
      .min_args = 1,
      .max_args = 2,
      .ops = "read-models.list",
      .run = cli_read},
+    {.name = "state",
+     .arguments = "AGGREGATE ID",
+     .doc = "show the state of an aggregate",
+     .details = "Loads the state that the next command would see, and writes "
+                "nothing. Exits with status 1 if the aggregate has no events.",
+     .options = no_options,
+     .min_args = 2,
+     .max_args = 2,
+     .ops = "aggregates.show",
+     .run = cli_state},
     {.name = "status",
      .arguments = "[CONSUMER]",
      .doc = "show problems, topics and consumers",

@@ -23,7 +23,9 @@ enum admin_scope {
     ADMIN_METRICS = 1 << 5,
     /* part of ADMIN_WRITE */
     ADMIN_COMMANDS = 1 << 6,
-    ADMIN_ANY_SCOPE = (1 << 7) - 1,
+    /* part of ADMIN_READ */
+    ADMIN_HISTORY = 1 << 7,
+    ADMIN_ANY_SCOPE = (1 << 8) - 1,
 };
 
 /** A scope for one aggregate or projection, such as "commands:shop.cart". */

@@ -1,5 +1,6 @@
 #include "ops/ops.h"
 
+#include "ops/op_aggregates.h"
 #include "ops/op_consumers.h"
 #include "ops/op_dead_letter_export.h"
 #include "ops/op_dead_letter_groups.h"
@@ -9,6 +10,7 @@
 #include "ops/op_diff.h"
 #include "ops/op_event_search.h"
 #include "ops/op_events.h"
+#include "ops/op_history.h"
 #include "ops/op_inbox.h"
 #include "ops/op_job_requests.h"
 #include "ops/op_jobs.h"
@@ -40,6 +42,8 @@ static const struct op *const subjects[] = {
     op_outbox,
     op_inbox,
     op_read_models,
+    op_history,
+    op_aggregates,
     op_sagas,
     op_scripts,
     op_tags,

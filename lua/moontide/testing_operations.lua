@@ -41,6 +41,13 @@ function Host:unsubscribe(consumer, options)
   return operate(self, "unsubscribe", consumer, options, { "source", "force" })
 end
 
+--- history(projection, key[, { at, after, last, limit, partial }]): a page of
+-- the key's events, each with its changes.
+function Host:history(projection, key, options)
+  options = check_words(options or {}, { "at", "after", "last", "limit", "partial" }, "history")
+  return self:call("read-models.history", merge({ projection = projection, key = key }, options))
+end
+
 --- dead_letters([filter]): the messages that could not be applied, each with
 -- its message. A filter has consumer, type, key, error, status, older_than,
 -- newer_than, id, position; all that is there must hold. Without status, id

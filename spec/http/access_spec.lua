@@ -4,7 +4,7 @@ local http = require "spec.support.http"
 local process = require "spec.support.process"
 
 local SCOPES = { "read", "read-models", "read-models:totals", "events", "events:counter", "metrics", "write",
-  "write:counter", "commands", "commands:counter", "commands:other" }
+  "write:counter", "commands", "commands:counter", "commands:other", "history", "history:totals", "events:other" }
 local ORIGIN = "https://shop.example"
 
 describe("access to the HTTP server", function()
@@ -37,8 +37,13 @@ describe("access to the HTTP server", function()
       { "/v1/read-models/-?projection=sum", "read read-models" },
       { "/v1/projections/totals/wait?position=1", "read read-models read-models:totals" },
       { "/v1/projections/sum/wait?position=1", "read read-models" },
-      { "/v1/events", "read events events:counter" },
-      { "/v1/events/ticket", "read events events:counter" },
+      { "/v1/read-models/totals/A/history", "read history history:totals" },
+      { "/v1/read-models/totals/A/at/2", "read history history:totals" },
+      { "/v1/read-models/-/all/history?projection=sum", "read history" },
+      { "/v1/read-models/sum/all/at/2", "read history" },
+      { "/v1/aggregates/counter/A", "read events events:counter" },
+      { "/v1/events", "read events events:counter events:other" },
+      { "/v1/events/ticket", "read events events:counter events:other" },
       { "/v1/events?topic=event-capture", "read events" },
       { "/v1/events?topic=read-model:totals", "read read-models read-models:totals events" },
       { "/v1/events/search", "read" },

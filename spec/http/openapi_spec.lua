@@ -37,7 +37,7 @@ dialect.only("sqlite", function(database)
     local document, wrong, checked = api:get("/openapi.json").json, {}, 0
     assert.same(application.json.decode(app:ok "openapi"), document)
     local values = { consumer = "broken", projection = "orders", key = "Key-1", type = "payment", id = "Key-1",
-      aggregate = "order", name = "place", topic = "orders" }
+      at = "1000", aggregate = "order", name = "place", topic = "orders" }
     local queries = {
       ["dead-letters.show"] = "all=true", ["deadlines.show"] = "all=true", ["jobs.events"] = "type=Noted",
       ["jobs.show"] = "id=" .. api:get("/v1/jobs").json.jobs[1].id,

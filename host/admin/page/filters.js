@@ -3,7 +3,7 @@ import { h } from "./dom.js";
 import { words } from "./format.js";
 import { href, link } from "./widgets.js";
 
-const TIME_FIELDS = ["since", "until"];
+const TIME_FIELDS = ["since", "until", "at"];
 const LOCAL_TIME = /^(\d{4}-\d\d-\d\d)(?:[ T](\d\d:\d\d(?::\d\d)?))?$/;
 
 /** The fields for a time range. */

@@ -26,7 +26,7 @@ export function correlationLink({ id, metadata }) {
 const successor = (position) => String(BigInt(String(position)) + 1n);
 
 /** @param {string} topic @param {Api.Event} event */
-const inspect = (topic, event) => [
+export const inspect = (topic, event) => [
   panel("Event", facts({
     Id: event.id, Position: eventLink(topic, event.position), Key: event.key && link(event.key, "events", { topic, key: event.key }),
     Aggregate: event.aggregate_type, Sequence: event.sequence, Revision: event.revision, Occurred: event.occurred_at,

@@ -3,6 +3,7 @@ import { get, ifInvalid, ifMissing } from "./api.js";
 import { json, preview } from "./code.js";
 import { filters } from "./filters.js";
 import { shorten } from "./format.js";
+import { keyHistory } from "./key_history.js";
 import { limitOf, pager } from "./list.js";
 import { buttons, empty, heading, link, namesOf, notice, panel, table } from "./widgets.js";
 
@@ -29,7 +30,9 @@ async function results(projection, fields, query) {
         link("Events with this key", "events", { key }))]),
       ...Object.fromEntries(fields.map((field) => [field, cell(field)])),
       State: (m) => preview(m.state),
-    }) ?? empty("No read models", "The projection is empty, or nothing matches the filter."),
+      History: ({ key }) => link("History", SCREEN, { projection, history: key }),
+    }) ?? empty("No read models", "The projection is empty, or nothing matches the filter. ",
+      query.key && link("Show the history of this key", SCREEN, { projection, history: query.key })),
     pager(SCREEN, query, cursor),
   ], link("Consumer", "consumers", { name: projection }));
 }
@@ -39,6 +42,7 @@ export async function readModels({ query, declarations }) {
   const names = namesOf(declarations, "projection"), projection = query.projection ?? names[0];
   const title = heading("Read models", "The current state of a projection, by key");
   if (!projection) return [title, panel("Projections", empty("No projections", "Declare one with moontide.projection."))];
+  if (query.history) return keyHistory(projection, query.history, query);
   const fields = declarations.find((d) => d.source && d.name === projection)?.fields?.map((f) => f.name) ?? [];
   return [
     title,

@@ -78,6 +78,14 @@ declare namespace Api {
     failure_reason: string | null;
   }
   interface ReadModel { key: string; state: Record<string, unknown> | null }
+  interface Change { path: string; before?: unknown; after?: unknown }
+  interface HistoryEntry {
+    event: Event; outcome: string; pending: boolean; status: string | null; reason: string | null; changes: Change[];
+  }
+  interface KeyHistory {
+    entries: HistoryEntry[]; state: unknown; position: number; topic: string; earlier: boolean; more: boolean;
+    notes: string[];
+  }
   interface Outgoing {
     id: string; publisher: string; type: string; status: string; ordering_key: string | null; attempts: number;
     last_error: string | null; created_at: string | null; correlation_id: string | null;
@@ -110,6 +118,7 @@ declare namespace Api {
       associations: { name: string; value: string; released: boolean }[] };
     "read-models/{projection}": { read_models: ReadModel[]; cursor: string | null };
     "read-models/{projection}/{key}": ReadModel;
+    "read-models/{projection}/{key}/history": KeyHistory;
     "outbox": Page & { messages: Outgoing[] };
     "outbox/show": { messages: Outgoing[] };
     "inbox": Page & { dead_letters: Incoming[] };

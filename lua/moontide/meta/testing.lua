@@ -337,6 +337,28 @@ function Host:resume(consumer, options) end
 ---@return table
 function Host:rebuild(consumer, options) end
 
+---@class moontide.HistoryOptions
+---@field at? integer | string the last position, an RFC 3339 time or an age such as "2h"
+---@field after? integer start after this position
+---@field last? boolean list the final entries
+---@field limit? integer default 100
+---@field partial? boolean replay although messages were deleted
+
+---@class moontide.HistoryEntry
+---@field event table
+---@field outcome "created" | "changed" | "unchanged" | "deleted" | "failed" | "skipped" | "undelivered"
+---@field changes { path: string, before: any, after: any }[]
+---@field pending boolean the projection has not reached the event
+---@field status? string the status of an undelivered message
+---@field reason? string
+
+--- Replays the events of one read model, and lists each with its changes.
+---@param projection string
+---@param key string
+---@param options? moontide.HistoryOptions
+---@return { entries: moontide.HistoryEntry[], state: any, position: integer, more: boolean, notes: string[] }
+function Host:history(projection, key, options) end
+
 ---@param consumer string
 ---@param options? { source?: string, force?: boolean }
 ---@return table

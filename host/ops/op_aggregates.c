@@ -1,0 +1,80 @@
+#include "ops/op_aggregates.h"
+
+#include "app/command_run.h"
+#include "base/json_member.h"
+
+static const struct op_param params[] = {
+    OP_PARAM_REQUIRED("aggregate", "the name of the aggregate"),
+    OP_PARAM_REQUIRED("id", "the aggregate id"),
+    {.name = NULL},
+};
+
+static enum status check(struct op_call *call, struct diag *diag)
+{
+    if (aggregate_check_id(text_of(op_text(call, "id")), diag) == STATUS_OK)
+        return STATUS_OK;
+    return diag->status = STATUS_USAGE;
+}
+
+static enum status load(struct op_call *call, const struct declaration *d,
+                        struct aggregate_state *state, struct diag *diag)
+{
+    struct application *app = call->context.app;
+    struct aggregates *aggregates = NULL;
+    enum status status = command_open(app, &aggregates, diag);
+
+    if (status == STATUS_OK)
+        status = db_begin_read(app->db, diag);
+    if (status == STATUS_OK)
+        status = aggregate_state_read(aggregates, app->db, d,
+                                      text_of(op_text(call, "id")),
+                                      &call->arena, state, diag);
+    db_rollback(app->db);
+    aggregates_close(aggregates);
+    return status;
+}
+
+static enum status run(struct op_call *call, struct diag *diag)
+{
+    struct aggregate_state *state = op_data(call, sizeof(*state));
+    struct buffer *out = &call->json;
+    const struct declaration *d = NULL;
+    size_t count = 0;
+    const struct declaration *list = script_aggregates(
+        call->context.app->script, &count);
+    bool first = true;
+    enum status status = aggregate_find(
+        list, count, text_of(op_text(call, "aggregate")), &d, diag);
+
+    call->missing = d == NULL;
+    if (d == NULL)
+        return status;
+    status = load(call, d, state, diag);
+    if (status != STATUS_OK)
+        return status;
+    call->missing = state->json.data == NULL;
+    if (call->missing)
+        return diag_set(diag, STATUS_FAILED,
+                        "aggregate '%s' has no events with the id '%s'",
+                        d->name, op_text(call, "id"));
+    buffer_append_char(out, '{');
+    json_member_string(out, &first, "aggregate", d->name);
+    json_member_string(out, &first, "id", op_text(call, "id"));
+    json_member_raw(out, &first, "state", state->json);
+    json_member_int64(out, &first, "version", state->version);
+    json_member_int64(out, &first, "loaded", state->loaded);
+    json_member_int64_if(out, &first, "snapshot", state->snapshot >= 0,
+                         state->snapshot);
+    buffer_append_char(out, '}');
+    return STATUS_OK;
+}
+
+const struct op op_aggregates[] = {
+    {.name = "aggregates.show",
+     .doc = "Show the state of an aggregate, as its next command sees it",
+     .params = params,
+     .needs = OP_SCRIPTS,
+     .check = check,
+     .run = run},
+    {.name = NULL},
+};
