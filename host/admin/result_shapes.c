@@ -56,7 +56,8 @@ const struct admin_shape admin_named_shapes[] = {
         "type": "string", "status": "string", "failures": "integer",
         "next_retry_at?": "time", "recorded_at": "time",
         "reason": "string|null", "unresolved": "boolean",
-        "partitions": ["integer"], "message?": "DeadLetterMessage|null"}),
+        "partitions": ["integer"], "stack_trace?": "string|null",
+        "message?": "DeadLetterMessage|null"}),
     SHAPE("DeadLetterPage", {
         "messages": ["DeadLetter"], "total": "integer",
         "cursor": "string|null"}),

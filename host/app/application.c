@@ -16,6 +16,7 @@
 #include "schema/routines.h"
 #include "schema/schema.h"
 #include "schema/statistics.h"
+#include "script/vm/probe.h"
 
 #include "app/inboxes.h"
 #include "app/schedules.h"
@@ -91,6 +92,9 @@ static int64_t host_silence(const struct settings *settings)
 {
     int64_t handler = settings->limit_time_us + HANDLER_GRACE_US;
 
+    /* A handler may wait at a breakpoint for any length of time. */
+    if (settings->inputs.probe != NULL && settings->inputs.probe->may_stop)
+        return 0;
     return settings->lease_duration_us > handler ? settings->lease_duration_us
                                                  : handler;
 }
@@ -272,6 +276,9 @@ enum status application_tables(struct application *app,
         if (declarations[i].nassociations > 0)
             status = optional_tables_require(
                 app, TABLE_BIT(TABLE_SAGA_ASSOCIATIONS), diag);
+    if (status == STATUS_OK)
+        status = optional_tables_try(app, TABLE_BIT(TABLE_FAILURE_TRACES),
+                                     &app->has_failure_traces, diag);
     if (status != STATUS_OK)
         return status;
     for (size_t i = 0; i < count; i++) {

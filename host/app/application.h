@@ -48,7 +48,8 @@ struct application {
     struct http_client *http;  /* for ctx:http */
     char typed_version[DIGEST_LEN + 1]; /* see typed_events_prepare */
     struct typed_names typed_names;
-    bool has_job_details; /* see struct typed_env */
+    bool has_failure_traces; /* their optional table is usable */
+    bool has_job_details;    /* see struct typed_env */
     /** Set by the testing kit: replaces every destination. */
     const struct sender_function *stand_in;
     /** Set by the testing kit: these sources replace the declared sources with

@@ -150,7 +150,8 @@ enum status operator_begin(struct cli *cli, const char *const *positional,
         action++;
     op_begin(call, op_of(cli->subcommand, action));
     status = take_options(cli, call, diag);
-    for (size_t n = 0; status == STATUS_OK && words != NULL && words[n] != NULL;
+    for (size_t n = 0; status == STATUS_OK && words != NULL &&
+                       op_of(cli->subcommand, n) != NULL;
          n++)
         status = check_other_action(cli, call->op, n, diag);
     if (status == STATUS_OK)

@@ -171,8 +171,35 @@ static const char *const sagas_words[] = {"list",    "show",   "retry",
 static const char *const deadlines_words[] = {"list",  "show",   "fire",
                                               "retry", "delete", NULL};
 
-static const char *const dead_letters_words[] = {"list",   "show",   "retry",
-                                                 "delete", "export", NULL};
+static const char *const dead_letters_words[] = {
+    "list", "show", "retry", "delete", "export", "debug", NULL};
+
+static const struct cli_option dead_letters_options[] = {
+    {.name = "break",
+     .argument = "FILE:LINE",
+     .repeated = true,
+     .doc = "debug: stop here instead of at the first line; repeatable"},
+    {.name = "scratch",
+     .argument = "URL",
+     .doc = "debug: a test server for the scratch database (default: SQLite)"},
+    {.name = NULL},
+};
+
+static const struct cli_option test_options[] = {
+    {.name = "coverage",
+     .doc = "print the line coverage of the scripts and write lcov.info"},
+    {.name = "lcov",
+     .argument = "FILE",
+     .doc = "like --coverage, but write this file"},
+    {.name = "watch", .doc = "run again whenever a Lua or SQL file changes"},
+    {.name = "break",
+     .argument = "FILE:LINE",
+     .repeated = true,
+     .doc = "stop at this line, or with `error` where a script raises one"},
+    {.name = "debug",
+     .doc = "stop at moontide.breakpoint() even without a terminal"},
+    {.name = NULL},
+};
 
 static const char *const inbox_words[] = {"list",  "show",   "retry", "delete",
                                           "pause", "resume", NULL};
@@ -361,14 +388,19 @@ const struct cli_subcommand cli_subcommands[] = {
      .ops = "consumers.rebuild",
      .run = cli_rebuild},
     {.name = "dead-letters",
-     .arguments = "[list|show|retry|delete|export] [ID]",
-     .doc = "inspect, retry, delete or export failed messages",
-     .details = "ID is a position, message id or row id. Messages that only "
-                "wait for a failed message are selected only by ID or "
-                "--status. `retry` resets the attempts, and `delete` skips "
-                "messages permanently. Both need ID, a filter or --all. "
-                "`export ID` prints a spec that reproduces the failure.",
-     .options = no_options,
+     .arguments = "[ACTION] [ID]",
+     .doc = "inspect, retry, delete or debug failed messages",
+     .details =
+         "`list` (the default) prints failed messages, and `show` adds "
+         "their payloads and stack traces. "
+         "ID is a position, message id or row id. Messages that only "
+         "wait for a failed message are selected only by ID or "
+         "--status. `retry` resets the attempts, and `delete` skips "
+         "messages permanently. Both need ID, a filter or --all. "
+         "`export ID` prints a spec that reproduces the failure. "
+         "`debug ID` steps through the handler in a scratch database, and "
+         "changes nothing.",
+     .options = dead_letters_options,
      .max_args = 2,
      .words = dead_letters_words,
      .ops = "dead-letters",
@@ -530,10 +562,11 @@ const struct cli_subcommand cli_subcommands[] = {
     {.name = "test",
      .arguments = "[ARGS]",
      .doc = "run the specs with busted and the host's Lua runtime",
-     .details = "ARGS are passed to busted; the default path is spec/. Put "
-                "global options before `test`. The exit status is busted's, "
-                "and finding no tests is a failure.",
-     .options = no_options,
+     .details =
+         "Other ARGS are passed to busted; the default path is spec/. Put "
+         "global options before `test`. The exit status is busted's, "
+         "and finding no tests is a failure.",
+     .options = test_options,
      .max_args = CLI_MANY,
      .flags = CLI_PASS_THROUGH,
      .run = cli_test},

@@ -181,7 +181,8 @@ const struct template_file template_files[] = {
     {".gitignore",
      "*.db\n"
      "*.db-wal\n"
-     "*.db-shm\n"},
+     "*.db-shm\n"
+     "lcov.info\n"},
     {NULL, NULL},
 };
 /* clang-format on */

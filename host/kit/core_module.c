@@ -13,6 +13,7 @@
 #include "kit/test_host.h"
 #include "kit/test_http.h"
 #include "kit/test_mock.h"
+#include "kit/test_probe.h"
 #include "script/value/native.h"
 #include "script/value/value.h"
 
@@ -422,6 +423,7 @@ static const struct settings *settings_at(lua_State *L, int index)
         (void)raise_diag(L, &diag);
     lua_setmetatable(L, -2);
     test_mock_connect(L, &settings->inputs);
+    test_probe_connect(L, luaL_checkstring(L, 1), &settings->inputs);
     return settings;
 }
 
@@ -515,6 +517,7 @@ int luaopen_moontide_core(lua_State *L)
     lua_pop(L, 1);
     lua_newtable(L);
     native_open(L, false);
+    test_probe_register(L);
     lua_pushcfunction(L, core_host);
     lua_setfield(L, -2, "host");
     lua_pushcfunction(L, core_read_fold);

@@ -7,6 +7,7 @@
 #include "kit/fold.h"
 #include "kit/test_host.h"
 #include "model/projection/read_model.h"
+#include "script/vm/probe.h"
 
 #include <lauxlib.h>
 
@@ -49,10 +50,12 @@ static int method_read(lua_State *L)
     return core_module_answer(L, status, out, &diag);
 }
 
-/* core.fold(folder, scripts, projection, events) -> JSON as for host:read. A
- * missing id or time is zero, so that two folds see the same input. */
+/* core.fold(folder, scripts, projection, events, settings[, repeated]) -> JSON
+ * as for host:read. A missing id or time is zero, so that two folds see the
+ * same input. */
 int core_read_fold(lua_State *L)
 {
+    const bool repeated = lua_toboolean(L, 6) != 0;
     const struct clock clock = {.offset_us = 0};
     const struct log log = {.out = NULL};
     const struct script_options options = core_module_options(L, &clock, &log);
@@ -74,8 +77,10 @@ int core_read_fold(lua_State *L)
     }
     out = core_module_scratch(L);
     buffer_append_char(out, '[');
+    probe_mute(options.inputs.probe, repeated);
     status = fold_messages(&options, projection, events, count, take_read_model,
                            out, &diag);
+    probe_mute(options.inputs.probe, false);
     buffer_append_char(out, ']');
     return core_module_answer(L, status, out, &diag);
 }

@@ -3,6 +3,7 @@
 #include "base/json.h"
 #include "base/map.h"
 #include "base/memory.h"
+#include "script/vm/probe.h"
 #include "topic/previous_messages.h"
 
 #include <inttypes.h>
@@ -276,6 +277,7 @@ enum status fold_messages(const struct script_options *options,
     (void)previous_messages_chain(messages, count, NULL);
     if (status == STATUS_OK)
         status = run_pass(&fold, messages, count, remember, &first, diag);
+    probe_mute(options->inputs.probe, true);
     if (status == STATUS_OK)
         status = run_pass(&fold, messages, count, remember, &second, diag);
     if (status == STATUS_OK &&

@@ -4,6 +4,7 @@
 #include "base/memory.h"
 #include "kit/test_http.h"
 #include "kit/test_mock.h"
+#include "kit/test_probe.h"
 #include "kit/test_source.h"
 
 enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
@@ -18,6 +19,7 @@ enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
     if (status != STATUS_OK)
         goto fail_settings;
     test_mock_connect(L, &host->settings.inputs);
+    test_probe_connect(L, host->settings.app_dir, &host->settings.inputs);
     status = application_load(&host->settings, APPLICATION_SCRIPTS, TEXT_NONE,
                               &host->app, diag);
     if (status != STATUS_OK)

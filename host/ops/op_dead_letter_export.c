@@ -159,6 +159,10 @@ static enum status run_export(struct op_call *call, struct diag *diag)
     buffer_free(&out);
     if (status != STATUS_OK)
         return status;
+    result->letter = arena_string(
+        &call->arena,
+        (struct text){result->spec.data + strlen(head),
+                      result->spec.len - strlen(head) - strlen(tail)});
     if (spec.masked)
         op_note(&result->notes, "secrets were replaced by ***N; use test "
                                 "values if the failure depends on them");

@@ -9,6 +9,7 @@
 
 struct dead_letter_export {
     struct text spec;
+    const char *letter; /* the fields of the spec's table `letter` */
     struct op_notes notes;
 };
 

@@ -1,5 +1,7 @@
 #include "ops/op_dead_letters.h"
 
+#include "app/optional_tables.h"
+#include "consumer/store/failure_trace.h"
 #include "ops/op_list.h"
 #include "ops/operate_json.h"
 
@@ -132,6 +134,10 @@ static enum status list(struct op_call *call, bool whole, struct diag *diag)
                               (size_t)op_integer(call, "limit"),
                               whole ? DEAD_LETTER_WHOLE : DEAD_LETTER_TYPE,
                               &call->arena, letters, diag);
+    if (status == STATUS_OK && whole && letters->count > 0 &&
+        optional_tables_can_read(call->context.app, TABLE_FAILURE_TRACES))
+        status = failure_trace_read(call->env.db, call->env.catalog, letters,
+                                    &call->arena, diag);
     if (status != STATUS_OK)
         return status;
     operate_json_letters(&call->json, letters, whole);

@@ -162,6 +162,7 @@ static void write_letter(struct buffer *out, const struct letter *l, bool whole)
         buffer_printf(out, "%s%d", i > 0 ? "," : "[", l->rows[i].partition);
     buffer_append_char(out, ']');
     if (whole) {
+        json_member_string(out, &first, "stack_trace", l->trace);
         json_write_key(out, &first, "message");
         write_message(out, &l->message);
     }

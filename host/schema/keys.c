@@ -51,6 +51,8 @@ static const char *const NEEDED[TABLE_COUNT][KEYS_MAX] = {
     [TABLE_SOURCES] = {"source_name"},
     [TABLE_SOURCE_GAPS] =
         {"consumer_id, source_name, first_position, partition_no"},
+    [TABLE_FAILURE_TRACES] =
+        {"message_position, consumer_id, source_name, partition_no, key_hash"},
     [TABLE_EVENT_CONTRACTS] = {"event_type"},
     [TABLE_EVENT_TAGS] = {"tag, global_position"},
     [TABLE_TAG_RULES] = {"event_type, tag_name"},

@@ -84,6 +84,8 @@
     X(SCHEDULES, "schedules_table", "MOONTIDE_SCHEDULES", "messaging")         \
     X(JOB_REQUESTS, "job_requests_table", "MOONTIDE_JOB_REQUESTS",             \
       "messaging")                                                             \
+    X(FAILURE_TRACES, "failure_traces_table", "MOONTIDE_FAILURE_TRACES",       \
+      "messaging")                                                             \
     X(SOURCES, "sources_table", "MOONTIDE_SOURCES", "messaging")               \
     X(SOURCE_GAPS, "source_gaps_table", "MOONTIDE_SOURCE_GAPS", "messaging")   \
     X(SAGA_ASSOCIATIONS, "saga_associations_table",                            \

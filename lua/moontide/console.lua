@@ -12,69 +12,17 @@ help()                        this text
 exit()                        exits, as do quit() and Ctrl-D
 Everything else is Lua; `moontide` is loaded, and globals persist.]]
 
-local DEPTH_MAX = 8
 local EXIT = {} -- raised by exit()
 
-local function is_name(key)
-  return type(key) == "string" and key:find("^[%a_][%w_]*$") ~= nil
-end
-
-local function sorted_keys(value)
-  local keys = {}
-  for key in pairs(value) do
-    keys[#keys + 1] = key
-  end
-  table.sort(keys, function(a, b)
-    if type(a) == type(b) and (type(a) == "number" or type(a) == "string") then return a < b end
-    return type(a) < type(b)
-  end)
-  return keys
-end
-
-local show
+local show = require "moontide.show"
 local mask -- hides secrets in a text that will be escaped; the output streams hide all others
 
-local function show_table(value, null, depth, seen)
-  if seen[value] then return "{ ... }" end
-  if next(value) == nil then return "{}" end
-  if depth > DEPTH_MAX then return "{ ... }" end
-  seen[value] = true
-  local parts = {}
-  for _, item in ipairs(value) do
-    parts[#parts + 1] = show(item, null, depth + 1, seen)
-  end
-  local listed = #parts
-  for _, key in ipairs(sorted_keys(value)) do
-    local in_list = type(key) == "number" and key >= 1 and key <= listed and key % 1 == 0
-    if not in_list then
-      local left = is_name(key) and key or ("[%s]"):format(show(key, null, depth + 1, seen))
-      parts[#parts + 1] = ("%s = %s"):format(left, show(value[key], null, depth + 1, seen))
-    end
-  end
-  seen[value] = nil
-  return "{ " .. table.concat(parts, ", ") .. " }"
-end
+local ESCAPES = { ["\n"] = "\\n", ["\r"] = "\\r", ["\t"] = "\\t" }
 
-local ESCAPES = { ['"'] = '\\"', ["\\"] = "\\\\", ["\n"] = "\\n", ["\r"] = "\\r", ["\t"] = "\\t" }
-
-local function escape(text, characters)
-  return (text:gsub(characters, function(c)
+local function escape(text)
+  return (text:gsub("%c", function(c)
     return ESCAPES[c] or ("\\%03d"):format(c:byte())
   end))
-end
-
--- A value as one could type it; control characters never reach the terminal.
-function show(value, null, depth, seen)
-  if value == null then return "null" end
-  if type(value) == "string" then return '"' .. escape(mask(value), '["\\%c]') .. '"' end
-  if type(value) == "number" then return (("%.17g"):format(value):gsub("^(.*)$", function(long)
-    local short = ("%.14g"):format(value)
-    return tonumber(short) == value and short or long
-  end)) end
-  if type(value) == "table" and not (getmetatable(value) or {}).__tostring then
-    return show_table(value, null, depth, seen)
-  end
-  return tostring(value)
 end
 
 local function encode_event(moontide, aggregate_type, aggregate_id, event)
@@ -155,12 +103,12 @@ local function compile(source, env)
   return nil, ends_early(as_expression) or ends_early(as_statement), as_statement
 end
 
-local function print_values(null, good, ...)
+local function print_values(good, ...)
   if not good then return false, (...) end
   local count = select("#", ...)
   local parts = {}
   for i = 1, count do
-    parts[i] = show((select(i, ...)), null, 0, {})
+    parts[i] = show((select(i, ...)), mask)
   end
   if count > 0 then print(table.concat(parts, "\t")) end
   return true
@@ -184,12 +132,12 @@ return function(host, status, interactive, mask_secrets)
   local function report(problem)
     local text = tostring(problem):gsub("^moontide/%w+%.lua:%d+: ", "")
     io.stdout:flush()
-    io.stderr:write("moontide: ", escape(mask(text), "%c"), "\n")
+    io.stderr:write("moontide: ", escape(mask(text)), "\n")
     return interactive
   end
 
   local function run_chunk(chunk)
-    local good, problem = print_values(moontide.null, pcall(chunk))
+    local good, problem = print_values(pcall(chunk))
     io.stdout:flush()
     if problem == EXIT then return EXIT end
     return good or report(problem)

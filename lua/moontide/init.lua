@@ -31,6 +31,7 @@ local moontide = {
   bytes = native.bytes,
   split = native.split,
   reject = native.reject,
+  breakpoint = native.breakpoint,
 }
 
 for _, kind in ipairs {

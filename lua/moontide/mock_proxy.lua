@@ -10,6 +10,13 @@ local function ask(request)
   return reply
 end
 
+--- Events cannot be encoded as JSON, so a mock receives a copy of their fields.
+---@param value any
+---@return any
+local function sendable(value)
+  return getmetatable(value) == "moontide.event" and value:copy() or value
+end
+
 ---@param node table
 ---@param parent? table
 ---@return any
@@ -24,7 +31,7 @@ local function build(node, parent)
   return function(...)
     local args, results = { ... }, {}
     for i = 1, select("#", ...) do
-      args[i] = parent and args[i] == parent and { self = true } or { value = args[i] }
+      args[i] = parent and args[i] == parent and { self = true } or { value = sendable(args[i]) }
     end
     local reply = ask { id = node.id, args = args }
     for i, result in ipairs(reply) do results[i] = build(result) end

@@ -1,5 +1,6 @@
 --- testing.prove: shows that a projection gives the same read models however
 -- its events come to it, as long as each key's events stay in order.
+local inputs = require "moontide.prove_inputs"
 local support = require "moontide.testing_support"
 
 local EVENT_ID = "00000000-0000-7000-8000-%012x"
@@ -100,26 +101,40 @@ local function compare(name, reference, found, how)
   end
 end
 
---- What makes two events of a projection keep their order.
-local function chains_of(kit, declaration, events)
-  local chains, firsts = {}, support.firsts_of(declaration, events)
+--- Adds the keys that one projection gives to the events of a topic.
+local function add_keys(kit, reader, topic, events, add)
+  local firsts = support.firsts_of(reader, events)
   -- Only a host can upcast a first event. Without its keys, all events must keep their order.
   local unknown = false
   for i, first in ipairs(firsts) do
-    unknown = unknown or events[i].revision ~= nil or declaration.key(first) == nil
+    unknown = unknown or events[i].revision ~= nil or reader.key(first) == nil
   end
   for i, flat in ipairs(events) do
-    local names = { "stream " .. flat.aggregate_type .. "\0" .. flat.aggregate_id }
-    if unknown then
-      names[2] = "every key"
-    elseif declaration.handlers[flat.type] or declaration.handlers["*"] then
-      for _, key in ipairs(kit.keys_of(declaration, kit.event_of(declaration, flat, i), firsts[i])) do
-        local name, twice = "key " .. tostring(key), false
-        for _, other in ipairs(names) do twice = twice or other == name end
-        if not twice then names[#names + 1] = name end
-      end
+    if flat.topic == topic and unknown then
+      add(i, "every key")
+    elseif flat.topic == topic and (reader.handlers[flat.type] or reader.handlers["*"]) then
+      local event = kit.event_of(reader, flat, i)
+      event.topic = topic
+      for _, key in ipairs(kit.keys_of(reader, event, firsts[i])) do add(i, reader.name .. " key " .. tostring(key)) end
     end
-    chains[i] = names
+  end
+end
+
+--- What makes two events keep their order. Events of different topics have none.
+local function chains_of(kit, readers, events)
+  local chains = {}
+  local function add(i, name)
+    name = events[i].topic .. " " .. name
+    if not chains[i][name] then chains[i][#chains[i] + 1], chains[i][name] = name, true end
+  end
+  for i, flat in ipairs(events) do
+    chains[i] = {}
+    if flat.aggregate_id ~= "" or flat.topic == "event-store" then
+      add(i, "stream " .. flat.aggregate_type .. "\0" .. flat.aggregate_id)
+    end
+  end
+  for _, topic in ipairs(readers) do
+    for _, reader in ipairs(readers[topic]) do add_keys(kit, reader, topic, events, add) end
   end
   return chains
 end
@@ -159,7 +174,7 @@ local function prove_on_hosts(kit, declaration, events, chains, options)
   local name, app = declaration.name, kit.folders(declaration.file)
   local is_saga = declaration.kind == "saga"
   local read = options.read or function(host) return is_saga and saga_states(host, name) or host:read(name) end
-  local reference, host = on_host(kit, app, function(fresh) fresh.core:append(events) end, read, options.settings)
+  local reference, host = on_host(kit, app, function(fresh) inputs.write(fresh, events) end, read, options.settings)
   local good, problem = pcall(function()
     if is_saga then return end
     host:rebuild(name)
@@ -182,13 +197,40 @@ local function prove_on_hosts(kit, declaration, events, chains, options)
           piece[#piece + 1] = order[at]
           at = at + 1
         end
-        fresh.core:append(piece)
+        inputs.write(fresh, piece)
         fresh:redeliver()
       end
     end, read, options.settings)
     other:close()
     compare(name, reference, found, ("when %s and batches are delivered again (seed = %d)")
       :format(is_saga and "batches are smaller" or "keys interleave differently", seed))
+  end
+  return reference
+end
+
+--- The messages that remain in a read model topic after compaction.
+local function latest_of(messages)
+  local last, kept = {}, {}
+  for _, message in ipairs(messages) do last[message.topic .. " " .. message.aggregate_id] = message end
+  for _, message in ipairs(messages) do
+    if last[message.topic .. " " .. message.aggregate_id] == message then kept[#kept + 1] = message end
+  end
+  return kept
+end
+
+local function prove_messages(kit, declaration, messages, chains, options)
+  local name, app = declaration.name, kit.folders(declaration.file)
+  local function result_of(order)
+    local result, host = on_host(kit, app, function(fresh) inputs.apply(fresh, name, order) end,
+      options.read or function(fresh) return fresh:read(name) end, options.settings)
+    host:close()
+    return result
+  end
+  local reference = result_of(messages)
+  compare(name, reference, result_of(latest_of(messages)), "when only the latest message of each key arrives")
+  for seed = options.seed, options.seed + options.shuffles - 1 do
+    compare(name, reference, result_of(shuffle(messages, chains, generator(seed))),
+      ("when keys interleave differently (seed = %d)"):format(seed))
   end
   return reference
 end
@@ -203,6 +245,21 @@ local function prove_here(kit, declaration, events, chains, options)
       ("when keys interleave differently (seed = %d)"):format(seed))
   end
   return reference
+end
+
+local function prove(kit, declaration, events, options)
+  if declaration.file:match "_spec%.lua$" then
+    for _, flat in ipairs(events) do flat.topic = declaration.source end
+    local readers = { declaration.source, [declaration.source] = { declaration } }
+    return prove_here(kit, declaration, events, chains_of(kit, readers, events), options)
+  end
+  local readers, messages = inputs.assign(declaration, events)
+  if declaration.kind == "saga" then
+    if messages then error("prove needs the events that change the read models, not their messages", 0) end
+    return prove_on_hosts(kit, declaration, events, nil, options)
+  end
+  local method = messages and prove_messages or prove_on_hosts
+  return method(kit, declaration, events, chains_of(kit, readers, events), options)
 end
 
 return function(kit)
@@ -228,8 +285,7 @@ return function(kit)
     local here = declaration.file:match "_spec%.lua$"
     local is_saga = declaration.kind == "saga"
     if here and is_saga then error("prove needs a saga that a script of the application declares", 2) end
-    local good, result = pcall(here and prove_here or prove_on_hosts, kit, declaration, list,
-      is_saga or chains_of(kit, declaration, list), how)
+    local good, result = pcall(prove, kit, declaration, list, how)
     if not good and is_saga then result = tostring(result):gsub("^projection '", "saga '") end
     if not good then error(result, 2) end
     return result

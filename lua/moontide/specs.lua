@@ -1,14 +1,32 @@
 -- Runs busted in this process, for `moontide test`: returns a function that
--- takes the arguments from the global `arg` and gives the exit code.
+-- takes its options, reads busted's from the global `arg` and gives the exit code.
+local coverage = require "moontide.coverage"
+local specs_probe = require "moontide.specs_probe"
+
+-- Adds the scripts' stack trace and prints to the message of a failure, so that
+-- each of busted's output formats shows them. The error that a spec can catch
+-- stays as it is.
+local function explain_failures(core, probe)
+  local publish = core.publish
+  function core.publish(channel, ...)
+    local element, parent, message = ...
+    if (channel[1] == "failure" or channel[1] == "error") and type(message) == "string" then
+      return publish(channel, element, parent, message .. specs_probe.explain(probe, message), select(4, ...))
+    end
+    if channel[2] == "end" and (channel[1] == "test" or channel[1] == "file") then probe.reset() end
+    return publish(channel, ...)
+  end
+end
 
 -- busted runs a test file without a test, or a folder without a file, and is
 -- content. Here that is a failure: nothing was checked.
-local function count_tests()
+local function count_tests(probe)
   local new_core = require "busted.core"
   local count = { tests = 0 }
 
   package.loaded["busted.core"] = function(...)
     local core = new_core(...)
+    explain_failures(core, probe)
     core.subscribe({ "test", "end" }, function()
       count.tests = count.tests + 1
       return nil, true
@@ -25,7 +43,15 @@ local function asks_for_a_list(arguments)
   return false
 end
 
-return function()
+-- Output such as TAP or JSON must not be followed by the coverage summary.
+local function chooses_a_format(arguments)
+  for _, argument in ipairs(arguments) do
+    if argument:find "^%-o" or argument:find "^%-%-output" then return true end
+  end
+  return false
+end
+
+return function(options)
   local found, runner = pcall(require, "busted.runner")
   if not found then
     if not tostring(runner):find("module 'busted.runner' not found", 1, true) then
@@ -39,12 +65,19 @@ return function()
   local given = arg
   rawset(_G, "arg", { [0] = given[0], "--ignore-lua", unpack(given) })
 
-  local count = count_tests()
+  local probe = specs_probe.start(options)
+  local count = count_tests(probe)
   -- busted takes its name from the file of the caller, and this must be no
   -- tail call, for it looks one level up.
   local call = assert(loadstring("local run = ...; run({ standalone = false })", "@moontide test"))
   local good, problem = pcall(call, runner)
   io.stdout:flush()
+  local unwritten = options.coverage and count.tests > 0
+    and coverage.report(probe, options.scripts, options.coverage, chooses_a_format(given) and io.stderr or io.stdout)
+  if unwritten then
+    io.stderr:write("moontide test: cannot write the coverage: ", unwritten, "\n")
+    return 1
+  end
   if not good then
     if problem ~= nil then io.stderr:write("moontide test: ", tostring(problem), "\n") end
     return 1

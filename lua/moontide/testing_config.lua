@@ -27,9 +27,10 @@ end
 --- What the application's moontide.conf.lua says, as the host would read it.
 ---@param folder string
 ---@param read_file? fun(name: string): string
+---@param file_name? string another configuration file in the folder
 ---@return table
-local function configuration(folder, read_file)
-  local path = folder .. "/moontide.conf.lua"
+local function configuration(folder, read_file, file_name)
+  local path = folder .. "/" .. (file_name or "moontide.conf.lua")
   local handle = io.open(path, "rb")
   if not handle then return {} end
   local source = core.normalize(handle:read "*a", path)

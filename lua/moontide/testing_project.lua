@@ -63,7 +63,7 @@ local function project(declaration, events, sandbox)
   end
   if declaration.file:match "_spec%.lua$" then return project_here(declaration, list) end
   local first = core.fold(app, scripts, declaration.name, list, sandbox(app))
-  local second = core.fold(app, scripts, declaration.name, list, sandbox(app))
+  local second = core.fold(app, scripts, declaration.name, list, sandbox(app), true)
   if first ~= second then
     error(("projection '%s' gives a different result each time: %s and %s"):format(declaration.name, first, second), 2)
   end

@@ -47,3 +47,11 @@ export async function failingLine(reason) {
   return found && panel("Failing line, in the live script", listing(found.source, line, CONTEXT_LINES),
     sourceLink({ file, line }));
 }
+
+/** Each frame links to its line. @param {string} trace one "file:line in name" per line */
+export function stackTrace(trace) {
+  return panel("Stack trace", h("pre", { class: "json" }, trace.split("\n").map((frame) => {
+    const [, file, digits, rest] = frame.match(/^(.+\.lua):(\d+)(.*)$/) ?? [];
+    return h("div", {}, file ? [sourceLink({ file, line: Number(digits) }), rest] : frame);
+  })));
+}

@@ -1,6 +1,6 @@
 import { action, details } from "./actions.js";
 import { get } from "./api.js";
-import { errorText, failingLine, json } from "./code.js";
+import { errorText, failingLine, json, stackTrace } from "./code.js";
 import { filters, PERIOD } from "./filters.js";
 import { count, plural, time } from "./format.js";
 import { pagedList } from "./list.js";
@@ -39,6 +39,7 @@ async function inspect({ id, consumer }) {
       "Recorded": letter.recorded_at, "Correlation": letter.message && correlationLink(letter.message),
     }),
     await failingLine(letter.reason),
+    letter.stack_trace && stackTrace(letter.stack_trace),
     letter.message && [panel("Payload", json(letter.message.payload)), panel("Metadata", json(letter.message.metadata))],
   ];
 }

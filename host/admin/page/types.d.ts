@@ -63,6 +63,7 @@ declare namespace Api {
   interface Letter {
     id: string; consumer: string; topic: string; position: number; key: string | null; type: string; status: string;
     failures: number; recorded_at: string; next_retry_at?: string; reason: string | null; message?: Event | null;
+    stack_trace?: string | null;
   }
   interface Saga {
     type: string; id: string; state: string; outcome: string | null; step: string | null; step_state: string | null;

@@ -3,6 +3,7 @@
 #include "base/memory.h"
 #include "consumer/batch/alias.h"
 #include "consumer/core/observe.h"
+#include "consumer/store/failure_trace.h"
 
 #include <stdio.h>
 
@@ -166,6 +167,10 @@ enum status entries_record(struct consumer *c, bool halt, struct diag *diag)
     status = undelivered_record(env->db, env->names, c->row.id, c->source,
                                 c->batch.entries, c->batch.nentries, env->ids,
                                 clock_now(env->clock), &c->arena, diag);
+    if (status == STATUS_OK && env->keeps_traces)
+        status = failure_trace_write(env->db, env->names, c->row.id, c->source,
+                                     c->batch.entries, c->batch.nentries,
+                                     &c->arena, diag);
     for (size_t i = 0; status == STATUS_OK && i < c->batch.nskipping; i++)
         status = skips_record(env->db, env->catalog, c->row.id, c->source,
                               &c->batch.skipping[i], diag);

@@ -32,7 +32,8 @@ struct consumer_env {
     const struct clock *clock;
     const struct log *log;
     struct telemetry telemetry;
-    bool deploying; /* this process is about to become the owner */
+    bool keeps_traces; /* see consumer/store/failure_trace.h */
+    bool deploying;    /* this process is about to become the owner */
     int partitions;
     size_t batch;       /* maximum messages per transaction */
     int64_t time_limit; /* per handler call, in microseconds */

@@ -13,6 +13,7 @@
 #include "consumer/recovery/recovery.h"
 #include "consumer/recovery/recovery_count.h"
 #include "consumer/store/deadline.h"
+#include "consumer/store/failure_trace.h"
 #include "source/source.h"
 #include "topic/previous_messages.h"
 
@@ -322,6 +323,29 @@ static enum status rows_to_units(struct consumer *c, struct batch *batch,
     return STATUS_OK;
 }
 
+/* A row keeps its key and partition, even if its message now has other keys. */
+static enum status write_traces(struct consumer *c, const struct batch *batch,
+                                struct diag *diag)
+{
+    struct undelivered_entry *entries = arena_alloc(
+        &c->arena, batch->count * sizeof(*entries));
+    size_t count = 0;
+
+    for (size_t i = 0; i < batch->count; i++) {
+        const struct retry *a = &batch->attempts[i];
+
+        if (a->failed && !a->outcome.skip)
+            entries[count++] = (struct undelivered_entry){
+                .message = &a->row->message,
+                .key = a->row->key,
+                .partition = a->row->partition,
+                .failure = a->outcome.entry.failure,
+            };
+    }
+    return failure_trace_write(c->env->db, c->env->names, c->row.id, c->source,
+                               entries, count, &c->arena, diag);
+}
+
 /* Deletes applied and skipped rows, and updates failed ones. A DEAD_LETTER_KEY
  * also turns the waiting rows of its key into dead letters. */
 static enum status settle_rows(struct consumer *c, struct batch *batch,
@@ -351,6 +375,8 @@ static enum status settle_rows(struct consumer *c, struct batch *batch,
     }
     status = undelivered_fail(env->db, env->names, failed, nfailed, &c->arena,
                               diag);
+    if (status == STATUS_OK && nfailed > 0 && env->keeps_traces)
+        status = write_traces(c, batch, diag);
     if (status == STATUS_OK)
         status = undelivered_dead_letter_key(env->db, env->catalog, c->row.id,
                                              c->source, dead, ndead, diag);

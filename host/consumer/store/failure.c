@@ -17,6 +17,7 @@ void failure_set(struct failure *failure, bool permanent, const char *class,
     failure->permanent = permanent;
     failure->waits = failure->dead_letter = false;
     failure->snooze_us = 0;
+    failure->trace[0] = '\0';
     va_start(args, format);
     vsnprintf(raw + used, sizeof(raw) - (size_t)used, format, args);
     va_end(args);
@@ -63,6 +64,7 @@ void failure_recorded(struct failure *failure, struct text reason)
 {
     failure->permanent = failure->waits = failure->dead_letter = false;
     failure->snooze_us = 0;
+    failure->trace[0] = '\0';
     text_clean(reason, failure->reason, sizeof(failure->reason));
 }
 

@@ -16,6 +16,7 @@
 #define FAILURE_REASON_SIZE  (4 * FAILURE_REASON_CHARS + 1)
 
 #define FAILURE_CAUSE_SIZE 256
+#define FAILURE_TRACE_SIZE 2048
 
 /** Plain data. The reason has the form "class: message" and includes the script
  * and line. It is valid UTF-8 without NUL, and is cut between characters. */
@@ -25,6 +26,8 @@ struct failure {
     bool dead_letter;  /* permanent, and a dead letter under any policy */
     int64_t snooze_us; /* moontide.snooze: the delay that it asked for */
     char reason[FAILURE_REASON_SIZE];
+    /* The script's stack, innermost frame first and one per line; may be "". */
+    char trace[FAILURE_TRACE_SIZE];
 };
 
 /** Fills `failure`. `class` is one word of: error, timeout, memory, sql,

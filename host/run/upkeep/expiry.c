@@ -1,12 +1,15 @@
 #include "run/upkeep/expiry.h"
 
+#include "app/optional_tables.h"
+#include "consumer/store/failure_trace.h"
 #include "model/aggregate/command_results.h"
 
 #include <stddef.h>
 
-#define POLL_PAUSE_US (60 * CLOCK_SECOND)
-#define BUSY_WAIT_US  2
-#define BATCH         1000
+#define POLL_PAUSE_US  (60 * CLOCK_SECOND)
+#define BUSY_WAIT_US   2
+#define SWEEP_PAUSE_US (3600 * CLOCK_SECOND)
+#define BATCH          1000
 
 /* Deletes up to `limit` rows older than `before_us`, and sets *deleted. */
 typedef enum status (*expire_fn)(struct db *db, const struct catalog *catalog,
@@ -39,6 +42,27 @@ bool expiry_is_due(const struct expiry *expiry, int64_t now, bool busy)
     return expiry->more || !expiry->polled || age >= POLL_PAUSE_US;
 }
 
+/* A sweep reads every trace, so it runs less often than the other kinds. */
+static enum status sweep_traces(struct expiry *expiry, struct application *app,
+                                int64_t now, struct diag *diag)
+{
+    bool usable = app->has_failure_traces || expiry->sweep_after > 0;
+    enum status status = STATUS_OK;
+
+    if (expiry->polled && now < expiry->sweep_at && expiry->sweep_after == 0)
+        return STATUS_OK;
+    /* A supervisor has not prepared the tables of the scripts. */
+    if (!usable)
+        status = optional_tables_try(app, TABLE_BIT(TABLE_FAILURE_TRACES),
+                                     &usable, diag);
+    if (status == STATUS_OK && usable)
+        status = failure_trace_sweep(app->db, app->catalog,
+                                     &expiry->sweep_after, BATCH, diag);
+    if (status == STATUS_OK)
+        expiry->sweep_at = now + SWEEP_PAUSE_US;
+    return status;
+}
+
 enum status expiry_step(struct expiry *expiry, struct application *app,
                         int64_t now, struct diag *diag)
 {
@@ -62,6 +86,10 @@ enum status expiry_step(struct expiry *expiry, struct application *app,
             log_write(&app->log, LOG_DEBUG, NULL, "%lld %s deleted",
                       (long long)deleted, kind->what);
     }
+    status = sweep_traces(expiry, app, now, diag);
+    if (status != STATUS_OK)
+        return status;
+    more |= expiry->sweep_after > 0;
     expiry->polled = true;
     expiry->more = more;
     if (!more)

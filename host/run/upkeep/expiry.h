@@ -1,7 +1,8 @@
 /*
  * Expiry -- deletes rows that have reached their maximum age, such as command
- * results, in small batches. A table in expiry.c lists the kinds. Captured
- * events are handled by run/upkeep/retainer.h.
+ * results, in small batches. A table in expiry.c lists the kinds. It also
+ * deletes unused stack traces. Captured events are handled by
+ * run/upkeep/retainer.h.
  */
 #ifndef HOST_RUN_UPKEEP_EXPIRY_H
 #define HOST_RUN_UPKEEP_EXPIRY_H
@@ -13,6 +14,8 @@ struct expiry {
     bool polled; /* has run at least once */
     bool more;   /* more than one batch was due for deletion */
     int64_t polled_at;
+    int64_t sweep_at;    /* when the stack traces are checked next */
+    int64_t sweep_after; /* the position that a running check has reached */
 };
 
 /**

@@ -372,6 +372,7 @@ void ctx_http_explain(const struct handler_code *code, struct failure *failure)
                 "%.*snil; the last response is not usable JSON: %s%s",
                 (int)(nil - plain.reason) - 7, plain.reason + 7,
                 code->json_error, nil + strlen(NIL));
+    memcpy(failure->trace, plain.trace, sizeof(plain.trace));
 }
 
 /* --- the call ------------------------------------------------------------- */

@@ -5,6 +5,7 @@
 #include "script/value/int64.h"
 #include "script/value/json_codec.h"
 #include "script/value/value.h"
+#include "script/vm/require.h"
 
 #include <stdlib.h>
 
@@ -199,9 +200,56 @@ static int event_copy(lua_State *L)
     return 1;
 }
 
+static bool is_readable(lua_State *L, struct text json)
+{
+    struct diag ignored;
+
+    if (json.data == NULL)
+        return true;
+    if (json_codec_decode(L, json, "", &ignored) != STATUS_OK)
+        return false;
+    lua_pop(L, 1);
+    return true;
+}
+
+/* __fill(event): creates the missing fields for `pairs` and `next`. It skips
+ * those that cannot be read, so that printing an event does not fail. */
+static int event_fill(lua_State *L)
+{
+    const struct handler_code *code = lua_touserdata(L,
+                                                     lua_upvalueindex(UP_CODE));
+
+    if (code->call == NULL || lua_topointer(L, 1) != code->event)
+        return 0;
+    for (int field = EVENT_ID; field < EVENT_COPY; field++) {
+        const struct message *m = code->call->message;
+
+        if ((field != EVENT_PAYLOAD || is_readable(L, m->payload)) &&
+            (field != EVENT_METADATA || is_readable(L, m->metadata)))
+            lua_getfield(L, 1, NAMES[field]);
+        lua_settop(L, 1);
+    }
+    return 0;
+}
+
+static int event_tostring(lua_State *L)
+{
+    lua_pushcfunction(L, require_module);
+    lua_pushliteral(L, "moontide.show");
+    lua_call(L, 1, 1);
+    lua_pushvalue(L, 1);
+    lua_call(L, 1, 1);
+    return 1;
+}
+
 void event_register(struct handler_code *code, lua_State *L)
 {
-    lua_createtable(L, 0, 2);
+    lua_createtable(L, 0, 4);
+    lua_pushlightuserdata(L, code);
+    lua_pushcclosure(L, event_fill, 1);
+    lua_setfield(L, -2, "__fill");
+    lua_pushcfunction(L, event_tostring);
+    lua_setfield(L, -2, "__tostring");
     lua_pushlightuserdata(L, code);
     lua_createtable(L, 0, EVENT_COUNT);
     for (int field = EVENT_ID; field < EVENT_COUNT; field++) {

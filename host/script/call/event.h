@@ -1,7 +1,7 @@
 /*
  * Event -- the message as a handler sees it: a table whose fields are created
- * on first access. A script may keep it after the call, but reading a new field
- * is then an error.
+ * on first access or by a traversal. A script may keep it after the call, but
+ * reading a new field is then an error.
  */
 #ifndef HOST_SCRIPT_CALL_EVENT_H
 #define HOST_SCRIPT_CALL_EVENT_H

@@ -489,6 +489,9 @@ enum status handler_run(struct handler_code *code, enum handler_entry entry,
                  : report(code, &failure, job->failure, diag);
     if (status == STATUS_FAILED)
         add_where(job, entry);
+    if (status == STATUS_FAILED && outcome != LUA_CALL_OK)
+        text_clean(text_of(failure.trace), job->failure->trace,
+                   sizeof(job->failure->trace));
     frame_restore(code, &frame);
     return status;
 }

@@ -1,6 +1,7 @@
 #include "script/vm/compiler.h"
 
 #include <lauxlib.h>
+#include <luajit.h>
 
 /*
  * These replacements avoid two compiler faults that no optimization flag
@@ -62,4 +63,10 @@ void compiler_restrict(lua_State *L)
         lua_call(L, 1, 0);
     }
     lua_pop(L, 2);
+}
+
+void compiler_stop(lua_State *L)
+{
+    (void)luaJIT_setmode(L, 0, LUAJIT_MODE_ENGINE | LUAJIT_MODE_OFF);
+    (void)luaJIT_setmode(L, 0, LUAJIT_MODE_ENGINE | LUAJIT_MODE_FLUSH);
 }

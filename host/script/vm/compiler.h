@@ -15,4 +15,7 @@ void compiler_replace_functions(lua_State *L);
  * resets them. May raise. */
 void compiler_restrict(lua_State *L);
 
+/** Turns the compiler off and discards compiled code, which calls no hooks. */
+void compiler_stop(lua_State *L);
+
 #endif

@@ -2,6 +2,7 @@
 
 #include "script/vm/lock.h"
 #include "script/vm/lua_call.h"
+#include "script/vm/probe.h"
 
 #include <math.h>
 #include <string.h>
@@ -35,6 +36,7 @@ int guarded_rawset(lua_State *L)
 int guarded_print(lua_State *L)
 {
     const struct script_state *state = script_state_of(L);
+    struct script_probe *probe = probe_here(state->inputs.probe);
     char where[LIMITS_TEXT_SIZE];
     char line[DIAG_MESSAGE_SIZE];
     int count = lua_gettop(L);
@@ -63,6 +65,8 @@ int guarded_print(lua_State *L)
         return 0;
     lua_call_where(L, where);
     script_inputs_clean(&state->inputs, text, line, sizeof(line));
+    if (probe != NULL)
+        probe->printed(probe, where, line);
     log_write(state->log, LOG_INFO, &(struct log_about){.every = true},
               "%s: %s", where, line);
     return 0;
@@ -216,4 +220,33 @@ void guarded_replace_tostring(lua_State *L)
         (void)lua_error(L);
     lua_call(L, 0, 1);
     lua_setglobal(L, "tostring");
+}
+
+static int fill_fields(lua_State *L)
+{
+    (void)luaL_callmeta(L, 1, "__fill");
+    return 0;
+}
+
+/* An event creates its fields on first access, so a traversal must create the
+ * rest. */
+static const char FILLING_ITERATORS[] =
+    "local fill, base_pairs, base_next = ..., pairs, next\n"
+    "local getmetatable = getmetatable\n"
+    "function pairs(t)\n"
+    "  if getmetatable(t) == 'moontide.event' then fill(t) end\n"
+    "  return base_pairs(t)\n"
+    "end\n"
+    "function next(t, key)\n"
+    "  if key == nil and getmetatable(t) == 'moontide.event' then fill(t) end\n"
+    "  return base_next(t, key)\n"
+    "end\n";
+
+void guarded_replace_iterators(lua_State *L)
+{
+    if (luaL_loadbufferx(L, FILLING_ITERATORS, sizeof(FILLING_ITERATORS) - 1,
+                         "=pairs", "t") != 0)
+        (void)lua_error(L);
+    lua_pushcfunction(L, fill_fields);
+    lua_call(L, 1, 0);
 }

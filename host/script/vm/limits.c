@@ -1,6 +1,7 @@
 #include "script/vm/limits.h"
 
 #include "base/clock.h"
+#include "script/vm/compiler.h"
 
 #include <lauxlib.h>
 #include <stdio.h>
@@ -27,6 +28,13 @@
 #define PAUSE 400
 
 static void hook(lua_State *L, lua_Debug *at);
+
+static void set_hook(const struct limits *limits, int count)
+{
+    lua_sethook(limits->main, hook,
+                LUA_MASKCOUNT | (limits->on_line != NULL ? LUA_MASKLINE : 0),
+                count);
+}
 
 /* Returns the memory use at which the next collection starts: halfway to the
  * limit or, if the limit is exceeded, halfway to the end of the overdraft. */
@@ -78,7 +86,7 @@ static void *counted(void *data, void *old, size_t had, size_t want)
     }
     if (limits->used > limits->memory && !limits->overdrawn) {
         limits->overdrawn = true;
-        lua_sethook(limits->main, hook, LUA_MASKCOUNT, 1);
+        set_hook(limits, 1);
     }
     return got;
 }
@@ -104,7 +112,7 @@ void limits_settle(lua_State *L)
         limits_collect(L);
     limits->overdrawn = false;
     if (!limits->expired && !limits->deep)
-        lua_sethook(L, hook, LUA_MASKCOUNT, HOOK_COUNT);
+        set_hook(limits, HOOK_COUNT);
     if (limits->used > limits->memory) {
         limits->refused = true;
         lua_pushliteral(L, "not enough memory");
@@ -187,7 +195,7 @@ static void expire(lua_State *L, struct limits *limits)
 {
     limits->expired = true;
     limits_where(L, limits->where);
-    lua_sethook(L, hook, LUA_MASKCOUNT, 1);
+    set_hook(limits, 1);
 }
 
 static int64_t cpu_time(void)
@@ -245,7 +253,10 @@ static void hook(lua_State *L, lua_Debug *at)
 {
     struct limits *limits = limits_of(L);
 
-    (void)at;
+    if (at->event == LUA_HOOKLINE) {
+        limits->on_line(L, at);
+        return;
+    }
     check_time(L, limits);
     if (limits->overdrawn)
         limits_settle(L);
@@ -253,11 +264,11 @@ static void hook(lua_State *L, lua_Debug *at)
         limits->deep = true;
         /* Check on every instruction, so that a script that catches the error
          * cannot nest deeper. */
-        lua_sethook(L, hook, LUA_MASKCOUNT, 1);
+        set_hook(limits, 1);
         luaL_error(L, DEEP_TEXT);
     } else if (limits->deep) {
         limits->deep = false;
-        lua_sethook(L, hook, LUA_MASKCOUNT, HOOK_COUNT);
+        set_hook(limits, HOOK_COUNT);
     }
 }
 
@@ -286,7 +297,7 @@ void limits_install(lua_State *L, struct limits *limits)
     limits->main = L;
     limits->collect_at = halfway(limits);
     lua_setallocf(L, counted, limits);
-    lua_sethook(L, hook, LUA_MASKCOUNT, HOOK_COUNT);
+    set_hook(limits, HOOK_COUNT);
     lua_gc(L, LUA_GCSETPAUSE, PAUSE);
     /* Make each collector step a whole cycle. Small steps cannot keep up with
      * large allocations. */
@@ -315,14 +326,33 @@ void limits_arm(struct limits *limits)
                                                          : INT64_MAX;
 }
 
-void limits_disarm(lua_State *L, struct limits *limits)
+void limits_disarm(struct limits *limits)
 {
     limits->deadline = INT64_MAX;
     limits->stack_bound = 0;
     if (limits->expired || limits->deep) {
         limits->deep = false;
-        lua_sethook(L, hook, LUA_MASKCOUNT, HOOK_COUNT);
+        set_hook(limits, HOOK_COUNT);
     }
+}
+
+int64_t limits_replace_time(struct limits *limits, int64_t left_us)
+{
+    int64_t now = clock_monotonic();
+    int64_t before = limits->deadline - now;
+
+    limits->seen = now;
+    limits->deadline = left_us < INT64_MAX - now ? now + left_us : INT64_MAX;
+    return before;
+}
+
+void limits_watch_lines(struct limits *limits, lua_Hook on_line)
+{
+    if (limits->on_line == on_line)
+        return;
+    limits->on_line = on_line;
+    set_hook(limits, lua_gethookcount(limits->main));
+    compiler_stop(limits->main);
 }
 
 void limits_check(lua_State *L)

@@ -53,6 +53,7 @@ struct limits {
     uintptr_t stack_bound;        /* addresses below it are too deep; 0: none */
     char where[LIMITS_TEXT_SIZE]; /* "file:line" at which the deadline passed */
     struct limits_caller caller;  /* set during a nested call */
+    lua_Hook on_line;             /* see limits_watch_lines */
     lua_Alloc allocate;           /* the underlying allocator */
     void *allocate_data;
 };
@@ -81,7 +82,14 @@ struct limits_caller limits_enter(lua_State *L);
 /** Starts the clock of an outermost call. */
 void limits_arm(struct limits *limits);
 /** Stops the clock. The flags stay readable until the next limits_arm. */
-void limits_disarm(lua_State *L, struct limits *limits);
+void limits_disarm(struct limits *limits);
+/** Sets the time that the running call has left, and returns the previous
+ * amount. */
+int64_t limits_replace_time(struct limits *limits, int64_t left_us);
+
+/** Calls `on_line` before each line, or stops doing so if it is NULL. Turns the
+ * JIT compiler off for good. */
+void limits_watch_lines(struct limits *limits, lua_Hook on_line);
 
 /** Frees all garbage. A finalizer may raise. */
 void limits_collect(lua_State *L);

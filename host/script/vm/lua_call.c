@@ -1,13 +1,14 @@
 #include "script/vm/lua_call.h"
 
 #include "base/clock.h"
+#include "script/vm/probe.h"
+#include "script/vm/stack_trace.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #define PERMANENT_TYPE "moontide.permanent"
 #define SNOOZE_MAX_US  (3650.0 * 86400 * CLOCK_SECOND)
-#define TRACE_FRAMES   20
 
 /* The arguments that lua_call_run passes to the runner. */
 struct job {
@@ -27,37 +28,18 @@ void lua_call_where(lua_State *L, char out[LIMITS_TEXT_SIZE])
     limits_where(L, out);
 }
 
-/* The message handler. It runs with hooks off and possibly out of memory, so it
- * calls no script code and allocates nothing in Lua. */
+/* The message handler. It may run with hooks off and out of memory, so without
+ * a probe it calls no script code and allocates nothing in Lua. */
 static int note_error(lua_State *L)
 {
     struct script_state *state = script_state_of(L);
-    char *at = state->error_trace;
-    size_t left = sizeof(state->error_trace);
-    char where[LIMITS_TEXT_SIZE];
-    lua_Debug frame;
+    const struct script_probe *probe = probe_here(state->inputs.probe);
 
+    if (probe != NULL && !state->limits.expired && !state->limits.refused &&
+        !state->limits.deep)
+        probe->raised(L);
     lua_call_where(L, state->error_where);
-    *at = '\0';
-    for (int level = 1;
-         level <= TRACE_FRAMES && lua_getstack(L, level, &frame) != 0;
-         level++) {
-        int len;
-
-        if (!limits_frame_where(L, &frame, where) ||
-            lua_getinfo(L, "n", &frame) == 0)
-            continue;
-        len = snprintf(at, left, "%s%s%s%s",
-                       at == state->error_trace ? "" : "\n", where,
-                       frame.name != NULL ? " in " : "",
-                       frame.name != NULL ? frame.name : "");
-        if (len < 0 || (size_t)len >= left) {
-            *at = '\0'; /* whole frames only */
-            break;
-        }
-        at += len;
-        left -= (size_t)len;
-    }
+    stack_trace_write(L, state->error_trace);
     return 1;
 }
 
@@ -372,8 +354,6 @@ static void classify_error(lua_State *L, bool raised, bool memory,
     struct limits *limits = &state->limits;
     char text[LIMITS_TEXT_SIZE];
 
-    (void)snprintf(failure->trace, sizeof(failure->trace), "%s",
-                   state->error_trace);
     failure->snooze_us = 0;
     if (state->host_failed) {
         failure->outcome = LUA_CALL_HOST;
@@ -401,14 +381,21 @@ enum lua_outcome lua_call_protected(lua_State *L, int nargs, int nresults,
 {
     struct script_state *state = script_state_of(L);
     struct limits *limits = &state->limits;
+    struct script_probe *probe = probe_here(state->inputs.probe);
     int base = lua_gettop(L) - nargs; /* index of the function */
     bool doomed = state->host_failed;
     enum lua_outcome outcome = LUA_CALL_OK;
     bool memory = false;
     bool raised = false;
 
-    if (state->depth == 0)
+    if (state->depth == 0) {
         limits_arm(limits);
+        state->inner_message[0] = '\0';
+        if (state->inputs.probe != NULL)
+            limits_watch_lines(limits, probe != NULL && probe->wants_lines
+                                           ? probe->line
+                                           : NULL);
+    }
     state->depth++;
     if (lua_checkstack(L, 8) == 0) { /* includes room to report an error */
         memory = true;
@@ -439,12 +426,17 @@ enum lua_outcome lua_call_protected(lua_State *L, int nargs, int nresults,
         if (!raised)
             lua_settop(L, base - 1);
         classify_error(L, raised, memory, failure);
+        stack_trace_take(state, failure->message, failure->trace);
+        if (probe != NULL)
+            probe->failed(probe, failure->message, failure->trace);
         outcome = failure->outcome;
         state->host_failed = doomed;
     }
     state->depth--;
     if (state->depth == 0) {
-        limits_disarm(L, limits);
+        limits_disarm(limits);
+        if (probe != NULL)
+            probe->returned(L);
         if (limits->refused)
             run_raw(L, collect, NULL);
     }

@@ -31,7 +31,7 @@ struct lua_failure {
     /** "handlers/x.lua:12: why": valid UTF-8 without NUL, at most
      * FAILURE_REASON_CHARS characters. */
     char message[FAILURE_REASON_SIZE];
-    char trace[STATE_TRACE_SIZE]; /* "\n"-separated frames, may be "" */
+    char trace[FAILURE_TRACE_SIZE]; /* "\n"-separated frames, may be "" */
     int64_t snooze_us; /* ERROR: the delay of moontide.snooze, or 0 */
     struct diag host;  /* set only for LUA_CALL_HOST */
 };

@@ -290,6 +290,7 @@ void sandbox_open(lua_State *L, const char *const *grants, bool jit)
     guarded_replace_tostring(L);
     if (state->inputs.calls_services)
         key_order_install(L);
+    guarded_replace_iterators(L);
     if (jit)
         open_compiler(L);
     lua_newtable(L);

@@ -1,5 +1,6 @@
 #include "script/vm/script_inputs.h"
 
+#include "script/vm/probe.h"
 #include "script/vm/state.h"
 
 #include <string.h>
@@ -26,12 +27,33 @@ static int call_mock(lua_State *L)
     return 1;
 }
 
+/* moontide.breakpoint() */
+static int call_breakpoint(lua_State *L)
+{
+    struct script_state *state = script_state_of(L);
+    const struct script_probe *probe = probe_here(state->inputs.probe);
+    char where[LIMITS_TEXT_SIZE];
+
+    if (probe != NULL) {
+        probe->breakpoint(L);
+    } else if (!state->breakpoint_logged && state->log != NULL) {
+        state->breakpoint_logged = true;
+        limits_where(L, where);
+        log_write(state->log, LOG_WARN, NULL,
+                  "%s: moontide.breakpoint is ignored outside `moontide test`",
+                  where);
+    }
+    return 0;
+}
+
 void script_inputs_register(lua_State *L)
 {
     const struct script_inputs *inputs = &script_state_of(L)->inputs;
 
     script_inputs_push_config(L, inputs);
     lua_setfield(L, -2, "config");
+    lua_pushcfunction(L, call_breakpoint);
+    lua_setfield(L, -2, "breakpoint");
     if (inputs->mock == NULL)
         return;
     lua_pushcfunction(L, call_mock);

@@ -18,6 +18,8 @@ struct script_inputs {
      * and is TEXT_NONE on failure. */
     struct text (*mock)(void *arg, struct text request);
     void *mock_arg;
+    struct script_probe *probe; /* see script/vm/probe.h */
+    const char *probe_folder;   /* chunk names are relative to this folder */
 };
 
 struct lua_State;
@@ -26,7 +28,8 @@ struct lua_State;
 void script_inputs_push_config(struct lua_State *L,
                                const struct script_inputs *inputs);
 
-/** Adds `config` and `mock` to the table on top of a script state's stack. */
+/** Adds `config`, `breakpoint` and `mock` to the table on top of a script
+ * state's stack. */
 void script_inputs_register(struct lua_State *L);
 
 /** Like text_clean, with the secrets masked first. */

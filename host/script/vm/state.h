@@ -10,13 +10,12 @@
 
 #include "base/log.h"
 #include "base/status.h"
+#include "consumer/store/failure.h"
 #include "script/vm/limits.h"
 #include "script/vm/script_inputs.h"
 
 #include <lauxlib.h>
 #include <lua.h>
-
-#define STATE_TRACE_SIZE 2048
 
 struct state_options {
     int64_t time_us; /* limits.time */
@@ -41,11 +40,12 @@ struct script_state {
     struct source_set *sources; /* owned by script.c; may be NULL */
     struct script_inputs inputs;
     bool package_granted;
-    uint64_t random[4]; /* math.random's state; see script_state_seed */
-    int globals_ref;    /* real table behind the locked globals */
-    int hidden_ref;     /* the original globals, hidden from scripts */
-    int modules_ref;    /* name -> module, for require */
-    int native_ref;     /* C functions for the modules in lua/moontide */
+    uint64_t random[4];     /* math.random's state; see script_state_seed */
+    int globals_ref;        /* real table behind the locked globals */
+    int hidden_ref;         /* the original globals, hidden from scripts */
+    int modules_ref;        /* name -> module, for require */
+    int native_ref;         /* C functions for the modules in lua/moontide */
+    bool breakpoint_logged; /* owned by script_inputs.c */
     /* owned by key_order.c */
     int key_order_ref; /* 0: not installed */
     bool keys_sorted;
@@ -57,7 +57,10 @@ struct script_state {
     bool host_failed;      /* the innermost call used lua_call_raise_host */
     struct diag host_diag; /* the diag passed to lua_call_raise_host */
     char error_where[LIMITS_TEXT_SIZE]; /* "file:line" of the last error */
-    char error_trace[STATE_TRACE_SIZE];
+    char error_trace[FAILURE_TRACE_SIZE];
+    /* the last failure of a nested call, which its caller may raise again */
+    char inner_message[LIMITS_TEXT_SIZE];
+    char inner_trace[FAILURE_TRACE_SIZE];
 };
 
 /** Creates a state. CONFIG: an unknown grant (the message suggests the nearest

@@ -711,6 +711,9 @@ function moontide.permanent(message) end
 ---@param duration number | string
 function moontide.snooze(duration) end
 
+--- Stops in the debugger under `moontide test` and `moontide dead-letters debug`. A running host ignores it.
+function moontide.breakpoint() end
+
 ---@class moontide.EventOptions
 ---@field id? string
 ---@field key? string

@@ -16,6 +16,7 @@ local testing = {}
 ---@field next_retry_at string?
 ---@field recorded_at string
 ---@field reason string?
+---@field stack_trace string? one frame per line, innermost first
 ---@field unresolved boolean
 ---@field message table?
 
@@ -77,7 +78,7 @@ function testing.stream(aggregate, id, events) end
 function testing.project(declaration, events) end
 
 --- Checks that a projection gives the same result after a rebuild, with keys interleaved
---- differently, and with batches redelivered.
+--- differently, and with batches redelivered. The events may belong to any topic that reaches it.
 ---@param declaration table
 ---@param events table[]
 ---@param options? { seed?: integer, shuffles?: integer, read?: fun(host: moontide.testing.Host): table }
@@ -535,7 +536,8 @@ function testing.walk_failures(declaration, options) end
 ---@field available_at string the due time
 ---@field occurred_at string
 
----@class luassert
+-- The editor's luassert library uses this class for `assert` and for modifiers such as `is_not`.
+---@class luassert.internal
 local luassert = {} -- luacheck: ignore 241
 
 --- Asserts that a command from host:command or testing.given was rejected.

@@ -1,0 +1,13 @@
+-- The stack traces of undelivered messages. The key is the unique key of the
+-- undelivered row. A trace applies only while the row's reason has this hash.
+CREATE TABLE IF NOT EXISTS ${failure_traces_table} (
+    message_position BIGINT NOT NULL,
+    consumer_id      CHAR(36) CHARACTER SET ascii COLLATE ascii_bin NOT NULL,
+    source_name      VARCHAR(255) NOT NULL,
+    partition_no     INTEGER NOT NULL,
+    key_hash         BIGINT NOT NULL,
+    reason_hash      BIGINT NOT NULL,
+    stack_trace      TEXT NOT NULL,
+    PRIMARY KEY (message_position, consumer_id, source_name, partition_no, key_hash)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4
+  COLLATE utf8mb4_nopad_bin;
