@@ -182,6 +182,7 @@ byId("theme").onclick = () => {
   localStorage.setItem("moontide.theme", style.colorScheme);
   drawCharts();
 };
+matchMedia("(prefers-color-scheme: dark)").onchange = drawCharts;
 live.onclick = () => { live.ariaPressed = String(live.ariaPressed !== "true"); };
 byId("sign-out").onclick = () => {
   token.clear();

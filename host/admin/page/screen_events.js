@@ -77,7 +77,7 @@ export async function events({ query, status, declarations }) {
   return [
     heading("Events", "Newest first"),
     filters("events", query, {
-      topic: ["", ...topics], type: "", key: "", correlation: "Or an event id", text: "Key, type, payload", ...PERIOD,
+      topic: ["", ...topics], type: "", key: "", correlation: "Or an event id", text: "Key, payload", ...PERIOD,
     }),
     await Promise.all(query.topic ? [search(query.topic, query)]
       : topics.map((topic) => search(topic, { limit: "15", ...query }))),

@@ -6,6 +6,10 @@ import { badge, empty, heading, link, panel, table } from "./widgets.js";
 
 const CHANGES_SHOWN = 200; // characters
 
+/** Writes ascending numbers like "0–3, 8". @param {number[]} numbers */
+const ranges = (numbers) => [...Map.groupBy(numbers, (n, i) => n - i).values()]
+  .map((run) => run.length > 1 ? `${run[0]}–${run.at(-1)}` : run[0]).join(", ");
+
 /** @param {Context} context */
 export function hosts({ status }) {
   const leases = status.consumers.flatMap(({ name, owners }) => owners.map((owner) => ({ name, ...owner })));
@@ -23,7 +27,7 @@ export function hosts({ status }) {
       Worker: ([instance]) => h("code", {}, instance.slice(-8)),
       Host: ([, owned]) => owned[0].host,
       Leases: ([, owned]) => badge(owned.every((o) => o.live) ? "live" : "expired"),
-      Partitions: ([, owned]) => [...Map.groupBy(owned, (o) => `${o.partitions.join(", ")}${o.live ? "" : " (expired)"}`)]
+      Partitions: ([, owned]) => [...Map.groupBy(owned, (o) => `${ranges(o.partitions)}${o.live ? "" : " (expired)"}`)]
         .map(([partitions, group]) => h("p", { class: "wrap" }, `${partitions} of `,
           group.map(({ name }, i) => [i ? ", " : "", link(name, "consumers", { name })]))),
     })),

@@ -14,7 +14,7 @@ const STATUSES = ["", "pending", "scheduled", "processing", "parked", "published
 export function publisherStatus(status, publisher) {
   const found = status.outbox.find((o) => o.publisher === publisher) ??
     { publisher, pending: 0, processing: 0, parked: 0, scheduled: 0, paused: false, error: null, oldest_at: null };
-  const activity = found.pending + found.processing > 0 ? "pending" : "up to date";
+  const activity = found.pending > 0 ? "pending" : found.processing > 0 ? "processing" : "up to date";
   return { ...found, state: found.paused ? "paused" : found.error || found.parked ? "failing" : activity };
 }
 

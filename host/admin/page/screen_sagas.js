@@ -41,6 +41,7 @@ function timeline({ type, id, steps }, rules) {
   /** @param {Api.Step} step */
   function item(step) {
     const rule = rules.find(({ name }) => name === step.step);
+    const awaited = `the ${["COMPENSATING", "STUCK"].includes(step.state) ? "compensation" : "command"} of the step ${step.step}`;
     return h("li", { class: tone(step.state), "data-key": `${step.step} ${step.round}` },
       buttons(h("strong", {}, step.step), badge(step.state),
         rule && muted(`to ${rule.publisher ?? rule.aggregate}`, rule.pivot && " · pivot"),
@@ -48,7 +49,7 @@ function timeline({ type, id, steps }, rules) {
       spansOf(step, rule).map(bar), errorText(step.failure_reason),
       AWAITING.includes(step.state) && buttons(action("Resend", "sagas/{type}/{id}/retry", { type, id }),
         action("Confirm", "sagas/{type}/{id}/confirm", { type, id, step: step.step },
-          `The saga continues as if the receiver had confirmed ${step.step}.`),
+          `The saga continues as if the receiver had confirmed ${awaited}.`),
         step.deadline_at && muted("times out ", time(step.deadline_at))));
   }
   return h("ol", { class: "timeline" }, steps.map(item),
