@@ -1,5 +1,7 @@
 #include "admin/session.h"
 
+#include "app/table_sources.h"
+
 #include <sched.h>
 
 static enum status load(struct admin_session *session, int fd,
@@ -60,6 +62,17 @@ enum status admin_session_load(struct admin_session *session,
                                : status;
 }
 
+static enum status reach(struct admin_session *session, struct diag *diag)
+{
+    const unsigned wait = session->no_wait ? APPLICATION_NO_WAIT : 0;
+    enum status status = application_reach(&session->app,
+                                           APPLICATION_ROWS | wait, diag);
+
+    if (status == STATUS_OK)
+        table_sources_hurry(&session->app);
+    return status;
+}
+
 enum status admin_session_refresh(struct admin_session *session,
                                   const struct admin_options *options,
                                   struct diag *diag)
@@ -70,10 +83,7 @@ enum status admin_session_refresh(struct admin_session *session,
     if (status != STATUS_OK)
         return status;
     if (app->db == NULL)
-        status = application_reach(
-            app,
-            APPLICATION_ROWS | (session->no_wait ? APPLICATION_NO_WAIT : 0),
-            diag);
+        status = reach(session, diag);
     else if (session->lost)
         status = db_reopen(app->db, diag);
     session->lost = status != STATUS_OK;

@@ -67,6 +67,11 @@ void table_sources_open(struct application *app)
         }));
 }
 
+void table_sources_hurry(struct application *app)
+{
+    source_list_hurry(app->topics.tables.arg);
+}
+
 /* Both are shallow copies of the application. Each has its own sources. */
 struct preview {
     struct application running, next;
@@ -96,6 +101,7 @@ enum status table_sources_preview(struct application *app,
 
     p.next.script = script;
     table_sources_open(&p.next);
+    table_sources_hurry(&p.next);
     app->topics.tables = (struct topic_finder){find_previewed, &p};
     status = fn(app, script, diag);
     app->topics.tables = p.running.topics.tables;

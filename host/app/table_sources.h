@@ -10,6 +10,8 @@
 /** Adds the sources to app->topics. Call it once the database is open. */
 void table_sources_open(struct application *app);
 void table_sources_close(struct application *app);
+/** See source_list_hurry. */
+void table_sources_hurry(struct application *app);
 
 typedef enum status (*table_sources_fn)(struct application *app,
                                         const struct script *script,

@@ -22,6 +22,15 @@
  * duration. */
 #define PROBE_KEEP_US (5 * CLOCK_SECOND)
 
+/* How long a subcommand, and a process that hurries, wait for an answer. */
+#define PATIENCE_US (120 * CLOCK_SECOND)
+#define HURRIED_US  (10 * CLOCK_SECOND)
+
+int64_t source_patience(const struct source *source)
+{
+    return source->env->hurries ? HURRIED_US : PATIENCE_US;
+}
+
 enum status source_fail(const struct source *source, const struct diag *error,
                         struct diag *diag)
 {
@@ -100,6 +109,7 @@ void source_close(struct source *source)
     source_feed_free(source->feed);
     source->feed = NULL;
     source->report = (struct source_report){.began = 0};
+    source->unanswered_at = 0;
     arena_free(&source->scratch);
     buffer_free(&source->probe_owner);
 }
@@ -122,8 +132,13 @@ enum status source_poll(struct source *source, int64_t wait_us,
 
     if (status != STATUS_OK)
         return status;
+    take_report(source);
+    if (source->env->hurries && report->began < source->unanswered_at)
+        wait_us = 0;
     source_feed_poll(source->feed, 0, wait_us);
     take_report(source);
+    if (wait_us > 0 && report->began < asked)
+        source->unanswered_at = asked;
     if (source->wake == NULL)
         source_cache_clear(&source->cache, source->feed);
     if (report->status == STATUS_OK && report->began < asked)
@@ -148,7 +163,7 @@ enum status source_mark(void *self, bool waits, struct high_water_mark *mark,
     enum status status = STATUS_OK;
 
     while (source->wake == NULL || source->report.began == 0) {
-        status = source_poll(source, SOURCE_PATIENCE_US, &state, diag);
+        status = source_poll(source, source_patience(source), &state, diag);
         if (status != STATUS_OK || !waits || !first || state.complete ||
             clock_monotonic() - began >
                 (state.settles ? SETTLE_WAIT_US : HOLDERS_WAIT_US))

@@ -22,6 +22,11 @@ struct source_list *source_list_new(const struct source_env *env)
     return list;
 }
 
+void source_list_hurry(struct source_list *list)
+{
+    list->env.hurries = true;
+}
+
 void source_list_free(struct source_list *list)
 {
     while (list != NULL && list->first != NULL) {

@@ -146,7 +146,7 @@ static void take_chunk(struct cutting *c, const struct source_chunk *chunk)
 
 static int64_t patience(const struct source *source)
 {
-    return source->wake != NULL ? HOST_PATIENCE_US : SOURCE_PATIENCE_US;
+    return source->wake != NULL ? HOST_PATIENCE_US : source_patience(source);
 }
 
 static enum status await(struct source *source, const struct source_job *job,
@@ -278,7 +278,7 @@ static enum status count_there(struct source *source,
     enum status status;
 
     source_feed_submit(source->feed, job);
-    status = await(source, job, SOURCE_PATIENCE_US, diag);
+    status = await(source, job, source_patience(source), diag);
     if (status == STATUS_OK && job->chunk.through == range->upto) {
         *through = range->upto;
         *count = (size_t)job->chunk.total < range->limit
@@ -309,7 +309,7 @@ enum status source_page_count(void *self, const struct event_filter *filter,
 
         rest.limit = range->limit - (size_t)*count;
         page_reset(&page, page.through);
-        status = read_alone(&c, true, SOURCE_PATIENCE_US, diag);
+        status = read_alone(&c, true, source_patience(c.source), diag);
         *count += (int64_t)page.count;
     }
     event_page_free(&page);

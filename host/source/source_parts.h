@@ -8,9 +8,6 @@
 #include "source/source.h"
 #include "source/source_cache.h"
 
-/** How long a subcommand waits for the source. */
-#define SOURCE_PATIENCE_US (120 * CLOCK_SECOND)
-
 struct source {
     const struct source_env *env;
     struct source *next;
@@ -23,6 +20,7 @@ struct source {
     void (*wake)(void *arg);  /* set in a host */
     void *wake_arg;
     struct source_report report; /* the latest report from the feed */
+    int64_t unanswered_at; /* monotonic time of the last poll that timed out */
 
     struct source_cache cache;
     bool awaited;
@@ -38,6 +36,9 @@ struct source {
 enum status source_open(struct source *source, struct diag *diag) MUST_CHECK;
 /** Disconnects, and forgets everything that was read. */
 void source_close(struct source *source);
+
+/** How long a reader that is not a host waits for the source. */
+int64_t source_patience(const struct source *source);
 
 /** Reports an error of the source, with the status that source.h describes. */
 enum status source_fail(const struct source *source, const struct diag *error,

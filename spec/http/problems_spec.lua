@@ -155,7 +155,8 @@ dialect.only("mysql", function(database)
     local api = http.serve(app)
     finally(function() app:close() end)
     local held = app.db:hold [[BEGIN; INSERT INTO EVENT_STORE (global_position, id, aggregate_type, aggregate_id,
-      sequence_no, event_type, payload, partition_key) VALUES (1000000, UUID(), 'counter', 'busy', 0, 'Added', '{}', 0);]]
+      sequence_no, event_type, payload, partition_key)
+      VALUES (1000000, UUID(), 'counter', 'busy', 0, 'Added', '{}', 0);]]
     local blocked = { api:send("POST", "/v1/events", http.added "busy"),
       api:send("POST", "/v1/commands/counter/busy/add", { by = 1 }) }
     for _ = 1, 3 do

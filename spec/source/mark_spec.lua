@@ -1,5 +1,6 @@
 -- In each interleaving, one writer takes a position and another writer commits the next position first.
 local dialect = require "spec.support.dialect"
+local http = require "spec.support.http"
 local process = require "spec.support.process"
 local proxy = require "spec.support.proxy"
 local source = require "spec.support.source"
@@ -187,5 +188,27 @@ dialect.servers(function(database)
     assert.same({ A = "1" }, app:seen())
     host:signal "TERM"
     assert.equal(0, host:wait(30).code)
+  end)
+end)
+
+dialect.only("postgres", function(database)
+  it("a source that hangs does not occupy the threads of the HTTP server #slow", function()
+    app = source.new(database)
+    local own = app.db
+    app.db = app.shop -- the proxy goes in front of app.db
+    local front = proxy.start(app, {})
+    app.db = own
+    app:configure(("databases = { shop = %q }"):format(front.url))
+    app:add { { "A", 1 } }
+    local api, page, blocked = http.serve(app), "/v1/events?topic=table:shop", {}
+    app:await("A", "1")
+    front.process:signal "STOP"
+    finally(function() front.process:signal "CONT" end)
+    for i = 1, 20 do blocked[i] = api:send("GET", page) end
+    assert.equal(200, api:get("/v1/read-models/seen/A").code)
+    for _, connection in ipairs(blocked) do assert.equal(503, connection:response().code) end
+    front.process:signal "CONT"
+    process.wait_until(function() return api:get(page).code == 200 end, 60)
+    api:stop()
   end)
 end)
