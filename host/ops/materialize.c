@@ -330,6 +330,10 @@ static enum status fold(struct materializer *m, struct diag *diag)
         &m->app->topics, m->app->db, m->app->catalog, m->declaration->source,
         &result->position, diag);
 
+    /* Without a snapshot, compaction could delete a replayed state before its
+     * retraction. */
+    if (status == STATUS_OK && m->declaration->retracts)
+        status = db_begin_read(m->app->db, diag);
     if (status == STATUS_OK)
         status = fold_range(m, topic, 0, result->stored_position, diag);
     if (status != STATUS_OK)
@@ -378,6 +382,8 @@ enum status materialize(struct application *app,
     status = read_stored(&m, diag);
     if (status == STATUS_OK)
         status = fold(&m, diag);
+    if (m.declaration->retracts)
+        db_rollback(app->db);
     buffer_free(&m.state);
     buffer_free(&m.columns);
     skips_free(&m.skips);

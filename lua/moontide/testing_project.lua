@@ -9,25 +9,58 @@ local folders, keys_of = support.folders, support.keys_of
 -- What `project` gives an event that has none: the same in every fold.
 local EVENT_ID = "00000000-0000-7000-8000-%012x"
 local EVENT_TIME = "1970-01-01T00:00:00.000000Z"
+local CHANGED = "read-model.Changed"
+
+--- Runs the handler of `event.type` on one key's state. `flat` gives it a fresh payload.
+---@param declaration table
+---@param states table<string, table>
+---@param key string
+---@param event table
+---@param flat table
+local function apply(declaration, states, key, event, flat)
+  local handler = declaration.handlers[event.type] or declaration.handlers["*"]
+  event.payload = moontide.json.decode(flat.payload)
+  event.metadata = flat.metadata and moontide.json.decode(flat.metadata)
+  local state = states[key] or (declaration.initial and declaration.initial(key)) or {}
+  local result = handler(state, event, { key = key, attempt = 1, replaying = false })
+  if result == moontide.delete then
+    states[key] = nil
+  else
+    states[key] = moontide.json.decode(encode(result == nil and state or result, "state of " .. key))
+  end
+end
+
+--- Retracts the state of message number `before`, which message number `i` supersedes.
+---@param declaration table
+---@param states table<string, table>
+---@param events table[]
+---@param before integer
+---@param i integer
+local function retract(declaration, states, events, before, i)
+  local event, stays = event_of(declaration, events[i], i), {}
+  for _, key in ipairs(event.type == CHANGED and keys_of(declaration, event) or {}) do stays[key] = true end
+  event.type = "read-model.Retracted"
+  for _, key in ipairs(keys_of(declaration, event_of(declaration, events[before], before))) do
+    event.leaves = not stays[key]
+    apply(declaration, states, key, event, { payload = events[before].payload, metadata = events[i].metadata })
+  end
+end
 
 -- A declaration made inside the spec has no file of its own to load afresh:
 -- its handlers run here, each event and state a copy.
 local function fold_here(declaration, events)
   local states, firsts = {}, support.firsts_of(declaration, events)
+  local latest = {} -- the number of each read model's latest state
   for i, flat in ipairs(events) do
     local handler = declaration.handlers[flat.type] or declaration.handlers["*"]
     local event = event_of(declaration, flat, i)
     math.randomseed(i) -- the host seeds it by the message, too
+    if declaration.retracts then
+      if latest[event.key] then retract(declaration, states, events, latest[event.key], i) end
+      latest[event.key] = flat.type == CHANGED and i or nil
+    end
     for _, key in ipairs(handler and keys_of(declaration, event, firsts[i]) or {}) do
-      event.payload = moontide.json.decode(flat.payload)
-      event.metadata = flat.metadata and moontide.json.decode(flat.metadata)
-      local state = states[key] or (declaration.initial and declaration.initial(key)) or {}
-      local result = handler(state, event, { key = key, attempt = 1, replaying = false })
-      if result == moontide.delete then
-        states[key] = nil
-      else
-        states[key] = moontide.json.decode(encode(result == nil and state or result, "state of " .. key))
-      end
+      apply(declaration, states, key, event, flat)
     end
   end
   return states

@@ -30,7 +30,7 @@ STEPS = {"edit_code": 2, "edit_listener": 2, "edit_listener_key": 2, "edit_unann
          "edit_and_accept": 1, "edit_and_rebuild": 2, "edit_on_change": 2, "edit_side_by_side": 2,
          "rename": 2, "rebuild": 1, "rebuild_key": 1, "rebuild_side_by_side": 1, "cancel": 1,
          "roll_back": 2, "finish": 1, "go_back": 2, "upgrade": 2, "delete_history": 1,
-         "kill_host": 1, "kill_workers": 1}
+         "kill_host": 1, "kill_workers": 1, "rebuild_reader": 1}
 
 Rule = Callable[[str, bool, str], None]
 
@@ -43,7 +43,8 @@ class Campaign:
         self.chance = chance
         self.store = Store(database)
         self.kinds = every_kind(database.name)
-        self.release: Release = {kind: Version(kind.name, types=kind.types) for kind in self.kinds}
+        self.release: Release = {kind: Version(kind.name, types=kind.types, key=kind.key)
+                                 for kind in self.kinds}
         self.histories = {kind: History(self.release[kind]) for kind in self.kinds}
         self.kept: dict[Kind, tuple[Version, History]] = {}  # tables for a rollback
         self.deleted: frozenset[int] = frozenset()  # captured events
@@ -239,7 +240,7 @@ class Campaign:
         if edit == "types":
             return {"types": tuple(sorted(self.chance.sample(TYPES, self.chance.randint(1, 3))))}
         if edit == "key":
-            return {"key": self.chance.choice(list(KEYS))}
+            return {"key": self.chance.choice(KEYS)}
         if edit == "revision":
             return {"revision": old.revision + 1}
         if edit == "name":
@@ -362,6 +363,15 @@ class Campaign:
         key = key_of(self.chance.randrange(HISTORY), version.key)
         if self.command(kind, version, "--key", key, refuse=bool(self.lost(kind))):
             self.histories[kind].rebuild_key(key, version)
+        return True
+
+    def rebuild_reader(self) -> bool:
+        """Rebuilds the reader that retracts states, while its topic is being compacted."""
+        words = self.chance.choice(["--restart", f"--key {self.chance.randrange(7)}"]).split()
+        self.operator.save(self.release)
+        self.attempt(f"rebuild buckets {' '.join(words)}", self.operator,
+                     lambda: self.operator.call("rebuild", "buckets", *words), False)
+        self.disturb()
         return True
 
     def rebuild_side_by_side(self) -> bool:

@@ -9,7 +9,7 @@ import threading
 from typing import Any
 
 from campaigns import Host, Process, end_well, kill
-from changes_judge import KEYS, TYPES, Version, key_of, type_of
+from changes_judge import MEMBERS, TYPES, Version, key_of, type_of
 from changes_kinds import Kind, Wrong
 from databases import DEADLINE, wait_until
 from processes import Tracked
@@ -20,6 +20,7 @@ Release = dict[Kind, Version]
 
 SETTINGS = """return {{ workers = {workers}, partitions = 4, batch = 200, stop_timeout = "90s",
   reload = {{ watch = false }}, poll = {{ max_interval = "30ms" }}, {more}
+  compaction = {{ schedule = "200ms" }},
   lease = {{ duration = "800ms", heartbeat = "200ms", rebalance = "100ms" }},
   retry = {{ attempts = 1000, delay = "1ms", max_delay = "5ms" }} }}
 """
@@ -149,7 +150,7 @@ class Writer(threading.Thread):
         path.write_text("\n".join(
             json.dumps({"id": n, "aggregate_type": "thing", "aggregate_id": key_of(n, "thing"),
                         "type": type_of(n),
-                        "payload": {"n": n, **{by: key_of(n, by) for by in KEYS}}})
+                        "payload": {"n": n, **{by: key_of(n, by) for by in MEMBERS}}})
             for n in range(self.stored + 1, self.begun + 1)))
         self.host.append(path)
         self.stored = self.begun

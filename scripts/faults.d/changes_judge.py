@@ -9,7 +9,9 @@ from typing import NamedTuple
 
 # An event's number determines its content. The moduli are coprime, so each key gets each type.
 TYPES = ("Paid", "Refunded", "Shipped")
-KEYS = {"thing": 41, "team": 29}
+MEMBERS = {"thing": 41, "team": 29}
+# An event's stream is its thing, and its "opener" is the team of that stream's first event.
+KEYS = (*MEMBERS, "opener")
 
 
 def type_of(n: int) -> str:
@@ -17,7 +19,9 @@ def type_of(n: int) -> str:
 
 
 def key_of(n: int, by: str) -> str:
-    return f"{by}-{n % KEYS[by]}"
+    if by == "opener":
+        return key_of((n - 1) % MEMBERS["thing"] + 1, "team")
+    return f"{by}-{n % MEMBERS[by]}"
 
 
 @dataclasses.dataclass(frozen=True)

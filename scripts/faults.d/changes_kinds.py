@@ -21,11 +21,27 @@ INDEXED = {
 PRELUDE = """local moontide = require "moontide"
 local t = moontide.types
 local VERSION = {number}
-local function key(event) return event.payload.{key} end
+{key}
 local function record(state, event)
   state.seen = (state.seen or "") .. event.payload.n .. ":" .. VERSION .. " "
 end
 """
+# A reader whose key changes with each event. It notes a retraction of any state but the one that it
+# holds, and a state that arrives without the retraction of its predecessor.
+BUCKETS = """moontide.projection "buckets" {{ source = "read-model:{name}",
+  key = function(event) return #event.payload.seen % 7 end,
+  initial = function() return {{ held = moontide.object() }} end,
+  on = {{
+    ["read-model.Changed"] = function(state, event)
+      if state.held[event.key] then state.wrong = "no retraction at " .. event.position end
+      state.held[event.key] = event.payload.seen
+    end,
+    ["read-model.Retracted"] = function(state, event)
+      if state.held[event.key] ~= event.payload.seen then
+        state.wrong = "a retraction of another state at " .. event.position
+      end
+      state.held[event.key] = nil
+    end }} }}"""
 
 
 class Wrong(Exception):
@@ -36,8 +52,12 @@ def lua(value: object) -> str:
     return json.dumps(value).replace("[", "{").replace("]", "}")
 
 
+def parse_entries(seen: str) -> list[Entry]:
+    return [Entry(*map(int, word.split(":"))) for word in seen.split()]
+
+
 def entries(state: str) -> list[Entry]:
-    return [Entry(*map(int, word.split(":"))) for word in json.loads(state)["seen"].split()]
+    return parse_entries(json.loads(state)["seen"])
 
 
 class Kind:
@@ -49,6 +69,7 @@ class Kind:
     owned = True  # only the scripts that were deployed last may run it
     source = "event-store"
     types: tuple[str, ...] = TYPES[:2]  # of the first version
+    key = "thing"  # of the first version
 
     def __init__(self, name: str, dialect: str) -> None:
         self.name, self.dialect = name, dialect
@@ -62,7 +83,9 @@ class Kind:
         raise NotImplementedError
 
     def files(self, version: Version) -> dict[str, str]:
-        prelude = PRELUDE.format(number=version.number, key=version.key)
+        key = ('local key = moontide.by_first "team"' if version.key == "opener"
+               else f"local function key(event) return event.payload.{version.key} end")
+        prelude = PRELUDE.format(number=version.number, key=key)
         return {f"handlers/{self.name}.lua": prelude + self.declaration(version)}
 
     def table(self, _version: Version) -> str:
@@ -126,13 +149,14 @@ local projection = moontide.projection "{version.name}" {{ key = key, {more}
 
 
 class Mirrored(Keyed):
-    """The table follows the projection's name, and a reader of its topic is in the same file."""
+    """The table follows the projection's name, and two readers of its topic are in its file."""
 
     def table(self, version: Version) -> str:
         return version.name
 
     def declaration(self, version: Version) -> str:
         return self.projection(version, "") + f"""return {{ projection,
+  {BUCKETS.format(name=version.name)},
   moontide.projection "mirror" {{ source = "read-model:{version.name}", on = {{
     ["read-model.Changed"] = function(_, event) return event.payload end,
     ["read-model.Deleted"] = function() return moontide.delete end }} }} }}
@@ -140,7 +164,16 @@ class Mirrored(Keyed):
 
     def read(self, query: Query, version: Version) -> dict[str, Rows]:
         mirror = query("SELECT read_model_id, state FROM mirror")
-        return {**super().read(query, version),
+        held: Rows = {}
+        for bucket, text in query("SELECT read_model_id, state FROM buckets"):
+            state = json.loads(text)
+            if "wrong" in state:
+                raise Wrong(f"bucket {bucket} met {state['wrong']}")
+            for key, seen in state["held"].items():
+                if key in held:
+                    raise Wrong(f"{key} is in two buckets")
+                held[key] = parse_entries(seen)
+        return {**super().read(query, version), "buckets": held,
                 "mirror": {key: entries(state) for key, state in mirror}}
 
 
@@ -165,9 +198,10 @@ class Listener(Kind):
 
     def declaration(self, version: Version) -> str:
         columns = ["n", *(name for name, _ in version.fields)]
+        key = "ctx.key" if version.key == "opener" else "key(event)"
         return f"""local function apply(event, ctx)
   ctx:execute("INSERT INTO {self.name} (k, version, {', '.join(columns)}) "
-    .. "VALUES (?, ?{', ?' * len(columns)})", key(event), VERSION
+    .. "VALUES (?, ?{', ?' * len(columns)})", {key}, VERSION
     {', event.payload.n' * len(columns)})
   {self.effect}
 end
@@ -242,6 +276,8 @@ class Sql(Listener):
 
 
 class Saga(Kind):
+    key = "opener"
+
     def declaration(self, version: Version) -> str:
         return f"""local function apply(saga, event) record(saga.state, event) end
 return moontide.saga "{version.name}" {{ id = key, starts = {lua(version.types)},
