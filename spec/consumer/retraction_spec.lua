@@ -1,9 +1,11 @@
 -- Readers of a read model topic that handle read-model.Retracted.
 local dialect = require "spec.support.dialect"
+local folder = require "spec.support.folder"
 local kit = require "spec.support.kit"
 local moontide = require "moontide"
 local process = require "spec.support.process"
 local seeded = require "spec.support.seeded"
+local testing = require "moontide.testing"
 
 local SOURCE = [[
 local tickets = moontide.projection "tickets" { topic = true, changes = "every", on = {
@@ -161,6 +163,7 @@ dialect.each(function(database)
         rig:redeliver()
         check()
         rig.app:ok("diff", "workload")
+        rig.app:ok("read", "workload", "b", "--materialize")
         rig.app:ok("rebuild", "workload", "--key", "b")
         check()
         change(10)
@@ -176,5 +179,44 @@ dialect.each(function(database)
       change(30)
       check()
     end)
+  end)
+end)
+
+describe("read-model.Retracted in the testing kit", function()
+  local app
+
+  before_each(function() app = folder.new() end)
+  after_each(function() app:close() end)
+
+  local function load(script)
+    app:write("handlers/all.lua", 'local moontide = require "moontide"\n' .. script)
+    return dofile(app.path .. "/handlers/all.lua")[2]
+  end
+
+  local function message(kind, id, agent, n)
+    return moontide.event("read-model." .. kind, { agent = agent, n = n }, { key = id })
+  end
+
+  local MESSAGES = {
+    message("Changed", "1", "x", 1), message("Changed", "2", "x", 10), message("Changed", "1", "x", 2),
+    message("Changed", "1", "y", 3), message("Deleted", "1", "y", 3), message("Changed", "1", "z", 4),
+  }
+
+  it("reaches a projection from a file", function()
+    assert.same({ x = { count = 1, total = 10 }, z = { count = 1, total = 4 } },
+      testing.project(load(workload()), MESSAGES))
+  end)
+
+  it("reaches a projection that the spec declares", function()
+    local lost = moontide.projection "lost" { source = "read-model:tickets", key = moontide.by "agent", on = {
+      ["read-model.Retracted"] = function(state, event) state[#state + 1] = { event.payload.n, event.leaves } end } }
+    assert.same({ x = { { 1, false }, { 2, true } }, y = { { 3, true } } }, testing.project(lost, MESSAGES))
+  end)
+
+  it("is refused for a route", function()
+    assert.error_matches(function()
+      moontide.route "out" { source = "read-model:tickets", to = "bus", start = "now",
+        types = { "read-model.Retracted" } }
+    end, "a route forwards only stored messages")
   end)
 end)
