@@ -4,6 +4,7 @@
 #include "kit/test_host.h"
 #include "ops/ops.h"
 #include "script/value/value.h"
+#include "topic/compaction.h"
 
 #include <lauxlib.h>
 
@@ -118,8 +119,39 @@ static int method_fill(lua_State *L)
                               out, &diag);
 }
 
+static enum status compact_topics(struct application *app, struct diag *diag)
+{
+    const struct compaction_policy policy = {
+        .before_us = INT64_MAX, .tombstones_us = INT64_MIN, .messages = 1000};
+    struct compaction topic = {.through = 0};
+    bool found = true;
+    enum status status = STATUS_OK;
+
+    while (status == STATUS_OK && found) {
+        struct compaction_report report = {.more = true};
+
+        status = compaction_next(app->db, app->catalog, &topic, &found, diag);
+        while (status == STATUS_OK && found && report.more)
+            status = compaction_step(app->db, app->catalog, &policy, &topic,
+                                     &report, diag);
+    }
+    compaction_free(&topic);
+    return status;
+}
+
+/* host:compact() deletes the superseded messages of all read model topics. */
+static int method_compact(lua_State *L)
+{
+    struct diag diag;
+
+    if (compact_topics(&core_module_host(L, 1)->app, &diag) != STATUS_OK)
+        return luaL_error(L, "%s", diag.message);
+    return 0;
+}
+
 static const luaL_Reg methods[] = {
     {"call", method_call},
+    {"compact", method_compact},
     {"fill", method_fill},
     {NULL, NULL},
 };

@@ -180,6 +180,11 @@ local function prove_on_hosts(kit, declaration, events, chains, options)
     host:rebuild(name)
     host:run()
     compare(name, reference, read(host), "after a rebuild")
+    if not declaration.retracts then return end
+    host.core:compact()
+    host:rebuild(name)
+    host:run()
+    compare(name, reference, read(host), "after compaction and a rebuild")
   end)
   host:close()
   if not good then error(problem, 0) end

@@ -87,6 +87,19 @@ dialect.each(function(database)
       assert.same({ z = 4 }, rig:totals "workload")
     end)
 
+    if database.name == "sqlite" then
+      it("stops a compaction whose reader was reset after the batch was read", function()
+        start(workload())
+        set("1", "x", 1)
+        set("1", "y", 2)
+        rig:run()
+        rig:query [[CREATE TRIGGER reset AFTER UPDATE ON TOPIC_COMPACTION
+          BEGIN UPDATE CONSUMER_CHECKPOINTS SET position = NULL; END]]
+        assert.error_matches(function() rig.host.core:compact() end, "a reader now needs older messages")
+        assert.equal(2, stored())
+      end)
+    end
+
     it("keeps the states that undelivered messages retract, and exports them" .. slow, function()
       start(workload "sign < 0 and event.payload.n == 1")
       set("1", "x", 1)
@@ -211,6 +224,17 @@ describe("read-model.Retracted in the testing kit", function()
     local lost = moontide.projection "lost" { source = "read-model:tickets", key = moontide.by "agent", on = {
       ["read-model.Retracted"] = function(state, event) state[#state + 1] = { event.payload.n, event.leaves } end } }
     assert.same({ x = { { 1, false }, { 2, true } }, y = { { 3, true } } }, testing.project(lost, MESSAGES))
+  end)
+
+  it("is proved with the source's events, which finds an empty row that a rebuild lacks", function()
+    local events = {}
+    for i, agent in ipairs { "x", "y", "z" } do
+      events[i] = moontide.event("Set", { agent = agent, n = i }, { aggregate_type = "ticket", aggregate_id = "1" })
+    end
+    assert.same({ z = { count = 1, total = 3 } }, testing.prove(load(workload()), events, { shuffles = 1 }))
+    local keeps_empty = load((workload():gsub("state.count == 0", "false")))
+    assert.error_matches(function() testing.prove(keeps_empty, events, { shuffles = 0 }) end,
+      'key "x" is there in order and missing after compaction and a rebuild', 1, true)
   end)
 
   it("is refused for a route", function()

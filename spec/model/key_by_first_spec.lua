@@ -23,6 +23,7 @@ local HISTORY = {
   opened("1", "ann"), opened("2", "bob"), worked("1", 1), opened("3", { "ann", 7 }), worked("2", 10), worked("3", 100),
   worked("1", 1000),
 }
+local LAGGING = 1 -- of two partitions, the one of the key "ignored"
 local TOTALS = { ann = 1101, bob = 10, ["7"] = 100 }
 
 dialect.each(function(database)
@@ -129,6 +130,22 @@ dialect.each(function(database)
       rig:run()
       assert.same({ ["0"] = 150, ["1"] = 150 }, rig:totals "sums")
       rig.app:ok("diff", "sums")
+    end)
+
+    it("compares a listener's keys before a reload that changes its key function" .. slow, function()
+      local function listener(key)
+        return ([[return moontide.listener "notes" { start = "beginning", key = moontide.%s,
+          on = { Worked = function() end } }]]):format(key)
+      end
+      rig = kit.start(database, listener 'by "customer"', { partitions = 2 })
+      rig:append_all { { "1", "Opened", { customer = "ignored", agent = "a" } }, worked("1", 1),
+        { "2", "Opened", { customer = "ignored", agent = "b" } }, worked("2", 1) }
+      rig:run()
+      rig:query("UPDATE CONSUMER_CHECKPOINTS SET position = 1 WHERE partition_no = ?", LAGGING)
+      rig:script(listener 'by_first "agent"')
+      assert.error_matches(function() rig:reload() end, "has a new key function")
+      rig:script(listener 'by_first "customer"')
+      rig:reload()
     end)
 
     it("halts a projection that changes from moontide.by" .. slow, function()
