@@ -138,6 +138,38 @@ def throughput(bench: Any, options: argparse.Namespace, db: Any) -> Iterator[Rep
         "http-read": (0.5, partial(rig.requests, "keyed", full, "read"))})
 
 
+def decisions(bench: Any, options: argparse.Namespace, db: Any) -> Iterator[Report]:
+    """Decisions on unrelated tags, against commands in an application without tags."""
+    if db.name != "postgres":
+        return
+    rig = Rig(bench, db)
+    for kind, script in (("http", bench.BANK / "handlers/account.lua"),
+                         ("decisions", bench.BENCH_D / "decisions.lua")):
+        folder = bench.WORK / f"app-{kind}"
+        (folder / "handlers").mkdir(parents=True, exist_ok=True)
+        shutil.copy(bench.BANK / "moontide.conf.lua", folder)
+        shutil.copy(script, folder / "handlers")
+
+    def decide_after(count: int) -> Callable[[], float]:
+        path = bench.WORK / "decisions.ndjson"
+        path.write_text("".join(
+            f'{{"aggregate_type":"bank.account","aggregate_id":"B-{n // 10}","type":'
+            f'"account.Deposited","payload":{{"account":"B-{n // 10}","amount":100}}}}\n'
+            for n in range(count)))
+        name = bench.with_events(db, "decisions", path, f"decisions_{count}")
+        bench.must(bench.host(db, "decisions", name, "tags", "index"))
+        db.rows(name, "VACUUM ANALYZE")
+        return partial(rig.requests, "decisions", name, "decision")
+
+    few = max(options.events // 10, 10)
+    small, large = decide_after(few), decide_after(10 * few)
+    empty = bench.new_database(db, "http", "http_empty")
+    yield from compare(options.rounds, "commands", partial(rig.requests, "http", empty, "command"),
+                       {"decisions": (0.6, small)})
+    yield from compare(options.rounds, f"with {few:,} events", small,
+                       {"decisions-tenfold": (0.9, large)})
+
+
 def clients(bench: Any, options: argparse.Namespace, db: Any) -> Iterator[Report]:
     if db.name != "postgres":
         return

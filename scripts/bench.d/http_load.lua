@@ -18,6 +18,12 @@ function loads.command()
     { ["Content-Type"] = "application/json", ["Idempotency-Key"] = "key-" .. sent }, '{"iban":"DE01","amount":100}'
 end
 
+function loads.decision()
+  return "POST", "/v1/decisions/deposit",
+    { ["Content-Type"] = "application/json", ["Idempotency-Key"] = "key-" .. sent },
+    ('{"account":"A-%d","amount":100}'):format(account())
+end
+
 function loads.read() return "GET", READ .. math.random(0, KEYS - 1) end
 function loads.wait() return "GET", READ .. sent % KEYS .. "?timeout=60s&wait=" .. position end
 function loads.stream() return "GET", "/v1/events", { Accept = "text/event-stream" } end
