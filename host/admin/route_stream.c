@@ -59,24 +59,9 @@ static void release(void *state)
     stream->shared = NULL;
 }
 
-static bool is_among(struct text text, const struct text *texts, size_t count)
-{
-    for (size_t i = 0; text.data != NULL && i < count; i++)
-        if (text_equal(texts[i], text))
-            return true;
-    return count == 0;
-}
-
 static bool wants(const struct stream *stream, const struct message *message)
 {
-    const struct event_filter *filter = &stream->reader.filter;
-
-    if (filter->key.data != NULL &&
-        (message->key.data == NULL || !text_equal(filter->key, message->key)))
-        return false;
-    return is_among(message->type, filter->types, filter->ntypes) &&
-           is_among(message->aggregate_type, filter->aggregates,
-                    filter->naggregates);
+    return op_events_match(&stream->reader.filter, message);
 }
 
 static ssize_t read_frames(void *state, char *out, size_t size)
@@ -279,6 +264,13 @@ static void open_stream(struct application *app, struct admin_request *request)
 
     if (stream->opened)
         return;
+    /* Streams share their pages, which a reader of tags could not do. */
+    if (op_text(&request->call, "tag") != NULL) {
+        admin_problem(request, 400,
+                      "a stream cannot select by 'tag'; request pages with "
+                      "'after' instead");
+        return;
+    }
     stream->opened = open_reader(app, request, &stream->reader, &diag) ==
                      STATUS_OK;
     if (!stream->opened)

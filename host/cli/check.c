@@ -1,6 +1,8 @@
 #include "admin/scope_warnings.h"
 #include "app/publishing.h"
 #include "app/schedules.h"
+#include "cli/check_aggregate.h"
+#include "cli/check_list.h"
 #include "cli/check_saga.h"
 #include "cli/cli.h"
 #include "cli/output.h"
@@ -25,18 +27,6 @@ static void write_field_type(const struct declaration_field *field,
 }
 
 /* --- JSON ---------------------------------------------------------------- */
-
-static void write_texts(struct buffer *out, const struct text *texts,
-                        size_t count)
-{
-    buffer_append_char(out, '[');
-    for (size_t i = 0; i < count; i++) {
-        if (i > 0)
-            buffer_append_char(out, ',');
-        json_write_string(out, texts[i]);
-    }
-    buffer_append_char(out, ']');
-}
 
 static void write_words(struct buffer *out, const char *const *words)
 {
@@ -124,15 +114,6 @@ static void write_start(struct buffer *out, bool *first,
                        declaration->starts_now ? "now" : "beginning");
 }
 
-/* Writes the name and location, which every declaration has. */
-static void write_place(struct buffer *out, bool *first, const char *name,
-                        const char *file, int line)
-{
-    json_member_string(out, first, "name", name);
-    json_member_string(out, first, "file", file);
-    json_member_int64(out, first, "line", line);
-}
-
 static const char *delivery_word(const struct declaration *listener)
 {
     return listener->delivery.mode == DELIVERY_SYNC ? "sync" : "deferred";
@@ -146,8 +127,8 @@ static void write_declaration(struct buffer *out,
     buffer_append_char(out, '{');
     json_member_string(out, &first, "kind",
                        declaration_kind_word(declaration->kind));
-    write_place(out, &first, declaration->name, declaration->file,
-                declaration->line);
+    check_list_place(out, &first, declaration->name, declaration->file,
+                     declaration->line);
     json_member_string(out, &first, "source", declaration->source);
     declaration_write_sources(declaration, out);
     write_policy(out, &first, &declaration->policy);
@@ -158,9 +139,9 @@ static void write_declaration(struct buffer *out,
     else
         write_start(out, &first, declaration);
     json_write_key(out, &first, "types");
-    write_texts(out, declaration->types, declaration->ntypes);
+    check_list_write(out, declaration->types, declaration->ntypes);
     json_write_key(out, &first, "aggregates");
-    write_texts(out, declaration->aggregates, declaration->naggregates);
+    check_list_write(out, declaration->aggregates, declaration->naggregates);
     if (declaration->kind == DECLARATION_PROJECTION) {
         json_member_string(out, &first, "table", declaration->table);
         json_write_key(out, &first, "fields");
@@ -184,41 +165,36 @@ static void write_declaration(struct buffer *out,
     buffer_append_char(out, '}');
 }
 
+/* Fills `names` with the type's own tags, and returns their number. */
+static size_t tag_names(const struct event_type *type, struct text *names)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < type->ntags; i++)
+        if (type->tags[i].nmembers > 0)
+            names[count++] = type->tags[i].name;
+    return count;
+}
+
 static void write_event_type(struct buffer *out, const struct event_type *type)
 {
+    struct text tags[EVENT_TAGS_MAX];
     bool first = true;
 
     buffer_append_char(out, '{');
-    write_place(out, &first, type->name, type->file, type->line);
+    check_list_place(out, &first, type->name, type->file, type->line);
     json_member_int64(out, &first, "revision", type->revision);
     json_member_int64(out, &first, "oldest", type->oldest);
     json_write_key(out, &first, "into");
-    write_texts(out, type->into, type->ninto);
+    check_list_write(out, type->into, type->ninto);
+    json_write_key(out, &first, "tags");
+    check_list_write(out, tags, tag_names(type, tags));
     json_member_bool(out, &first, "checked", type->has_fields);
     if (type->layout != NULL) {
         json_member_string(out, &first, "table", type->layout->tables->name);
         json_member_bool(out, &first, "recorded", type->recorded);
     }
     buffer_append_char(out, '}');
-}
-
-static void write_aggregate(struct buffer *out,
-                            const struct declaration *aggregate)
-{
-    bool first = true;
-
-    buffer_append_char(out, '{');
-    write_place(out, &first, aggregate->name, aggregate->file, aggregate->line);
-    json_write_key(out, &first, "commands");
-    write_texts(out, aggregate->commands, aggregate->ncommands);
-    json_write_key(out, &first, "types");
-    write_texts(out, aggregate->types, aggregate->ntypes);
-    json_write_key(out, &first, "snapshot");
-    if (aggregate->snapshot_every > 0)
-        buffer_printf(out, "{\"every\":%" PRId64 ",\"version\":%d}}",
-                      aggregate->snapshot_every, aggregate->snapshot_version);
-    else
-        buffer_append_string(out, "null}");
 }
 
 static void write_outboxes(struct buffer *out,
@@ -229,7 +205,7 @@ static void write_outboxes(struct buffer *out,
         bool first = true;
 
         buffer_append_string(out, i > 0 ? ",{" : "{");
-        write_place(out, &first, outbox->name, outbox->file, outbox->line);
+        check_list_place(out, &first, outbox->name, outbox->file, outbox->line);
         json_member_string(out, &first, "route", outbox->route);
         json_member_string(out, &first, "to", outbox->publisher->name);
         buffer_append_char(out, '}');
@@ -242,7 +218,8 @@ static void write_publisher(struct buffer *out,
     bool first = true;
 
     buffer_append_char(out, '{');
-    write_place(out, &first, publisher->name, publisher->file, publisher->line);
+    check_list_place(out, &first, publisher->name, publisher->file,
+                     publisher->line);
     /* `to` is null if the publisher is a function. */
     json_member_string(out, &first, "to", publisher->to);
     buffer_append_char(out, '}');
@@ -256,7 +233,7 @@ static void write_inboxes(struct buffer *out,
         bool first = true;
 
         buffer_append_string(out, i > 0 ? ",{" : "{");
-        write_place(out, &first, inbox->name, inbox->file, inbox->line);
+        check_list_place(out, &first, inbox->name, inbox->file, inbox->line);
         json_member_string(out, &first, "from", inbox->from);
         json_member_string(out, &first, "aggregate", inbox->aggregate);
         buffer_append_char(out, '}');
@@ -272,9 +249,6 @@ static void write_json(const struct settings *settings,
                                                                  &count);
     const struct event_types *types = script_event_types(script);
     const struct publishers *publishers = script_publishers(script);
-    size_t naggregates;
-    const struct declaration *aggregates = script_aggregates(script,
-                                                             &naggregates);
 
     buffer_append_string(out, "{\"configuration\":");
     settings_print(settings, true, out);
@@ -289,11 +263,9 @@ static void write_json(const struct settings *settings,
         write_declaration(out, &types->listeners[i]);
     }
     buffer_append_string(out, "],\"aggregates\":[");
-    for (size_t i = 0; i < naggregates; i++) {
-        if (i > 0)
-            buffer_append_char(out, ',');
-        write_aggregate(out, &aggregates[i]);
-    }
+    check_aggregate_write(out, script, false);
+    buffer_append_string(out, "],\"decisions\":[");
+    check_aggregate_write(out, script, true);
     buffer_append_string(out, "],\"event_types\":[");
     for (size_t i = 0; i < types->count; i++) {
         if (i > 0)
@@ -324,19 +296,6 @@ static void write_json(const struct settings *settings,
 }
 
 /* --- text ---------------------------------------------------------------- */
-
-static void print_texts(struct buffer *out, const char *label,
-                        const struct text *texts, size_t count)
-{
-    if (count == 0)
-        return;
-    buffer_printf(out, "    %s", label);
-    for (size_t i = 0; i < count; i++) {
-        buffer_append_string(out, i > 0 ? ", " : " ");
-        output_safe(out, texts[i]);
-    }
-    buffer_append_char(out, '\n');
-}
 
 static void print_fields(struct buffer *out,
                          const struct declaration *declaration)
@@ -390,9 +349,9 @@ static void print_declaration(struct buffer *out,
     for (size_t i = 1; i < declaration->nsources; i++)
         buffer_printf(out, ", %s", declaration->sources[i]);
     buffer_append_char(out, '\n');
-    print_texts(out, "aggregates", declaration->aggregates,
-                declaration->naggregates);
-    print_texts(out, "types", declaration->types, declaration->ntypes);
+    check_list_print(out, "aggregates", declaration->aggregates,
+                     declaration->naggregates);
+    check_list_print(out, "types", declaration->types, declaration->ntypes);
     print_policy(out, &declaration->policy, &settings->policy);
     if (declaration->side_by_side)
         buffer_append_string(out, "    rebuilt side by side when it changes\n");
@@ -422,6 +381,8 @@ static void print_declaration(struct buffer *out,
 
 static void print_event_type(struct buffer *out, const struct event_type *type)
 {
+    struct text tags[EVENT_TAGS_MAX];
+
     buffer_append_string(out, "  event_type ");
     output_safe(out, text_of(type->name));
     if (type->layout != NULL) {
@@ -436,20 +397,8 @@ static void print_event_type(struct buffer *out, const struct event_type *type)
         buffer_printf(out, ", reads from %d", type->oldest);
     buffer_append_string(out,
                          type->has_fields ? ", payloads are checked\n" : "\n");
-    print_texts(out, "into", type->into, type->ninto);
-}
-
-static void print_aggregate(struct buffer *out,
-                            const struct declaration *aggregate)
-{
-    buffer_append_string(out, "  aggregate ");
-    output_safe(out, text_of(aggregate->name));
-    buffer_printf(out, " (%s:%d)\n", aggregate->file, aggregate->line);
-    print_texts(out, "commands", aggregate->commands, aggregate->ncommands);
-    print_texts(out, "types", aggregate->types, aggregate->ntypes);
-    if (aggregate->snapshot_every > 0)
-        buffer_printf(out, "    snapshot every %" PRId64 ", version %d\n",
-                      aggregate->snapshot_every, aggregate->snapshot_version);
+    check_list_print(out, "into", type->into, type->ninto);
+    check_list_print(out, "tags", tags, tag_names(type, tags));
 }
 
 static void print_outbox(struct buffer *out,
@@ -534,7 +483,7 @@ static void print_text(const struct settings *settings,
     for (size_t i = 0; i < types->nlisteners; i++)
         print_declaration(out, &types->listeners[i], settings);
     for (size_t i = 0; i < naggregates; i++)
-        print_aggregate(out, &aggregates[i]);
+        check_aggregate_print(out, &aggregates[i]);
     for (size_t i = 0; i < types->count; i++)
         print_event_type(out, &types->items[i]);
     for (size_t i = 0; i < publishers->count; i++)

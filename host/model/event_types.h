@@ -13,6 +13,8 @@
 #include "consumer/store/failure.h"
 #include "model/declaration.h"
 
+#define EVENT_TAGS_MAX 64 /* own tags of a type; see declare_tags.lua */
+
 /** A tag of an event type, or of the types that it may split into. */
 struct event_tag {
     struct text name;

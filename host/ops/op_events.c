@@ -77,6 +77,25 @@ void op_events_json(struct buffer *out, const struct message *message)
     buffer_append_char(out, '}');
 }
 
+static bool is_among(struct text text, const struct text *texts, size_t count)
+{
+    for (size_t i = 0; text.data != NULL && i < count; i++)
+        if (text_equal(texts[i], text))
+            return true;
+    return count == 0;
+}
+
+bool op_events_match(const struct event_filter *filter,
+                     const struct message *message)
+{
+    if (filter->key.data != NULL &&
+        (message->key.data == NULL || !text_equal(filter->key, message->key)))
+        return false;
+    return is_among(message->type, filter->types, filter->ntypes) &&
+           is_among(message->aggregate_type, filter->aggregates,
+                    filter->naggregates);
+}
+
 static const char *topic_of(const struct op_call *call)
 {
     const char *topic = op_text(call, "topic");

@@ -54,6 +54,10 @@ enum status op_events_next(struct op_event_reader *reader,
                            struct application *app, struct event_page *page,
                            struct diag *diag) MUST_CHECK;
 
+/** Whether the message has the filter's key, type and aggregate type. */
+bool op_events_match(const struct event_filter *filter,
+                     const struct message *message);
+
 /** Writes the result of events.list. */
 enum status op_events_page(struct op_call *call, struct application *app,
                            struct op_event_reader reader,

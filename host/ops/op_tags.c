@@ -157,16 +157,6 @@ static enum status complete_once(void *arg, struct diag *diag)
     return status;
 }
 
-static bool passes(const struct event_filter *filter, const struct message *m)
-{
-    if (filter->key.data != NULL && !text_equal(filter->key, m->key))
-        return false;
-    for (size_t i = 0; i < filter->ntypes; i++)
-        if (text_equal(filter->types[i], m->type))
-            return true;
-    return filter->ntypes == 0;
-}
-
 enum status op_tags_page(const struct op_event_reader *reader,
                          struct application *app,
                          const struct event_range *range,
@@ -189,7 +179,7 @@ enum status op_tags_page(const struct op_event_reader *reader,
     if (count == range->limit && messages[count - 1].position < range->upto)
         page->through = messages[count - 1].position;
     for (size_t i = 0; i < count && messages[i].position <= range->upto; i++)
-        if (passes(&reader->filter, &messages[i]))
+        if (op_events_match(&reader->filter, &messages[i]))
             event_page_add(page, &messages[i]);
     arena_free(&arena);
     return status;

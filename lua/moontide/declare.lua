@@ -472,10 +472,10 @@ local function check_publishers(publishers)
   end
 end
 
---- finish() -> the consumers in order, the aggregates, the event types and the
+--- finish(digest_of) -> the consumers in order, the aggregates, the event types and the
 -- publishers, both sorted by name; raises for one that was left out, for two of
 -- one name, and for a publisher that is named and not declared.
-function declare.finish()
+function declare.finish(digest_of)
   local names = {}
   for _, d in ipairs(made) do
     if not declared[d] then
@@ -514,7 +514,7 @@ function declare.finish()
   saga_steps.check_all(ordered)
   sources.check_all(consumers, consumers.sources)
   table.sort(event_types, by_name)
-  tags.check_all(event_types)
+  tags.check_all(ordered, digest_of)
   decision.check_all(ordered)
   table.sort(publishers, by_name)
   check_publishers(publishers)

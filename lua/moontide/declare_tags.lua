@@ -12,7 +12,7 @@ local fail, describe, sorted_keys = take.fail, take.describe, take.sorted_keys
 
 local tags = {}
 
-local NAME_MAX = 64
+local NAME_MAX, COUNT_MAX = 64, 64
 
 ---@param d table
 ---@param tag any
@@ -88,58 +88,92 @@ local function before_step(step, members)
   return sorted_keys(earlier)
 end
 
---- Adds the tags of the types that `d` can split into, as tag -> set of texts.
+--- Lookups for the rules of all event types.
+---@class moontide.TagScope
+---@field types table<string, table> event types by name
+---@field handled table<string, boolean> the types that a declaration has a handler for
+---@field digest_of fun(step: function): string
+
+--- A text that changes when these upcast steps do.
+---@param scope moontide.TagScope
 ---@param d table
----@param by_name table<string, table>
+---@param from integer
+---@param to integer exclusive
+---@return string
+local function steps_text(scope, d, from, to)
+  local texts = {}
+  for revision = from, to - 1 do
+    local step = d.upcast[revision]
+    texts[#texts + 1] = type(step) == "table" and native.json_encode(step) or scope.digest_of(step)
+  end
+  return table.concat(texts, ",")
+end
+
+--- Adds the tags of the types that `d` can split into, as tag -> set of texts.
+---@param scope moontide.TagScope
+---@param d table
 ---@param found table<string, table<string, boolean>>
 ---@param seen table<table, boolean>
-local function add_parts(d, by_name, found, seen)
+local function add_parts(scope, d, found, seen)
   for _, into in ipairs(d.into) do
-    local part = by_name[into]
+    local part = scope.types[into]
     if part and not seen[part] then
       seen[part] = true
       for tag, members in pairs(part.tags) do
+        local steps = steps_text(scope, part, part.oldest, part.revision)
         found[tag] = found[tag] or {}
-        found[tag][("%s %d %s"):format(part.name, part.revision, table.concat(members, ","))] = true
+        found[tag][("%s %s %s"):format(part.name, table.concat(members, ","), steps)] = true
       end
-      add_parts(part, by_name, found, seen)
+      add_parts(scope, part, found, seen)
     end
   end
 end
 
+---@param scope moontide.TagScope
 ---@param d table
 ---@param tag string
 ---@param parts table<string, boolean>? the parts that have the tag
 ---@return string
-local function paths_of(d, tag, parts)
-  local computed = table.concat(sorted_keys(parts or {}), ";")
-  local members = d.tags[tag] or {}
-  -- A renamed type is split at its newest revision too.
-  if #d.into > 0 and not take.contains(d.into, d.name) then
-    members, computed = nil, computed .. ";" .. table.concat(d.tags[tag] or {}, ",")
-  end
+local function paths_of(scope, d, tag, parts)
+  -- A renamed type is split at its newest revision too; see event_renamed.h.
+  local renamed = #d.into > 0 and not take.contains(d.into, d.name) and not scope.handled[d.name]
+  local members, known = d.tags[tag] or {}, d.revision -- `members` are those of revision `known`
   local paths = {}
   for revision = d.revision, d.oldest, -1 do
-    paths[tostring(revision)] = members and native.array(members) or computed
-    members = members and before_step(d.upcast[revision - 1], members)
+    local earlier = not renamed and revision == known - 1 and before_step(d.upcast[revision], members)
+    if earlier then members, known = earlier, revision end
+    paths[tostring(revision)] = not renamed and revision == known and native.array(members)
+      or table.concat({ table.concat(members, ","), steps_text(scope, d, math.min(revision, known - 1), known),
+        table.concat(sorted_keys(parts or {}), ";") }, " ")
   end
   return native.json_encode(paths)
 end
 
----@param event_types table[]
-function tags.check_all(event_types)
-  local by_name = {}
-  for _, d in ipairs(event_types) do by_name[d.name] = d end
-  for _, d in ipairs(event_types) do
-    local parts, names = {}, {}
-    add_parts(d, by_name, parts, { [d] = true })
-    for tag in pairs(parts) do names[tag] = true end
-    for tag in pairs(d.tags) do names[tag] = true end
-    d.tag_rules = {}
-    for i, tag in ipairs(sorted_keys(names)) do
-      for _, member in ipairs(d.tags[tag] or {}) do check_member(d, tag, member) end
-      d.tag_rules[i] = { name = tag, members = d.tags[tag], paths = paths_of(d, tag, parts[tag]) }
-    end
+---@param scope moontide.TagScope
+---@param d table
+local function take_rules(scope, d)
+  local parts, names = {}, {}
+  add_parts(scope, d, parts, { [d] = true })
+  for tag in pairs(parts) do names[tag] = true end
+  for tag in pairs(d.tags) do names[tag] = true end
+  if #sorted_keys(d.tags) > COUNT_MAX then fail(d, "has more than %d tags", COUNT_MAX) end
+  d.tag_rules = {}
+  for i, tag in ipairs(sorted_keys(names)) do
+    for _, member in ipairs(d.tags[tag] or {}) do check_member(d, tag, member) end
+    d.tag_rules[i] = { name = tag, members = d.tags[tag], paths = paths_of(scope, d, tag, parts[tag]) }
+  end
+end
+
+---@param declarations table[] of all kinds
+---@param digest_of fun(step: function): string
+function tags.check_all(declarations, digest_of)
+  local scope = { types = {}, handled = {}, digest_of = digest_of }
+  for _, d in ipairs(declarations) do
+    if d.kind == "event_type" then scope.types[d.name] = d end
+    for _, handled in ipairs(d.types or {}) do scope.handled[handled] = true end
+  end
+  for _, d in ipairs(declarations) do
+    if d.kind == "event_type" then take_rules(scope, d) end
   end
 end
 

@@ -21,12 +21,10 @@ dialect.each(function(database)
 
     local function joined(course, student) return encode { course = course, student_id = student } end
 
+    local function positions(...) return app:positions(...) end
+
     local function append_sql(stream, course, student)
       return tagged.append_sql(database, stream, "Joined", joined(course, student))
-    end
-
-    local function positions(...)
-      return app:positions(...)
     end
 
     it("exits with 3 if it rejects, and its events are listed by tag", function()
@@ -37,6 +35,9 @@ dialect.each(function(database)
       assert.same({ 3 }, positions("--tag", "course=a", "--tag", "student=99"))
       assert.same({ 1 }, positions("--tag", "student=99", "--limit", "1"))
       assert.matches("no event type declares the tag 'cours'", app:fails(64, "events", "--tag", "cours=a"))
+      local checked = app:json "check"
+      assert.same({ {}, "join" }, { checked.aggregates, checked.decisions[1].name })
+      assert.same({ "course", "student" }, checked.event_types[1].tags)
       assert.matches("student +Joined +ready", app:ok "tags")
     end)
 
@@ -65,6 +66,29 @@ dialect.each(function(database)
       assert.equal(404, api:post("/v1/decisions/other", "{}").code)
       process.wait_until(function() return #api:get("/v1/events?tag=course%3Dk").json.events == 1 end, 15, "the event")
       assert.equal("decisions.join.run", app:json("openapi").paths["/v1/decisions/join"].post.operationId)
+      api:stop()
+    end)
+
+    it("is served as soon as a host has started or reloaded, within the token's scopes #slow", function()
+      local secret = ("s"):rep(40)
+      app:write("handlers/spec.lua", tagged.HEAD .. tagged.users())
+      app:configure('admin = { tokens = { n = { token = file "token", '
+        .. 'scopes = { "commands:register", "events:open" } } } }')
+      app:write("token", secret)
+      local api = http.serve(app)
+      api.token = secret
+      assert.equal(200, api:post("/v1/decisions/register", '{"email": "a"}').code)
+      assert.equal(403, api:post("/v1/decisions/join", "{}").code)
+      app:write("handlers/spec.lua", tagged.HEAD .. tagged.users 'tags = { email = { "email", "alias" } }')
+      app:ok "reload"
+      assert.equal(422, api:post("/v1/decisions/register", '{"email": "a"}').code)
+      app:append { { aggregate_type = "open", type = "Registered", payload = '{"alias": "a"}' } }
+      local events = process.wait_until(function()
+        local page = api:get("/v1/events?tag=email%3Da").json
+        return page.next >= 3 and page.events
+      end, 15, "the events")
+      assert.same({ 1, "open" }, { #events, events[1].aggregate_type })
+      assert.equal(400, api:get("/v1/events?tag=email%3Da", { Accept = "text/event-stream" }).code)
       api:stop()
     end)
 
@@ -100,6 +124,22 @@ dialect.each(function(database)
         old.commit()
         assert.matches("a decision on the same tag was faster", old.said())
       end
+    end)
+
+    it("needs no privileges of SQL writers, and no ownership of the host #slow", function()
+      local role = ("spec_%s"):format(app.root:match "(%w+)$"):lower()
+      local url = app.db.url:gsub("://[^/@]*@", "://" .. role .. ":secret@")
+      app.db:execute((([[CREATE ROLE ? LOGIN PASSWORD 'secret'; GRANT USAGE ON SCHEMA ! TO ?;
+        GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA ! TO ?;
+        GRANT USAGE, SELECT ON ALL SEQUENCES IN SCHEMA ! TO ?; DROP TRIGGER moontide_tags ON event_store]])
+        :gsub("[?!]", { ["?"] = role, ["!"] = app.db.schema })))
+      app:on_close(function() app.db:execute(("DROP OWNED BY %s; DROP ROLE %s"):format(role, role)) end)
+      app.db:hold("BEGIN;" .. append_sql("unseen", "a", 1)).commit()
+      app:configure "schema = { create = false }"
+      app:ok("tags", "index", "--database", url)
+      app.db:execute("REVOKE ALL ON moontide_event_tags, moontide_tag_rules, moontide_tag_heads FROM " .. role)
+      app.db:hold(("BEGIN; SET ROLE %s;"):format(role) .. append_sql("writer", "a", 2)).commit()
+      assert.matches("rejected: full", app:fails(3, "decide", "join", joined("a", 3)))
     end)
 
     it("makes a writer repeat whose snapshot is older than the tags #slow", function()

@@ -14,7 +14,7 @@ function tagged.users(registered, others)
       },
       run = function(state, args)
         if state.taken then return moontide.reject("taken") end
-        return moontide.event("Registered", args)
+        return { moontide.event("Registered", args), args.welcome and moontide.event "Welcomed" or nil }
       end,
     }, %s }]]):format(registered or 'tags = { "email" }', others or "")
 end

@@ -114,9 +114,10 @@ static enum status apply_page(struct dispatch *d,
 enum status aggregate_tags_load(struct dispatch *d, struct diag *diag)
 {
     struct aggregates *a = d->aggregates;
-    const struct tag_index index = index_of(a, d->db);
+    struct tag_index index = index_of(a, d->db);
     enum status status = STATUS_OK;
 
+    index.brief = d->command->has_cause;
     d->selection = d->command->selection;
     if (d->selection == NULL) {
         status = run_query(d);

@@ -10,6 +10,7 @@
 #define PAGE_BYTES  ((size_t)8 * 1024 * 1024)
 /* A decision finishes a backfill of up to this many positions itself. */
 #define SHORT_BACKFILL 1000
+#define BRIEF_PAGES    3
 #define FIRST_PROBE    64 /* rows that the search for the rarest tag reads */
 
 /* One round of indexing. */
@@ -282,6 +283,13 @@ static enum status check_rules(const struct step *s, struct diag *diag)
     return status;
 }
 
+static enum status refuse_behind(struct diag *diag)
+{
+    diag_set(diag, STATUS_REFUSED,
+             "the tags of many new events are still being indexed");
+    return refusal_mark(diag, REFUSAL_TAGS);
+}
+
 enum status tag_index_complete(const struct tag_index *index,
                                const struct tag *tags, size_t count,
                                struct diag *diag)
@@ -292,8 +300,10 @@ enum status tag_index_complete(const struct tag_index *index,
 
     if (status == STATUS_OK)
         status = check_rules(&s, diag);
-    while (status == STATUS_OK && more && s.unreadable == 0) {
-        status = work(&s, &more, diag);
+    for (int pages = 0; status == STATUS_OK && more && s.unreadable == 0;
+         pages++) {
+        status = index->brief && pages > BRIEF_PAGES ? refuse_behind(diag)
+                                                     : work(&s, &more, diag);
         if (status == STATUS_OK)
             status = check_rules(&s, diag);
     }

@@ -18,6 +18,7 @@ struct tag_index {
     struct event_store *store;
     const struct event_types *types;
     struct handler handler;
+    bool brief;            /* the caller is a handler, which has a time limit */
     int64_t pending_after; /* where tag_index_update continues; initially 0 */
 };
 

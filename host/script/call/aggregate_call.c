@@ -50,6 +50,10 @@ static int apply_part(lua_State *L, struct handler_job *job)
     int first = lua_gettop(L) + 1;
     bool one;
 
+    if (job->call->query != NULL &&
+        handler_code_find(job->code, job->call->declaration, job->type) ==
+            MAP_ABSENT)
+        return 0;
     push_apply(L, job);
     push_state(L, job);
     handler_parts_push_event(L, job);

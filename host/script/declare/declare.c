@@ -527,7 +527,8 @@ void declare_end(lua_State *L, struct declare_set *set)
 
     luaL_checkstack(L, 20, NULL);
     push_function(L, "finish");
-    lua_call(L, 0, 5); /* one list per kind */
+    lua_pushcfunction(L, fingerprint_compute_function);
+    lua_call(L, 1, 5); /* one list per kind */
     take_inboxes(&b, top + 5);
     declare_schedules(&b, top + 3);
     declare_sources(&b, top + 1);

@@ -366,3 +366,19 @@ void fingerprint_compute_apply(lua_State *L, struct declaration *declaration,
     lua_pop(L, 1);
     end_part(&digest, declaration, FINGERPRINT_CODE);
 }
+
+int fingerprint_compute_function(lua_State *L)
+{
+    char text[DIGEST_LEN + 1];
+    struct digest digest;
+
+    lua_settop(L, 1);
+    lua_newtable(L);
+    lua_insert(L, 1);
+    digest_begin(&digest);
+    if (script_state_of(L)->sources != NULL)
+        add_closure(L, &digest, 1);
+    digest_end(&digest, text);
+    lua_pushstring(L, text);
+    return 1;
+}

@@ -34,4 +34,8 @@ void fingerprint_compute_table(const struct declaration *declaration,
 void fingerprint_compute_apply(lua_State *L, struct declaration *declaration,
                                const struct declare_code *code);
 
+/** A Lua function that returns the digest of a function's tokens, including the
+ * local functions that it calls. */
+int fingerprint_compute_function(lua_State *L);
+
 #endif

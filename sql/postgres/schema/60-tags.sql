@@ -67,12 +67,12 @@ BEGIN
     SELECT r.paths INTO secret FROM ${tag_rules_table} AS r
      WHERE r.event_type = '';
 
-    -- Strings and plain integers are hashed here. Any other value, and JSON
-    -- that the server cannot take apart, is left to the scripts.
+    -- Strings, booleans and plain integers are hashed here. Any other value,
+    -- and JSON that the server cannot take apart, is left to the scripts.
     SELECT array_agg(t.tag ORDER BY t.tag), array_agg(t.place ORDER BY t.tag)
       INTO tags, places
       FROM (SELECT DISTINCT positions[e.n] AS place,
-                   CASE WHEN json_typeof(v.value) = 'string'
+                   CASE WHEN json_typeof(v.value) IN ('string', 'boolean')
                           OR v.value::text ~ '^(0|-?[1-9][0-9]{0,17})$'
                         THEN left(encode(sha256(convert_to(secret || r.tag_name
                              || '=' || (v.value #>> '{}'), 'UTF8')), 'hex'), 32)

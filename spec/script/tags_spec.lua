@@ -1,0 +1,41 @@
+-- Declaring tags and decisions, and testing.given for a decision.
+local application = require "spec.support.application"
+local tagged = require "spec.support.tagged"
+
+describe("tags and decisions", function()
+  local app
+
+  before_each(function() app = application.new { database = require("spec.support.dialect").list()[1] } end)
+  after_each(function() app:close() end)
+
+  it("are refused if they could never match", function()
+    for problem, text in pairs {
+      ['fields has no "emial"; did you mean "email"'] = tagged.users 'tags = { "emial" }, fields = { email = t.text() }',
+      ["must be a single value"] = tagged.users 'tags = { "email" }, fields = { email = t.record { a = t.text() } }',
+      ["a typed event cannot have tags"] = tagged.users 'tags = { "email" }, store = "typed", fields = {}',
+      ["is not a tag name"] = tagged.users 'tags = { "a=b" }',
+      ['apply["Registered"] would never run'] = tagged.users "",
+      ["is already declared"] = tagged.users(nil, 'moontide.aggregate "register" { apply = {} }'),
+    } do
+      app:write("handlers/spec.lua", tagged.HEAD .. text)
+      assert.matches(problem, app:fails(78, "check"), 1, true)
+    end
+  end)
+
+  it("are tested without a database, on the given events that match", function()
+    app:write("handlers/courses.lua", tagged.HEAD .. tagged.COURSES)
+    app:write("spec/courses_spec.lua", [[
+      local moontide, testing = require "moontide", require "moontide.testing"
+      local join = dofile("handlers/courses.lua")[3]
+      local function joined(course, student)
+        return moontide.event("Joined", { course = course, student_id = student })
+      end
+      it("counts", function()
+        testing.given(join, { joined("a", 1), joined("b", 3), joined("c", 4), moontide.event "Other" })
+          :when { course = "a", student_id = 2 }:emits(joined("a", 2))
+          :leaves { joined = { { course = "a", student_id = 1 }, { course = "a", student_id = 2 } } }
+          :when { course = "a", student_id = 3 }:rejects("full", { students = 2 })
+      end)]])
+    assert.matches("1 success / 0 failures / 0 errors", app:ok "test")
+  end)
+end)
