@@ -238,11 +238,16 @@ static enum status prepare_tables(struct application *app,
     if (declaration_is_projection(declaration) && former == script)
         return STATUS_OK;
     if (declaration_is_projection(declaration)) {
-        bool renamed;
-        enum status status = old_rows_check(app, script, declaration, &renamed,
+        bool skips;
+        enum status status = old_rows_check(app, script, declaration, &skips,
                                             diag);
 
-        if (status != STATUS_OK || renamed || has_shape_of(former, declaration))
+        skips = status != STATUS_OK || skips ||
+                has_shape_of(former, declaration);
+        /* The tables file of another version may not fit the live tables. */
+        if (!skips && declaration->kind == DECLARATION_SQL_PROJECTION)
+            status = side_by_side_read_defers(app, declaration, &skips, diag);
+        if (status != STATUS_OK || skips)
             return status;
     }
     if (declaration->kind == DECLARATION_PROJECTION)

@@ -119,6 +119,9 @@ static struct applier make_applier(struct declared_consumer *declared,
     }
     declared->sql_projection = sql_projection_new(declaration, handler, app->db,
                                                   NULL);
+    if (declaration->suffix != NULL)
+        (void)sql_projection_isolate(declared->sql_projection, app->db,
+                                     app->catalog);
     return sql_projection_applier(declared->sql_projection);
 }
 
@@ -130,7 +133,7 @@ void declared_consumer_init(struct declared_consumer *declared,
     const struct handler handler = script_handler(app->script);
     const struct consumer_name name = {declaration_consumer_type(declaration),
                                        declaration->name};
-    const struct consumer_options options = {
+    struct consumer_options options = {
         .policy = declaration->policy,
         .filter = declaration_filter(declaration),
         .own_key = declaration->own_key,
@@ -142,6 +145,8 @@ void declared_consumer_init(struct declared_consumer *declared,
     };
     struct applier applier;
 
+    /* The applier of a shadow overrides the policy for SQL that it refuses. */
+    options.policy.decides |= declaration->suffix != NULL;
     *declared = (struct declared_consumer){.declaration = declaration};
     applier = make_applier(declared, app, handler);
     consumer_init(&declared->consumer, env, &name,

@@ -29,7 +29,7 @@ static enum status choose_version(struct application *app,
     bool waits = false;
     enum status status;
 
-    if (d->kind == DECLARATION_PROJECTION) {
+    if (declaration_is_projection(d)) {
         status = shadow_read(&shadow, diag);
         waits = status == STATUS_OK && side_by_side_defers(&shadow, d);
     } else {
@@ -203,7 +203,7 @@ static enum status add_rival(struct application *app,
     struct owner owner;
     enum status status = owner_read(app->db, app->catalog, &name, &owner, diag);
 
-    if (status == STATUS_OK && d->kind == DECLARATION_PROJECTION)
+    if (status == STATUS_OK && declaration_is_projection(d))
         status = shadow_read(&shadow, diag);
     if (status == STATUS_OK && side_by_side_defers(&shadow, d) &&
         side_by_side_is_previous(&shadow, d)) {

@@ -39,7 +39,7 @@ enum status shadow_step_table_name(struct shadow *s, const char *stem,
         buffer_clear(&text);
         buffer_printf(&text, TEXT_FORMAT "__%lld", TEXT_ARGS(base),
                       (long long)n);
-        status = table_swap_exists(s->db, text.data, &taken, diag);
+        status = table_swap_has(s->db, s->catalog, text.data, &taken, diag);
     }
     *name = arena_string(&s->arena, buffer_text(&text));
     buffer_free(&text);
@@ -77,7 +77,12 @@ static enum status rename_tables(struct shadow *s, int64_t now,
     enum status status = table_swap_run(&swap, diag);
 
     s->incoming = NULL;
-    return status == STATUS_OK ? enter(s, SHADOW_SYNCING, now, diag) : status;
+    if (status != STATUS_OK)
+        return status;
+    /* A SQL projection has no topic and no epoch rows to update. */
+    return enter(
+        s, table_swap_suffix(s->table) != NULL ? SHADOW_KEPT : SHADOW_SYNCING,
+        now, diag);
 }
 
 /* Indexes and grants may have changed since the rebuild started. Copying them
@@ -88,7 +93,8 @@ static enum status switch_over(struct shadow *s, int64_t now, struct diag *diag)
     const struct table_swap swap = {s->db, s->catalog, s->live_table, s->table,
                                     NULL};
     bool exists;
-    enum status status = table_swap_exists(s->db, s->table, &exists, diag);
+    enum status status = table_swap_has(s->db, s->catalog, s->table, &exists,
+                                        diag);
 
     if (status == STATUS_OK && !exists)
         return diag_set(diag, STATUS_REFUSED,
@@ -172,7 +178,7 @@ enum status shadow_step_drop(struct shadow *s, struct diag *diag)
     if (status == STATUS_OK)
         status = enter(s, SHADOW_DROPPING, s->since_us, diag);
     if (status == STATUS_OK)
-        status = table_swap_drop(s->db, s->table, diag);
+        status = table_swap_discard(s->db, s->catalog, s->table, diag);
     if (status == STATUS_OK)
         status = shadow_delete(s, diag);
     return status == STATUS_OK ? shadow_read_record(s, diag) : status;
@@ -227,7 +233,7 @@ enum status shadow_step(struct application *app, struct shadow *s,
     db_rollback(s->db);
     if (status != STATUS_OK)
         store_error(s, diag->message);
-    else if (seen != SHADOW_SYNCING && s->phase == SHADOW_SYNCING)
+    else if (seen < SHADOW_SYNCING && s->phase >= SHADOW_SYNCING)
         log_write(&app->log, LOG_INFO,
                   &(struct log_about){.consumer = s->projection},
                   "switched to the rebuilt table; the previous table is now %s",

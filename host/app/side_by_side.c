@@ -2,6 +2,7 @@
 
 #include "app/declared_table.h"
 #include "app/optional_tables.h"
+#include "app/shadow_tables.h"
 #include "base/hash.h"
 #include "schema/table_swap.h"
 #include "topic/compaction.h"
@@ -10,15 +11,22 @@
 
 #define TRY_FOR_US        (10 * CLOCK_SECOND)
 #define CONSUMER_NAME_MAX 255
+#define PROBE_SET         "*_mt_probe"
 
 struct request {
     struct application *app;
+    const struct script *script;
     const struct declaration *declaration;
     const struct rebuild_order *order;
     struct rebuild_report *report;
     bool automatic;
     struct shadow shadow;
 };
+
+static bool is_sql(const struct declaration *d)
+{
+    return d->kind == DECLARATION_SQL_PROJECTION;
+}
 
 static enum fingerprint_verdict verdict(const struct consumer_row *row,
                                         const struct declaration *d)
@@ -138,6 +146,11 @@ static enum status name_table(struct shadow *s, const struct declaration *d,
     size_t longest = 0;
     char hashed[16];
 
+    if (is_sql(d)) {
+        (void)snprintf(hashed, sizeof(hashed), "*_%06x",
+                       hash_fnv1a32(text_of(d->name)) & 0xffffff);
+        return shadow_step_table_name(s, hashed, &s->table, diag);
+    }
     for (size_t i = 0; i < d->nfields; i++)
         if (strlen(d->fields[i].name) > longest)
             longest = strlen(d->fields[i].name);
@@ -160,24 +173,47 @@ static enum status check_swap(struct shadow *s, const char *incoming,
     return status == STATUS_OK ? table_swap_try(&swap, diag) : status;
 }
 
+/* Creates an empty table, or set of tables, with the declaration's shape. */
+static enum status create_as(struct request *r, const char *name,
+                             struct diag *diag)
+{
+    struct declaration copy = *r->declaration;
+
+    if (is_sql(&copy))
+        return shadow_tables_create(r->app, r->script, &copy, name,
+                                    r->order->force, diag);
+    copy.table = name;
+    return declared_table_create(r->app, &copy, diag);
+}
+
+static const char *live_table_of(const struct declaration *d)
+{
+    return is_sql(d) ? TABLE_SWAP_LIVE_SET : d->table;
+}
+
 /* Writes the rebuild record with the phase DROPPING before creating the table,
  * so that a table left by a crash or a refusal can be found and dropped. */
 static enum status create_table(struct request *r, struct diag *diag)
 {
     struct shadow *s = &r->shadow;
-    struct declaration copy = *r->declaration;
     enum status status = shadow_step_drop(s, diag);
 
     if (status == STATUS_OK)
-        status = name_table(s, &copy, diag);
+        status = name_table(s, r->declaration, diag);
     s->phase = SHADOW_DROPPING;
-    s->live_table = copy.table;
+    s->live_table = live_table_of(r->declaration);
     s->since_us = clock_now(&r->app->clock);
-    copy.table = s->table;
     if (status == STATUS_OK)
         status = shadow_write(s, diag);
-    return status == STATUS_OK ? declared_table_create(r->app, &copy, diag)
-                               : status;
+    return status == STATUS_OK ? create_as(r, s->table, diag) : status;
+}
+
+/* Whether the stored rebuild belongs to the declaration's kind of projection.
+ */
+static bool is_same_kind(const struct request *r)
+{
+    return is_sql(r->declaration) ==
+           (table_swap_suffix(r->shadow.table) != NULL);
 }
 
 /* If DDL cannot be rolled back, tests the swap with a probe table first. A
@@ -185,23 +221,46 @@ static enum status create_table(struct request *r, struct diag *diag)
 static enum status probe_swap(struct request *r, struct diag *diag)
 {
     struct shadow *s = &r->shadow;
-    struct declaration probe = *r->declaration;
+    const char *probe = is_sql(r->declaration) ? PROBE_SET : DB_PROBE_TABLE;
     struct diag ignored;
     enum status status;
 
-    if (s->phase == SHADOW_NONE || (db_abilities(s->db) & DB_CAN_UNDO_DDL) != 0)
+    if (s->phase == SHADOW_NONE || !is_same_kind(r) ||
+        (db_abilities(s->db) & DB_CAN_UNDO_DDL) != 0)
         return STATUS_OK;
-    s->live_table = probe.table;
-    probe.table = DB_PROBE_TABLE;
-    status = table_swap_drop(s->db, DB_PROBE_TABLE, diag);
+    s->live_table = live_table_of(r->declaration);
+    status = table_swap_discard(s->db, s->catalog, probe, diag);
     if (status == STATUS_OK)
-        status = declared_table_create(r->app, &probe, diag);
+        status = create_as(r, probe, diag);
     if (status == STATUS_OK)
-        status = check_swap(s, DB_PROBE_TABLE, diag);
+        status = check_swap(s, probe, diag);
     if (status == STATUS_OK)
-        return table_swap_drop(s->db, DB_PROBE_TABLE, diag);
+        return table_swap_discard(s->db, s->catalog, probe, diag);
     db_rollback(s->db);
-    (void)!table_swap_drop(s->db, DB_PROBE_TABLE, &ignored);
+    (void)!table_swap_discard(s->db, s->catalog, probe, &ignored);
+    return status;
+}
+
+/* Sets *exists if there is a live table to replace, and *kept if a rollback
+ * would find all its tables. */
+static enum status find_tables(struct request *r, bool *exists, bool *kept,
+                               struct diag *diag)
+{
+    const struct declaration *d = r->declaration;
+    const struct shadow *s = &r->shadow;
+    size_t count = 0, missing = 0;
+    enum status status;
+
+    *kept = s->phase == SHADOW_KEPT && is_same_kind(r);
+    if (!is_sql(d))
+        return table_swap_has(s->db, s->catalog, d->table, exists, diag);
+    status = shadow_tables_count(r->app, d, TABLE_SWAP_LIVE_SET, &count,
+                                 &missing, diag);
+    *exists = missing < count;
+    if (status == STATUS_OK && *kept)
+        status = shadow_tables_count(r->app, d, s->table, &count, &missing,
+                                     diag);
+    *kept &= missing == 0;
     return status;
 }
 
@@ -209,8 +268,8 @@ static enum status check_start(struct request *r, struct diag *diag)
 {
     const struct declaration *d = r->declaration;
     const struct shadow *s = &r->shadow;
-    bool exists;
-    enum status status = table_swap_exists(s->db, d->table, &exists, diag);
+    bool exists, kept;
+    enum status status = find_tables(r, &exists, &kept, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -228,11 +287,11 @@ static enum status check_start(struct request *r, struct diag *diag)
     if (!r->order->rollback) {
         for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
             status = check_source(r, d->sources[i], diag);
-        if (status == STATUS_OK && !r->order->force)
+        if (status == STATUS_OK && !r->order->force && !is_sql(d))
             status = declared_table_check_columns(r->app, d, diag);
         return status == STATUS_OK ? probe_swap(r, diag) : status;
     }
-    if (s->phase != SHADOW_KEPT || !s->row.exists || s->replay_through > 0)
+    if (!kept || !s->row.exists || s->replay_through > 0)
         return refuse(r,
                       "no complete previous table is kept; use --cancel to "
                       "stop a rebuild, or --side-by-side to replay the history",
@@ -366,9 +425,10 @@ static enum status run_once(struct request *r, struct diag *diag)
                         s->projection);
     if (!starts)
         return STATUS_OK;
-    if (r->declaration->kind != DECLARATION_PROJECTION)
-        return refuse(
-            r, "its handlers name their own tables; rebuild it in place", diag);
+    if (is_sql(r->declaration) &&
+        (r->declaration->tables_file == NULL || !r->declaration->resettable))
+        return refuse(r, "it needs a `tables` file and a `reset` function",
+                      diag);
     if (!r->app->settings->schema_create)
         return refuse(
             r, "that creates and renames tables, and schema.create is off",
@@ -403,8 +463,13 @@ enum status side_by_side_run(struct application *app,
                              const struct rebuild_order *order,
                              struct rebuild_report *report, struct diag *diag)
 {
-    struct request r = {app,    d,     order,
-                        report, false, shadow_step_of(app, d->name)};
+    struct request r = {app,
+                        app->script,
+                        d,
+                        order,
+                        report,
+                        false,
+                        shadow_step_of(app, d->name)};
     enum status status = run(&r, diag);
 
     shadow_free(&r.shadow);
@@ -470,13 +535,14 @@ enum status side_by_side_check_unsubscribe(struct application *app,
 }
 
 static enum status on_change(struct application *app,
+                             const struct script *script,
                              const struct declaration *d, struct diag *diag)
 {
     const struct rebuild_order order = {.side_by_side = true,
                                         .keep_us = SIDE_BY_SIDE_KEEP_US};
     struct rebuild_report report = {.table = NULL};
-    struct request r = {app,     d,    &order,
-                        &report, true, shadow_step_of(app, d->name)};
+    struct request r = {
+        app, script, d, &order, &report, true, shadow_step_of(app, d->name)};
     enum status status = shadow_step_read(&r.shadow, diag);
 
     /* An in-place rebuild relies on the epoch rows that the sync writes. */
@@ -503,6 +569,6 @@ enum status side_by_side_on_change(struct application *app,
 
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         if (list[i].side_by_side || list[i].rebuild_on_change)
-            status = on_change(app, &list[i], diag);
+            status = on_change(app, script, &list[i], diag);
     return status;
 }

@@ -294,31 +294,38 @@ static bool at_comment(const struct scanner *scan)
     return !scan->syntax->hash_comment || peek(scan, 2) != '!';
 }
 
+bool placeholder_next_token(struct text *rest, const char *dialect,
+                            struct text *token)
+{
+    struct scanner scan = {.syntax = syntax_of(dialect),
+                           .start = rest->data,
+                           .at = rest->data,
+                           .end = text_end(*rest)};
+
+    while (scan.syntax != NULL && scan.at < scan.end) {
+        const char *start = scan.at;
+        bool skipped = at_comment(&scan) || is_space(*start);
+
+        if (skip_token(&scan) != STATUS_OK)
+            scan.at = scan.end;
+        if (skipped)
+            continue;
+        *token = (struct text){start, (size_t)(scan.at - start)};
+        *rest = (struct text){scan.at, (size_t)(scan.end - scan.at)};
+        return true;
+    }
+    return false;
+}
+
 void placeholder_tokens(struct text sql, const char *dialect,
                         struct buffer *out)
 {
-    struct scanner scan = {.syntax = syntax_of(dialect),
-                           .start = sql.data,
-                           .at = sql.data,
-                           .end = text_end(sql)};
+    struct text token;
 
-    if (scan.syntax == NULL) {
+    if (syntax_of(dialect) == NULL)
         buffer_append_text(out, sql);
-        return;
-    }
-    while (scan.at < scan.end) {
-        const char *token = scan.at;
-        bool passed = at_comment(&scan);
-
-        if (is_space(*token)) {
-            scan.at++;
-            continue;
-        }
-        if (skip_token(&scan) != STATUS_OK)
-            scan.at = scan.end;
-        if (passed)
-            continue;
-        buffer_append(out, token, (size_t)(scan.at - token));
+    while (placeholder_next_token(&sql, dialect, &token)) {
+        buffer_append_text(out, token);
         buffer_append_char(out, '\0');
     }
 }

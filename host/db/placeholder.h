@@ -25,4 +25,9 @@ enum status placeholder_rewrite(struct text sql, const char *dialect,
 void placeholder_tokens(struct text sql, const char *dialect,
                         struct buffer *out);
 
+/** Gives the next token of placeholder_tokens as a slice of *rest, and advances
+ * *rest. False at the end of the text, and for an unknown dialect. */
+bool placeholder_next_token(struct text *rest, const char *dialect,
+                            struct text *token);
+
 #endif

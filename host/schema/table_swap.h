@@ -2,11 +2,23 @@
  * Table swap -- replaces a query table with another table, keeping its views,
  * grants and indexes. Each dialect generates the DDL from its catalog, in
  * swap_*.sql. Call everything inside db_begin_schema.
+ *
+ * In place of a name, the functions accept a set: "*SUFFIX" stands for all
+ * tables whose names end with SUFFIX. TABLE_SWAP_LIVE_SET stands for the tables
+ * that have the incoming names without their suffix. Sets use swap_set_*.sql.
  */
 #ifndef HOST_SCHEMA_TABLE_SWAP_H
 #define HOST_SCHEMA_TABLE_SWAP_H
 
 #include "db/catalog.h"
+
+#define TABLE_SWAP_LIVE_SET "*"
+
+/** The suffix of a set; NULL for the name of a table. */
+static inline const char *table_swap_suffix(const char *name)
+{
+    return name != NULL && name[0] == '*' ? name + 1 : NULL;
+}
 
 struct table_swap {
     struct db *db;
@@ -34,10 +46,18 @@ enum status table_swap_snapshots(const struct table_swap *swap,
                                  const char *among, struct buffer *out,
                                  struct diag *diag) MUST_CHECK;
 
+/** It does not accept a set. */
 enum status table_swap_exists(struct db *db, const char *table, bool *exists,
                               struct diag *diag) MUST_CHECK;
-/** Drops the table if it exists. */
+/** Like table_swap_exists, for a table or any table of a set. */
+enum status table_swap_has(struct db *db, const struct catalog *catalog,
+                           const char *table, bool *exists,
+                           struct diag *diag) MUST_CHECK;
+/** Drops the table if it exists. It does not accept a set. */
 enum status table_swap_drop(struct db *db, const char *table,
                             struct diag *diag) MUST_CHECK;
+/** Like table_swap_drop, for a table or a set. */
+enum status table_swap_discard(struct db *db, const struct catalog *catalog,
+                               const char *table, struct diag *diag) MUST_CHECK;
 
 #endif

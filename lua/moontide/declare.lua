@@ -151,11 +151,9 @@ local function check_distribution(d, word)
 end
 
 local function check_on_change(d, on_change)
-  if on_change == "side-by-side" then
-    if d.kind ~= "projection" then fail(d, 'on_change = "side-by-side" needs a keyed projection; use "rebuild"') end
-  elseif on_change ~= nil and on_change ~= "rebuild" then
+  if on_change ~= nil and on_change ~= "rebuild" and on_change ~= "side-by-side" then
     fail(d, 'on_change is %s; it must be "rebuild", or omitted to halt the projection when its declaration changes'
-      .. '; a keyed projection also accepts "side-by-side"', describe(on_change))
+      .. '; a projection also accepts "side-by-side"', describe(on_change))
   end
   return on_change
 end
@@ -308,7 +306,9 @@ local function build_consumer(d, spec)
     d.fields = {}
     d.reset = take.a_function(d, spec, "reset")
     if d.on_change and not d.reset then
-      fail(d, 'on_change = "rebuild" needs reset = function(ctx) ... end, which empties the tables')
+      fail(d, 'on_change = "%s" needs reset = function(ctx) ... end, which empties the tables', d.on_change)
+    elseif d.on_change == "side-by-side" and spec.tables == nil then
+      fail(d, 'on_change = "side-by-side" needs a `tables` file, from which the new tables are created')
     end
     d.tables = take_tables(d, spec.tables)
   end

@@ -1,4 +1,5 @@
-"""Side-by-side rebuilds and rollbacks on two hosts, under writes and kill -9, with a reader."""
+"""Side-by-side rebuilds and rollbacks on two hosts, under writes and kill -9, with a reader.
+A keyed projection and a SQL projection with two tables change together."""
 
 import collections
 import json
@@ -38,8 +39,23 @@ return {
     fields = { version = t.integer(), total = t.integer() },
     on = { ["read-model.Changed"] = function(_, event) return event.payload end,
            ["read-model.Deleted"] = function() return moontide.delete end } },
+  moontide.sql_projection "books" { on_change = "side-by-side", tables = "books_VERSION.sql",
+    reset = function(ctx) ctx:execute "DELETE FROM postings"; ctx:execute "DELETE FROM books" end,
+    on = { Put = function(event, ctx)
+      ctx:upsert("books", { name = event.key },
+        { version = VERSION, vVERSION = 1, total = moontide.add(event.payload.n) })
+      ctx:execute("INSERT INTO postings VALUES (?, ?, VERSION)", event.payload.n, event.key)
+    end } },
 }
 """
+TABLES = """CREATE TABLE IF NOT EXISTS books (name VARCHAR(20) NOT NULL PRIMARY KEY,
+  version INT NOT NULL, vVERSION INT, total BIGINT NOT NULL);
+CREATE TABLE IF NOT EXISTS postings (n INT NOT NULL PRIMARY KEY, name VARCHAR(20) NOT NULL,
+  version INT NOT NULL, FOREIGN KEY (name) REFERENCES books (name));
+"""
+BOOKS = f"""SELECT count(*), min(b.version), max(b.version), sum(b.total),
+    min(p.version), (SELECT sum(n) FROM postings)
+  FROM books AS b JOIN postings AS p ON p.name = b.name AND p.n < {KEYS}"""
 SAMPLE = """SELECT count(*), min(version), max(version),
     sum(CASE WHEN length(read_model_id) > 3 THEN total ELSE 0 END) FROM sums"""
 
@@ -52,6 +68,7 @@ class Campaign:
         self.sent = 0
         self.done = threading.Event()
         self.samples: list[tuple[int, ...]] = []
+        self.books: list[tuple[int, ...]] = []
         self.kills: collections.Counter[str] = collections.Counter()
         self.versions = [0]
         self.deploy(0)
@@ -62,8 +79,12 @@ class Campaign:
 
     def deploy(self, which: int) -> None:
         # The writer loads the scripts at any moment, so it must not see half a file.
+        version = str(self.versions[-1])
+        tables = self.hosts[which].folder / f"books_{version}.sql"
+        if not tables.exists():
+            tables.write_text(TABLES.replace("VERSION", version))
         draft = self.hosts[which].folder / "sums.draft"
-        draft.write_text(SCRIPT.replace("VERSION", str(self.versions[-1])))
+        draft.write_text(SCRIPT.replace("VERSION", version))
         draft.replace(draft.parent / "handlers/sums.lua")
 
     def append(self, count: int) -> None:
@@ -84,16 +105,17 @@ class Campaign:
         database = self.host.database
         session = None if database.name == "sqlite" else database.open()
         while not self.done.wait(0.003):
-            rows = session.rows(SAMPLE) if session else database.query(SAMPLE)
-            if session and rows is None:
-                return str(session.why())
-            self.samples.append(rows[0])
+            for sql, samples in ((SAMPLE, self.samples), (BOOKS, self.books)):
+                rows = session.rows(sql) if session else database.query(sql)
+                if session and rows is None:
+                    return str(session.why())
+                samples.append(rows[0])
         if session:
             session.close()
         return ""
 
-    def phase(self) -> str:
-        rows = self.host.query("SELECT phase FROM MOONTIDE_REBUILDS")
+    def phase(self, name: str = "sums") -> str:
+        rows = self.host.query(f"SELECT phase FROM MOONTIDE_REBUILDS WHERE projection = '{name}'")
         return str(rows[0][0]) if rows else "NONE"
 
     def has_switched(self) -> bool:
@@ -102,6 +124,7 @@ class Campaign:
     def kill(self, *which: int) -> None:
         killed = [kill(self.running[one]) for one in which]
         self.kills[self.phase() if all(killed) else "exited"] += 1
+        self.kills[f"books {self.phase('books')}"] += 1
         for one in which:
             self.running[one] = self.hosts[one].start("run")
 
@@ -113,7 +136,7 @@ class Campaign:
         holder = self.host.database.open()
         if self.host.database.name != "postgres":  # a snapshot would delay the rename itself
             holder.rows("SET TRANSACTION ISOLATION LEVEL READ COMMITTED")
-        holder.rows("BEGIN; SELECT count(*) FROM sums")
+        holder.rows("BEGIN; SELECT count(*) FROM sums, (SELECT n FROM postings LIMIT 1) AS p")
         waiting = ("SELECT 1 FROM MOONTIDE_REBUILDS WHERE phase <> 'BUILDING' OR "
                    "last_error IS NOT NULL")
         wait_until(lambda: self.host.query(waiting), "the rename waits")
@@ -127,6 +150,7 @@ class Campaign:
         self.deploy(0)
         if rollback:
             self.host.run("rebuild", "sums", "--rollback")
+            self.host.run("rebuild", "books", "--rollback")
         self.reload(0)
         wait_until(lambda: self.phase() == "BUILDING" or self.has_switched(), "a rebuild starts")
         if number % 2 == 0:
@@ -140,6 +164,8 @@ class Campaign:
         self.kill(*range(2 - number % 2))
         wait_until(lambda: self.phase() == "KEPT", "the topic is in sync")
         wait_until(lambda: self.samples[-1][1] == self.versions[-1], "the reader sees the switch")
+        wait_until(lambda: self.books[-1][1] == self.versions[-1] and self.phase("books") == "KEPT",
+                   "the SQL projection has switched")
         self.deploy(1)
         self.reload(1)
 
@@ -155,7 +181,21 @@ class Campaign:
                 rule("no query of the table failed", not reader.result(), reader.result())
             writer.result()
         rule("hosts were killed before and after the switch",
-             self.kills["BUILDING"] > 0 and self.kills["SYNCING"] > 0, str(dict(self.kills)))
+             self.kills["BUILDING"] > 0 and self.kills["SYNCING"] > 0
+             and self.kills["books BUILDING"] > 0, str(dict(self.kills)))
+
+    def judge_books(self, rule: Rule) -> None:
+        books = self.books
+        wrong = [row for row in books
+                 if row[0] != KEYS or not row[1] == row[2] == row[4] or row[3] != row[5]]
+        rule("every query saw both tables of the SQL projection whole, in one version",
+             not wrong, str(wrong[:2] or f"{len(books)} queries"))
+        rule("no query of those tables saw fewer events than the one before",
+             all(a[3] <= b[3] for a, b in zip(books, books[1:])), "")
+        version, total = self.versions[-1], sum(range(self.sent))
+        wanted = (KEYS, version, version, total, version, total)
+        rule("those tables have each event once, in the last version",
+             comes_true(lambda: tuple(self.host.query(BOOKS)[0]) == wanted, DEADLINE), "")
 
     def judge(self, rule: Rule) -> None:
         samples = self.samples
@@ -172,6 +212,7 @@ class Campaign:
             rule(f"{table} has each event once, in the last version",
                  comes_true(lambda: set(self.host.query(sql)) == wanted, DEADLINE),
                  f"{self.sent} events")
+        self.judge_books(rule)
         WITNESSES.catch_up(self.host.query)
         WITNESSES.judge(rule, self.host.query)
         codes = [end_well(process) for process in self.running]

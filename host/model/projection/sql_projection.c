@@ -3,8 +3,11 @@
 #include "base/memory.h"
 #include "model/handler_unit.h"
 #include "model/sql/sql_unit.h"
+#include "sql_statements.h"
 
 #include <strings.h>
+
+#define SHADOW_CLASS "shadow"
 
 struct sql_projection {
     const struct declaration *declaration;
@@ -13,7 +16,46 @@ struct sql_projection {
     struct effects *effects;
     const struct unit *units;
     bool replaying;
+    struct sql_redirect redirect; /* only in a shadow */
+    /* The query for views and routines, until it has run. */
+    const struct db_sql *opaque_names;
 };
+
+static enum status take_opaque(void *arg, struct db_rows *row,
+                               struct diag *diag)
+{
+    (void)diag;
+    sql_redirect_forbid(arg, db_get_text(row, 0), db_get_int64(row, 1) != 0);
+    return STATUS_OK;
+}
+
+static enum status read_opaque(struct sql_projection *p, struct db *db,
+                               struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    if (p->opaque_names != NULL)
+        status = db_rows_each(db, p->opaque_names, NULL, 0, take_opaque,
+                              &p->redirect, diag);
+    if (status == STATUS_OK)
+        p->opaque_names = NULL;
+    return status;
+}
+
+/* Fails a call whose SQL was refused, even if the script caught the error.
+ * Otherwise the new tables could lack its effect. */
+static enum status unless_refused(const struct sql_projection *p,
+                                  enum status status, struct failure *failure)
+{
+    const char *refusal = handler_sql_call_refusal(p->unit.sql);
+
+    if (refusal == NULL || (status != STATUS_OK && status != STATUS_FAILED))
+        return status;
+    failure_set(failure, true, SHADOW_CLASS,
+                "%s:%d: %s; change the handler, or rebuild in place",
+                p->declaration->file, p->declaration->line, refusal);
+    return STATUS_FAILED;
+}
 
 static enum status sql_projection_begin(void *self, struct db *db,
                                         const struct unit *units, size_t count,
@@ -21,13 +63,11 @@ static enum status sql_projection_begin(void *self, struct db *db,
 {
     struct sql_projection *p = self;
 
-    (void)db;
     (void)count;
-    (void)diag;
     p->units = units;
     p->replaying = replay_epoch > 0;
     handler_sql_batch_begin(p->unit.sql, true);
-    return STATUS_OK;
+    return read_opaque(p, db, diag);
 }
 
 /* The key that the handler sees: TEXT_NONE if there is no key function and the
@@ -62,7 +102,9 @@ static enum status call_handler(void *arg, struct failure *failure,
         .effects = p->effects,
     };
 
-    return p->handler.ops->apply(p->handler.code, &call, failure, diag);
+    return unless_refused(
+        p, p->handler.ops->apply(p->handler.code, &call, failure, diag),
+        failure);
 }
 
 static enum status sql_projection_apply(void *self, struct db *db, size_t unit,
@@ -102,12 +144,15 @@ static enum status sql_projection_reset(void *self, struct db *db,
         .replaying = true,
         .sql = p->unit.sql,
     };
-    enum status status;
+    enum status status = read_opaque(p, db, diag);
 
-    (void)db;
+    if (status != STATUS_OK)
+        return status;
     handler_sql_batch_begin(p->unit.sql, true);
     handler_sql_call_begin(p->unit.sql);
-    status = p->handler.ops->reset(p->handler.code, &call, failure, diag);
+    status = unless_refused(
+        p, p->handler.ops->reset(p->handler.code, &call, failure, diag),
+        failure);
     return status == STATUS_OK ? handler_sql_send(p->unit.sql, diag) : status;
 }
 
@@ -130,6 +175,13 @@ static enum status sql_projection_on_error(void *self, const struct unit *unit,
 {
     struct sql_projection *p = self;
 
+    *policy = p->declaration->policy.on_error;
+    if (strncmp(failure->reason, SHADOW_CLASS ":", sizeof(SHADOW_CLASS)) == 0) {
+        *policy = ON_ERROR_HALT;
+        return STATUS_OK;
+    }
+    if (!p->declaration->policy.decides)
+        return STATUS_OK;
     return handler_unit_on_error(&p->handler, p->declaration, unit, failures,
                                  failure, policy, refused);
 }
@@ -211,11 +263,23 @@ struct sql_projection *sql_projection_new(const struct declaration *declaration,
     return p;
 }
 
+const struct sql_redirect *sql_projection_isolate(struct sql_projection *p,
+                                                  struct db *db,
+                                                  const struct catalog *catalog)
+{
+    sql_redirect_init(&p->redirect, db_dialect(db), p->declaration->tables_sql,
+                      p->declaration->suffix);
+    p->opaque_names = catalog_sql(catalog, SQL_OPAQUE_NAMES);
+    handler_sql_redirect(p->unit.sql, &p->redirect);
+    return &p->redirect;
+}
+
 void sql_projection_free(struct sql_projection *p)
 {
     if (p == NULL)
         return;
     handler_sql_free(p->unit.sql);
+    sql_redirect_free(&p->redirect);
     mem_free(p);
 }
 

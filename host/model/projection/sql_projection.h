@@ -7,7 +7,9 @@
 #define HOST_MODEL_PROJECTION_SQL_PROJECTION_H
 
 #include "consumer/core/applier.h"
+#include "db/catalog.h"
 #include "model/handler.h"
+#include "model/sql/sql_redirect.h"
 
 struct sql_projection; /* model/projection/sql_projection.c */
 
@@ -18,6 +20,12 @@ struct sql_projection; /* model/projection/sql_projection.c */
 struct sql_projection *sql_projection_new(const struct declaration *declaration,
                                           struct handler handler, struct db *db,
                                           struct effects *effects);
+/** Confines the handlers to the tables whose names end with the declaration's
+ * suffix. SQL that could reach other data halts the consumer. The result lives
+ * as long as the projection. */
+const struct sql_redirect *
+sql_projection_isolate(struct sql_projection *projection, struct db *db,
+                       const struct catalog *catalog);
 void sql_projection_free(struct sql_projection *projection);
 struct applier sql_projection_applier(struct sql_projection *projection);
 struct handler_sql *sql_projection_sql(struct sql_projection *projection);

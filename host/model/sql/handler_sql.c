@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "db/shape.h"
+#include "model/sql/sql_redirect.h"
 #include "model/sql/upsert_plan.h"
 #include "model/sql/upsert_shape.h"
 
@@ -25,6 +26,7 @@ struct handler_sql {
     bool may_write;
     handler_guard_fn guard;
     void *guard_arg;
+    struct sql_redirect *redirect;
     struct arena arena; /* the entries' data; reset for each batch */
     struct entry *entries;
     size_t count, capacity;
@@ -32,12 +34,13 @@ struct handler_sql {
     struct upsert_shape *shapes; /* of upserts since the last statement */
     bool ever_ran; /* an earlier call ran a statement immediately */
     /* the current call */
-    size_t call_first; /* index of its first entry */
-    bool call_ran;     /* the call ran a statement immediately */
-    bool call_wrote;   /* the call ran more than a plain query */
-    bool doomed;       /* the transaction has failed */
-    bool timed;        /* the connection has a deadline */
-    int tries;         /* open savepoints of ctx:try */
+    size_t call_first;   /* index of its first entry */
+    bool call_ran;       /* the call ran a statement immediately */
+    bool call_wrote;     /* the call ran more than a plain query */
+    bool doomed;         /* the transaction has failed */
+    bool timed;          /* the connection has a deadline */
+    const char *refusal; /* in `arena` */
+    int tries;           /* open savepoints of ctx:try */
 };
 
 struct handler_sql *handler_sql_new(struct db *db)
@@ -102,6 +105,7 @@ void handler_sql_call_begin(struct handler_sql *sql)
     sql->call_first = sql->count;
     sql->ever_ran |= sql->call_ran;
     sql->call_ran = sql->call_wrote = false;
+    sql->refusal = NULL;
 }
 
 bool handler_sql_call_ran(const struct handler_sql *sql)
@@ -176,11 +180,54 @@ void handler_sql_guard(struct handler_sql *sql, handler_guard_fn guard,
     sql->guard_arg = arg;
 }
 
-static bool is_refused(const struct handler_sql *sql,
-                       const struct db_sql *statement, struct diag *diag)
+void handler_sql_redirect(struct handler_sql *sql,
+                          struct sql_redirect *redirect)
 {
-    return sql->guard != NULL &&
-           sql->guard(sql->guard_arg, statement->text, diag) != STATUS_OK;
+    sql->redirect = redirect;
+}
+
+const char *handler_sql_call_refusal(const struct handler_sql *sql)
+{
+    return sql->refusal;
+}
+
+/* Takes the output of a redirect. Returns NULL if it was refused. */
+static const char *redirected(struct handler_sql *sql, enum status status,
+                              struct buffer *out, const struct diag *diag)
+{
+    const char *text = arena_string(&sql->arena, status == STATUS_OK
+                                                     ? buffer_text(out)
+                                                     : text_of(diag->message));
+
+    buffer_free(out);
+    if (status == STATUS_OK)
+        return text;
+    sql->refusal = text;
+    return NULL;
+}
+
+/* Returns the statement to run, or NULL if it is refused. */
+static const struct db_sql *admit(struct handler_sql *sql,
+                                  const struct db_sql *statement,
+                                  struct diag *diag)
+{
+    struct buffer out = BUFFER_EMPTY;
+    struct db_sql *changed;
+    const char *text;
+
+    if (sql->guard != NULL &&
+        sql->guard(sql->guard_arg, statement->text, diag) != STATUS_OK)
+        return NULL;
+    if (sql->redirect == NULL)
+        return statement;
+    text = redirected(
+        sql, sql_redirect_statement(sql->redirect, statement->text, &out, diag),
+        &out, diag);
+    if (text == NULL)
+        return NULL;
+    changed = arena_alloc(&sql->arena, sizeof(*changed));
+    *changed = db_sql_make(text_of(text), statement->origin);
+    return changed;
 }
 
 static enum status refuse_write(struct diag *diag)
@@ -199,7 +246,8 @@ enum status handler_sql_execute(struct handler_sql *sql,
 
     if (!sql->may_write)
         return refuse_write(diag);
-    if (is_refused(sql, statement, diag))
+    statement = admit(sql, statement, diag);
+    if (statement == NULL)
         return STATUS_INVALID;
     entry = entry_add(sql, arena_string(&sql->arena, text_of(where)));
     entry->sql = statement;
@@ -218,12 +266,19 @@ enum status handler_sql_upsert(struct handler_sql *sql, const char *table,
                                size_t nvalues, handler_where_fn where,
                                void *arg, struct diag *diag)
 {
+    struct buffer out = BUFFER_EMPTY;
     struct upsert_shape *shape;
     struct entry *entry;
     enum status status;
 
     if (!sql->may_write)
         return refuse_write(diag);
+    if (sql->redirect != NULL)
+        table = redirected(
+            sql, sql_redirect_table(sql->redirect, text_of(table), &out, diag),
+            &out, diag);
+    if (table == NULL)
+        return STATUS_INVALID;
     status = upsert_shape_of(&sql->shapes, &sql->arena, table, keys, nkeys,
                              values, nvalues, &shape, diag);
     if (status != STATUS_OK)
@@ -332,7 +387,8 @@ enum status handler_sql_update(struct handler_sql *sql,
 
     if (!sql->may_write)
         return refuse_write(diag);
-    if (is_refused(sql, statement, diag))
+    statement = admit(sql, statement, diag);
+    if (statement == NULL)
         return STATUS_INVALID;
     status = send_before(sql, diag);
     if (status != STATUS_OK)
@@ -379,13 +435,15 @@ enum status handler_sql_query(struct handler_sql *sql,
                               const struct db_value *params, size_t nparams,
                               struct db_rows **rows, struct diag *diag)
 {
-    struct db_sql reading = *statement;
+    struct db_sql reading;
     enum status status = send_before(sql, diag);
 
     if (status != STATUS_OK)
         return status;
-    if (is_refused(sql, statement, diag))
+    statement = admit(sql, statement, diag);
+    if (statement == NULL)
         return STATUS_INVALID;
+    reading = *statement;
     reading.large = true; /* limits.memory counts only rows that reach Lua */
     sql->call_wrote |= sql->may_write && changes_state(statement->text);
     if (sql->may_write)

@@ -13,6 +13,7 @@
 #include "db/db.h"
 
 struct handler_sql;
+struct sql_redirect; /* model/sql/sql_redirect.h */
 
 /** A column of ctx:upsert, which is set or, with moontide.add, incremented. */
 struct handler_value {
@@ -124,5 +125,12 @@ typedef enum status (*handler_guard_fn)(void *arg, struct text statement,
                                         struct diag *diag);
 void handler_sql_guard(struct handler_sql *sql, handler_guard_fn guard,
                        void *arg);
+
+/** Passes all later SQL through `redirect`, which is borrowed. */
+void handler_sql_redirect(struct handler_sql *sql,
+                          struct sql_redirect *redirect);
+/** Why the redirect refused SQL of the current call, or NULL. The script may
+ * have caught that error. */
+const char *handler_sql_call_refusal(const struct handler_sql *sql);
 
 #endif

@@ -52,7 +52,7 @@ status_consumer_declaration(const struct status_request *request,
         if (strcmp(declaration->name, consumer->name) == 0 &&
             strcmp(declaration_consumer_type(declaration), consumer->type) == 0)
             return declaration;
-        if (declaration->kind == DECLARATION_PROJECTION &&
+        if (declaration_is_projection(declaration) &&
             text_equal(text_of(declaration->name), stem))
             shadowed = declaration;
     }

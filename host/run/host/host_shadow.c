@@ -5,6 +5,7 @@
 #include "consumer/run/checkpoint_cache.h"
 #include "db/traits.h"
 #include "run/host/host_parts.h"
+#include "schema/table_swap.h"
 
 #include <time.h>
 
@@ -17,7 +18,7 @@
  * version ahead. */
 #define CLOSE_DISTANCE 20000
 
-/* The side-by-side rebuild state of one keyed projection. */
+/* The side-by-side rebuild state of one projection. */
 struct shadow_watch {
     const struct declaration *declared;
     struct shadow stored;
@@ -85,7 +86,7 @@ void host_shadow_open(struct host *host, struct script *replaced)
     free_watches(all);
     all->watches = mem_alloc(count * sizeof(*all->watches) + 1);
     for (const struct declaration *d = list; d < list + count; d++) {
-        if (d->kind != DECLARATION_PROJECTION)
+        if (!declaration_is_projection(d))
             continue;
         for (size_t i = 0; i < host->nconsumers; i++)
             if (host->consumers[i].declared.declaration->index == d->index)
@@ -122,7 +123,9 @@ void host_shadow_notice(struct host *host, uint64_t consumers)
 
 static bool is_shadow(const struct host_consumer *hosted)
 {
-    return hosted->declared.declaration->live_table != NULL;
+    const struct declaration *d = hosted->declared.declaration;
+
+    return d->live_table != NULL || d->suffix != NULL;
 }
 
 static bool is_current(const struct host_consumer *hosted)
@@ -184,7 +187,7 @@ static const struct declaration *declared_in(const struct script *script,
                                          : NULL;
 
     for (size_t i = 0; i < count; i++)
-        if (list[i].kind == DECLARATION_PROJECTION &&
+        if (list[i].kind == w->declared->kind &&
             strcmp(list[i].name, w->declared->name) == 0)
             return &list[i];
     return NULL;
@@ -301,9 +304,10 @@ static bool arrange_live(struct host *host, struct shadow_watch *w)
     else
         log_write(&host->app->log, LOG_WARN,
                   &(struct log_about){.consumer = w->declared->name},
-                  "this host does not update table %s, which belongs to "
+                  "this host does not update %s%s, which belongs to "
                   "another version of the projection; %s",
-                  w->declared->table,
+                  w->declared->table != NULL ? "table " : "the live data",
+                  w->declared->table != NULL ? w->declared->table : "",
                   w->stored.phase == SHADOW_BUILDING
                       ? "it takes over after the switch"
                       : "reload the current scripts, or run `moontide rebuild` "
@@ -324,11 +328,16 @@ static const struct declaration *shadow_declaration(struct shadow_watch *w)
 {
     struct declaration *d = arena_alloc(&w->arena,
                                         w->declared->nsources * sizeof(*d));
+    const char *second = arena_string(&w->arena, text_of(w->stored.table));
 
     *d = *w->declared;
     d->name = arena_string(&w->arena, text_of(w->stored.name));
-    d->live_table = d->table;
-    d->table = arena_string(&w->arena, text_of(w->stored.table));
+    if (d->kind == DECLARATION_PROJECTION) {
+        d->live_table = d->table;
+        d->table = second;
+    } else {
+        d->suffix = table_swap_suffix(second);
+    }
     d->topic = d->rebuild_on_change = false;
     d->per_source = d;
     for (size_t i = 1; i < d->nsources; i++) {

@@ -158,7 +158,7 @@ static void every_wrong_member_is_named(void **state)
         ON ", on_change = 'rebuilt'",
         "projection \"p\": on_change is \"rebuilt\"; it must be \"rebuild\", "
         "or omitted to halt the projection when its declaration changes; a "
-        "keyed projection also accepts \"side-by-side\"");
+        "projection also accepts \"side-by-side\"");
     expect_refused(ON ", retry = 3",
                    "projection \"p\": retry is a number; it must be a table "
                    "like { attempts = 5, delay = \"1s\" }");

@@ -1,0 +1,3 @@
+-- The views and routines whose SQL a shadow cannot redirect.
+-- Gives: the name, and 1 for a routine.
+SELECT name, 0 FROM sqlite_schema WHERE type = 'view'
