@@ -264,13 +264,6 @@ static void open_stream(struct application *app, struct admin_request *request)
 
     if (stream->opened)
         return;
-    /* Streams share their pages, which a reader of tags could not do. */
-    if (op_text(&request->call, "tag") != NULL) {
-        admin_problem(request, 400,
-                      "a stream cannot select by 'tag'; request pages with "
-                      "'after' instead");
-        return;
-    }
     stream->opened = open_reader(app, request, &stream->reader, &diag) ==
                      STATUS_OK;
     if (!stream->opened)
@@ -365,6 +358,8 @@ static void prepare(struct admin_request *request)
     op_begin(&resumed, request->call.op);
     if (op_text(&request->call, "limit") != NULL)
         admin_problem(request, 400, "a stream takes no 'limit'");
+    else if (op_text(&request->call, "tag") != NULL) /* streams share pages */
+        admin_problem(request, 400, "a stream takes no 'tag'; request pages");
     else if (last != NULL &&
              op_set(&resumed, "after", text_of(last), &diag) != STATUS_OK)
         admin_problem(request, 400, "Last-Event-ID must be a position");

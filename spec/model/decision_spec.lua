@@ -103,7 +103,8 @@ dialect.each(function(database)
       end
       write_old(1)
       deploy(tagged.users([[tags = { "email" }, revision = 2, upcast = {
-        [0] = function(payload) return { mail = payload.address:lower() } end, [1] = { rename = { mail = "email" } } }]],
+        [0] = function(payload) return { mail = payload.address:lower() } end,
+        [1] = { rename = { mail = "email" } } }]],
         [[moontide.event_type "SignedUp" { revision = 1, into = { "Registered" }, upcast = { [0] = function(payload)
           return moontide.split { moontide.event("Registered", { email = payload.login }) } end } }]]))
       write_old(2)

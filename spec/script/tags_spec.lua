@@ -10,7 +10,7 @@ describe("tags and decisions", function()
 
   it("are refused if they could never match", function()
     for problem, text in pairs {
-      ['fields has no "emial"; did you mean "email"'] = tagged.users 'tags = { "emial" }, fields = { email = t.text() }',
+      ['no "emial"; did you mean "email"'] = tagged.users 'tags = { "emial" }, fields = { email = t.text() }',
       ["must be a single value"] = tagged.users 'tags = { "email" }, fields = { email = t.record { a = t.text() } }',
       ["a typed event cannot have tags"] = tagged.users 'tags = { "email" }, store = "typed", fields = {}',
       ["is not a tag name"] = tagged.users 'tags = { "a=b" }',
