@@ -45,6 +45,14 @@ static bool is_deeper(lua_State *L, int depth)
     return lua_getstack(L, depth, &frame) != 0;
 }
 
+static bool is_main_thread(lua_State *L)
+{
+    bool is_main = lua_pushthread(L) == 1;
+
+    lua_pop(L, 1);
+    return is_main;
+}
+
 bool debugger_stops_at(struct debugger *d, lua_State *L,
                        struct line_place place)
 {
@@ -62,6 +70,10 @@ bool debugger_stops_at(struct debugger *d, lua_State *L,
         if (d->mode == DEBUGGER_RUN)
             last->thread = NULL;
     }
+    /* The coroutine has yielded or ended. */
+    if ((d->mode == DEBUGGER_NEXT || d->mode == DEBUGGER_FINISH) &&
+        last->in_coroutine && is_main_thread(L))
+        return true;
     return d->mode == DEBUGGER_STEP || has_break(d, place);
 }
 

@@ -27,6 +27,7 @@ struct debugger_frame {
     const void *thread;  /* NULL once the frame no longer matters */
     int depth;           /* the number of frames up to and including this one */
     int line;
+    bool in_coroutine;
 };
 
 /** Zero is a debugger without breakpoints. */

@@ -11,6 +11,7 @@
 
 /* The time limit of each command at the prompt. */
 #define COMMAND_TIME (3600 * CLOCK_SECOND)
+#define LEVELS_MAX   200 /* the prompt sees only the innermost frames */
 
 struct prompt {
     const struct debugger_site *site;
@@ -37,13 +38,16 @@ int debugger_site_file(const struct debugger_site *site, const lua_Debug *frame)
     return line_counts_file(site->files, site->folder, source + 1);
 }
 
+/* Finding a level takes time in proportion to it, so counting one by one would
+ * take minutes in a runaway recursion. */
 static int depth_of(lua_State *L)
 {
     lua_Debug frame;
     int depth = 0;
 
-    while (lua_getstack(L, depth, &frame) != 0)
-        depth++;
+    for (int step = 1 << 20; step > 0; step /= 2)
+        if (lua_getstack(L, depth + step - 1, &frame) != 0)
+            depth += step;
     return depth;
 }
 
@@ -68,7 +72,8 @@ static int native_frames(lua_State *L)
     lua_Debug frame;
 
     lua_newtable(L);
-    for (int level = 0; lua_getstack(L, level, &frame) != 0; level++) {
+    for (int level = 0;
+         level < LEVELS_MAX && lua_getstack(L, level, &frame) != 0; level++) {
         if (lua_getinfo(L, "Sln", &frame) == 0 ||
             debugger_site_file(site, &frame) == LINE_NO_FILE)
             continue;
@@ -261,6 +266,7 @@ static int run_prompt(lua_State *L)
     debugger->last = (struct debugger_frame){
         .sandbox = p->site->limits,
         .thread = L,
+        .in_coroutine = lua_pushthread(L) == 0,
         .depth = (int)lua_tointeger(L, 3),
         .line = (int)lua_tointeger(L, 4),
     };

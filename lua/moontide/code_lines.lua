@@ -27,7 +27,7 @@ end
 --- Lists the lines in order. `defined` is the first line of the function that
 -- the line belongs to. If the file does not compile, each line with text counts.
 ---@param path string
----@return { line: integer, defined: integer }[]? lines nil if the file cannot be read
+---@return { line: integer, defined: integer, hits?: integer }[]? lines nil if the file cannot be read
 ---@return string? problem
 return function(path)
   local file, unreadable = io.open(path, "rb")

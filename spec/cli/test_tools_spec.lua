@@ -190,6 +190,20 @@ describe("moontide test", function()
       contains(result.out, "handlers/orders.lua:7")
     end)
 
+    it("in a coroutine and in a deep recursion #slow", function()
+      app:write("spec/a_spec.lua", [[
+        local function deep(n) return n == 0 and require("moontide").breakpoint() or n == 0 or not deep(n - 1) end
+        it("yields", function()
+          coroutine.wrap(function()
+            coroutine.yield()
+          end)()
+          deep(5000)
+        end)]])
+      local err = session("n\nc\nup\np n\nq\n", "--break", "spec/a_spec.lua:4")
+      assert.matches("^a_spec.lua:4 a_spec.lua:[356] a_spec.lua:1$", stops(err))
+      contains(err, "(debug) 1\n")
+    end)
+
     it("nowhere if --break names no line #slow", function()
       app:write("spec/a_spec.lua", spec(TEA))
       contains(app:moontide("test", "--break", "orders").err, "--break takes FILE:LINE")

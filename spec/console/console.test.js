@@ -28,6 +28,7 @@ await scenario("dead letters lead to their script line, and drain after a fix", 
   await host.open("dead-letters");
   await press(page, "order.Placed");
   await see(region(page, "Payload"), "O-1");
+  await see(region(page, "Stack trace"), ".lua:");
   await press(page, "Retry");
   await see(page, "Retry: 1 retried");
   await press(page, "Retry all");
