@@ -360,9 +360,12 @@ class Campaign:
     def rebuild_key(self) -> bool:
         kind = self.draw(lambda kind: kind.keyed)
         version = self.release[kind]
-        key = key_of(self.chance.randrange(HISTORY), version.key)
-        if self.command(kind, version, "--key", key, refuse=bool(self.lost(kind))):
-            self.histories[kind].rebuild_key(key, version)
+        keys = [key_of(self.chance.randrange(HISTORY), version.key)
+                for _ in range(self.chance.choice([1, 5]))]
+        options = [word for key in keys for word in ("--key", key)]
+        if self.command(kind, version, *options, refuse=bool(self.lost(kind))):
+            for key in keys:
+                self.histories[kind].rebuild_key(key, version)
         return True
 
     def rebuild_reader(self) -> bool:

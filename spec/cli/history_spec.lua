@@ -85,7 +85,7 @@ dialect.each(function(database)
       assert.equal("included messages that the projection has not applied yet: 1", notes(history "B"))
     end)
 
-    it("continues after a failure, even of a query, and lets no query write" .. slow, function()
+    it("continues after a failure, even of a query, and lets no query write #slow", function()
       start('on_error = "skip",', { { "A", { n = 1 } }, { "A", { n = 2, bad = true } },
         { "A", { n = 4, sql = "SELECT * FROM missing" } }, { "A", { n = 8, sql = "SELECT 1" } } })
       rig:query "DELETE FROM CONSUMER_SKIPPED_MESSAGES" -- as the host does once it has passed them
@@ -190,7 +190,7 @@ dialect.each(function(database)
 
     if database.name ~= "sqlite" then return end
 
-    it("reports changed scripts, and a stored row that differs", function()
+    it("reports changed scripts, and a stored row that differs #slow", function()
       start("", { { "A", { n = 1 } } })
       rig:script("return " .. SUMS:format(""):gsub("total or 0", "total or 100"))
       local result = rig.app:expect(0, "read", "sums", "A", "--at", "1")
@@ -213,7 +213,7 @@ dialect.each(function(database)
 end)
 
 describe("a request for history", function()
-  it("gets a clear error if it cannot be answered", function()
+  it("gets a clear error if it cannot be answered #slow", function()
     local app = application.new { handlers = { ["spec.lua"] = [[local moontide = require "moontide"
       local on = { Put = function() end }
       return { moontide.projection "one" { on = on }, moontide.sql_projection "plain" { on = on },

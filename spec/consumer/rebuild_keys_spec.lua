@@ -69,7 +69,7 @@ dialect.each(function(database)
       assert.same({ A = 105, C = 1 }, rig:totals "sums")
     end)
 
-    it("lets keys exchange unique values, and changes nothing if one fails" .. slow, function()
+    it("lets keys exchange unique values, and changes nothing if one fails #slow", function()
       local UNIQUE = "fields = { total = t.integer { unique = true } },"
       start(UNIQUE, { { "A", 1 }, { "B", 2 } })
       rig:script("return " .. sums(UNIQUE, "(event.key == 'A' and 2 or error 'no')"))
@@ -96,7 +96,7 @@ dialect.each(function(database)
     end
 
     for _, count in ipairs { 3, 300 } do
-      it(("finds %d keys among captured events"):format(count), function()
+      it(("finds %d keys among captured events #slow"):format(count), function()
         rig = kit.start(database, "return " .. sums 'source = "event-capture",')
         local keys = {}
         for i = 1, count do keys[i] = "K-" .. i end

@@ -251,6 +251,26 @@ dialect.each(function(database)
       }
     end)
 
+    it("reads no more for the history of a key when ten times the events are stored #slow", function()
+      app = application.new { database = database }
+      finally(function() app:close() end)
+      app:ok("run", "--until-idle")
+      local function read_after(stored, added)
+        fill("EVENT_STORE", [[id, aggregate_id, aggregate_type, sequence_no, event_type, payload, partition_key,
+          global_position]], added, function(n)
+          local i = stored + n
+          return ("%s, 'key-%d', 'order', %d, 'T', '{}', 3, %d"):format(uuid(i), i <= 5 and 0 or 1 + i % 900, i, i)
+        end)
+        analyze()
+        return read_by("event_aggregate_next", { "''" }) + read_by("event_aggregate_next", { "'order'" })
+          + read_by("event_positions_streams", { "'order'", "10000000", list "key-0" })
+          + read_by("event_page_listed", { list(1, 2, 3, 4, 5), "NULL", "2000", list "T", "NULL", "NULL" }, END)
+      end
+      local few = read_after(0, ROWS / 10)
+      local many = read_after(ROWS / 10, ROWS * 0.9)
+      assert(many >= 5 and many <= few + 5 and many <= 100, ("%s rows before, and %s after"):format(few, many))
+    end)
+
     it("reads what it needs of large tables", function()
       app = application.new { database = database, config = 'compaction = { schedule = "none" }' }
       finally(function() app:close() end)
