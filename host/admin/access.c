@@ -92,7 +92,7 @@ static void authenticate(struct admin_request *request)
     const struct admin_token full = {.name = "admin",
                                      .secret = admin->token,
                                      .scopes = ADMIN_READ | ADMIN_WRITE |
-                                               ADMIN_OPERATE};
+                                               ADMIN_OPERATE | ADMIN_FORGET};
 
     if (!settings_admin_has_tokens(admin)) {
         request->token.secret = "";

@@ -31,6 +31,9 @@ const struct admin_shape admin_named_shapes[] = {
             "metadata": "any", "occurred_at": "time"}],
         "version": "integer|null", "loaded?": "integer",
         "snapshot?": "integer|null"}),
+    SHAPE("ErasureEntry", {
+        "place": "string", "table": "string|null", "name": "string|null",
+        "count": "integer|null", "reason": "string|null", "ids": ["string"]}),
     SHAPE("ReadModel", {
         "key": "string", "state": "any", "position": "integer"}),
     SHAPE("Waited", {"projection": "string", "position": "integer"}),
@@ -278,7 +281,9 @@ const struct admin_shape admin_result_shapes[] = {
         "state?": "string", "epoch?": "integer", "replay_through?": "integer",
         "table?": "string", "keys?": "integer", "absent?": "integer",
         "skipped?": "integer"}),
-    SHAPE("declarations.list", {"declarations": ["Declaration"]}),
+    SHAPE("declarations.list", {
+        "declarations": ["Declaration"],
+        "personal": [{"type": "string", "tag": "string", "member": "string"}]}),
     SHAPE("connections.list", {
         "connections": [{
             "consumer": "string", "kind": "string", "target": "string",
@@ -345,6 +350,12 @@ const struct admin_shape admin_result_shapes[] = {
     SHAPE("job-requests.show", "JobRequest"),
     SHAPE("job-requests.retry", "Changed"),
     SHAPE("job-requests.delete", "Changed"),
+
+    SHAPE("subjects.forget", {
+        "dry_run": "boolean", "refused": "boolean", "complete": "boolean",
+        "events": "integer", "erased": ["ErasureEntry"],
+        "notified": ["ErasureEntry"], "remaining": ["ErasureEntry"],
+        "obstacles": ["ErasureEntry"]}),
 
     SHAPE("schedules.list", {"schedules": ["Schedule"]}),
     SHAPE("schedules.pause", "Changed"),

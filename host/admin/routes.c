@@ -7,6 +7,7 @@
 #include "admin/openapi.h"
 #include "admin/route_append.h"
 #include "admin/route_command.h"
+#include "admin/route_forget.h"
 #include "admin/route_inbox.h"
 #include "admin/route_read.h"
 #include "admin/route_replay.h"
@@ -21,6 +22,7 @@ static const struct admin_route *const lists[] = {
     admin_append_routes,
     admin_command_routes,
     admin_console_routes,
+    admin_forget_routes,
     admin_inbox_routes,
     admin_read_routes,
     admin_replay_routes,

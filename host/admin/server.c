@@ -107,7 +107,11 @@ static void log_request(const struct server *server,
 {
     bool change = request->call.op != NULL &&
                   request->route->scope == ADMIN_OPERATE;
-    enum log_level level = change ? LOG_INFO : LOG_DEBUG;
+    /* An erasure is logged without its arguments, which name the subject. */
+    bool erasure = request->call.op != NULL &&
+                   request->route->scope == ADMIN_FORGET &&
+                   !op_flag(&request->call, "dry_run");
+    enum log_level level = change || erasure ? LOG_INFO : LOG_DEBUG;
     struct buffer fields = BUFFER_EMPTY;
 
     if (request->code == 500)

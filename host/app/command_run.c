@@ -23,6 +23,7 @@ struct aggregates_options command_options(struct application *app)
         .log = &app->log,
         .telemetry = app->telemetry,
         .payload_limit = app->settings->limit_payload,
+        .erasable = event_types_have_personal(script_event_types(app->script)),
     };
 
     options.declarations = script_aggregates(app->script, &options.count);

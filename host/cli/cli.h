@@ -144,6 +144,7 @@ enum status cli_pause(struct cli *cli, struct diag *diag);
 enum status cli_state(struct cli *cli, struct diag *diag);
 enum status cli_rebuild(struct cli *cli, struct diag *diag);
 enum status cli_diff(struct cli *cli, struct diag *diag);
+enum status cli_forget(struct cli *cli, struct diag *diag);
 enum status cli_resume(struct cli *cli, struct diag *diag);
 enum status cli_dead_letters(struct cli *cli, struct diag *diag);
 enum status cli_inbox(struct cli *cli, struct diag *diag);

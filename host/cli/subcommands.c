@@ -31,6 +31,15 @@ static const struct cli_option new_options[] = {
     {.name = NULL},
 };
 
+static const struct cli_option forget_options[] = {
+    {.name = "resume", .doc = "continue all requests that are not done"},
+    {.name = "export", .doc = "print all requests, one JSON object per line"},
+    {.name = "apply",
+     .argument = "FILE",
+     .doc = "run the exported requests again, after a restore"},
+    {.name = NULL},
+};
+
 static const char *const schema_words[] = {"print", "names", "upgrade", NULL};
 
 static const struct cli_option schema_options[] = {
@@ -371,6 +380,19 @@ const struct cli_subcommand cli_subcommands[] = {
      .max_args = 1,
      .ops = "projections.diff",
      .run = cli_diff},
+    {.name = "forget",
+     .arguments = "[SUBJECT]",
+     .doc = "erase a person's data from events and their copies",
+     .details =
+         "SUBJECT is TAG=VALUE, such as customer=C-17. The command "
+         "replaces the members that event types declare as `personal`, "
+         "updates the read models, and reports the copies that it could "
+         "not reach. It can run beside a host, and cannot be undone. If "
+         "there are obstacles, nothing changes and the exit status is 3.",
+     .options = forget_options,
+     .max_args = 1,
+     .ops = "subjects.forget",
+     .run = cli_forget},
     {.name = "rebuild",
      .arguments = "CONSUMER",
      .doc = "rebuild a projection by replaying its events",

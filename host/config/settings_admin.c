@@ -10,9 +10,9 @@
 
 const char *settings_admin_scope_word(unsigned scope)
 {
-    static const char *const words[] = {"read",        "write",  "operate",
-                                        "read-models", "events", "metrics",
-                                        "commands",    "history"};
+    static const char *const words[] = {"read",        "write",   "operate",
+                                        "read-models", "events",  "metrics",
+                                        "commands",    "history", "forget"};
 
     return words[__builtin_ctz(scope)];
 }

@@ -7,9 +7,12 @@
 
 bool declaration_reads(const struct declaration *declaration, struct text type)
 {
+    const bool must_name = text_equal(type, TEXT_LITERAL(MESSAGE_FORGOTTEN));
+
     for (size_t i = 0; i < declaration->nstored; i++)
         if (text_equal(declaration->stored[i], type) ||
-            text_equal(declaration->stored[i], DECLARATION_ANY_TYPE))
+            (!must_name &&
+             text_equal(declaration->stored[i], DECLARATION_ANY_TYPE)))
             return true;
     return false;
 }

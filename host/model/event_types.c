@@ -24,6 +24,14 @@ const struct event_type *event_types_find(const struct event_types *types,
     return NULL;
 }
 
+bool event_types_have_personal(const struct event_types *types)
+{
+    for (size_t i = 0; i < types->count; i++)
+        if (types->items[i].personal != NULL)
+            return true;
+    return false;
+}
+
 enum event_age event_type_age(const struct event_type *type, int revision)
 {
     if (revision == type->revision)

@@ -3,7 +3,7 @@
  * revision, the oldest one that `upcast` reaches, the types that a step may
  * split it into, and the payload's fields.
  *
- * Stored events never change; the steps run when an event is read
+ * The steps run when an event is read
  * (script/call/upcast.c). An undeclared type is read as stored, whatever its
  * revision.
  */
@@ -12,6 +12,7 @@
 
 #include "consumer/store/failure.h"
 #include "model/declaration.h"
+#include "model/event_personal.h"
 
 #define EVENT_TAGS_MAX 64 /* own tags of a type; see declare_tags.lua */
 
@@ -42,8 +43,9 @@ struct event_type {
     size_t nfields;
     const struct typed_layout *layout; /* NULL unless store = "typed" */
     bool recorded;
-    bool extra_fields; /* undeclared members are allowed */
-    size_t index;      /* index in the list */
+    bool extra_fields;                     /* undeclared members are allowed */
+    size_t index;                          /* index in the list */
+    const struct event_personal *personal; /* or NULL */
 };
 
 /** Sorted by name. Owned by the script until it closes. */
@@ -57,6 +59,8 @@ struct event_types {
 /** Finds a declared type, or returns NULL. */
 const struct event_type *event_types_find(const struct event_types *types,
                                           struct text name);
+
+bool event_types_have_personal(const struct event_types *types);
 
 enum event_age {
     EVENT_CURRENT,

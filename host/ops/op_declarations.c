@@ -152,6 +152,23 @@ static void write_endpoints(struct buffer *out, const struct script *script)
     }
 }
 
+/* Lists the event types that have a subject, and the member that holds it. */
+static void write_personal(struct buffer *out, const struct event_types *types)
+{
+    for (size_t i = 0; i < types->count; i++) {
+        const struct event_personal *personal = types->items[i].personal;
+        bool first = true;
+
+        if (personal == NULL || personal->subject.data == NULL)
+            continue;
+        buffer_append_string(out, out->data[out->len - 1] == '[' ? "{" : ",{");
+        json_member_string(out, &first, "type", types->items[i].name);
+        json_member_text(out, &first, "tag", personal->subject);
+        json_member_text(out, &first, "member", personal->member);
+        buffer_append_char(out, '}');
+    }
+}
+
 static enum status run_list(struct op_call *call, struct diag *diag)
 {
     const struct script *script = call->context.app->script;
@@ -173,6 +190,8 @@ static enum status run_list(struct op_call *call, struct diag *diag)
         write_consumer(call, &d[i]);
     write_typed_listeners(out, script_event_types(script));
     write_endpoints(out, script);
+    buffer_append_string(out, "],\"personal\":[");
+    write_personal(out, script_event_types(script));
     buffer_append_string(out, "]}");
     return STATUS_OK;
 }

@@ -10,6 +10,7 @@
 #include "ops/op_diff.h"
 #include "ops/op_event_search.h"
 #include "ops/op_events.h"
+#include "ops/op_forget.h"
 #include "ops/op_history.h"
 #include "ops/op_inbox.h"
 #include "ops/op_job_requests.h"
@@ -36,6 +37,7 @@ static const struct op *const subjects[] = {
     op_events,
     op_dead_letter_export,
     op_dead_letter_groups,
+    op_forget,
     op_jobs,
     op_job_requests,
     op_schedules,

@@ -6,6 +6,7 @@
 #include "script/call/event_check.h"
 #include "script/call/handler_call.h"
 #include "script/call/inbox_call.h"
+#include "script/call/personal_call.h"
 #include "script/call/publish_call.h"
 #include "script/call/source_call.h"
 #include "script/declare/declare.h"
@@ -368,6 +369,9 @@ enum status script_open(const struct script_options *options,
         source_set_seal(script->state->sources, script->state);
     status = check_late(script->state, diag);
     if (status == STATUS_OK)
+        status = personal_call_check(script->state, &script->set.event_types,
+                                     diag);
+    if (status == STATUS_OK)
         status = find_warnings(script, diag);
     if (status != STATUS_OK)
         goto fail_load;
@@ -450,6 +454,16 @@ enum status script_check_events(const struct script *script,
         return status;
     }
     return STATUS_OK;
+}
+
+enum status script_event_parts(struct script *script,
+                               const struct message *message,
+                               struct arena *arena, struct event_part **parts,
+                               size_t *count, struct diag *diag)
+{
+    handler_call_recover(script->code);
+    return personal_call_parts(script->code, message, arena, parts, count,
+                               diag);
 }
 
 const struct declaration *script_aggregates(const struct script *script,

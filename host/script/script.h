@@ -88,6 +88,12 @@ enum status script_check_events(const struct script *script,
                                 struct append_event *events, size_t count,
                                 size_t *bad, struct diag *diag) MUST_CHECK;
 
+/** Upcasts a stored event; see script/call/personal_call.h. */
+enum status script_event_parts(struct script *script,
+                               const struct message *message,
+                               struct arena *arena, struct event_part **parts,
+                               size_t *count, struct diag *diag) MUST_CHECK;
+
 /** The declared aggregates. */
 const struct declaration *script_aggregates(const struct script *script,
                                             size_t *count);

@@ -1,5 +1,6 @@
 #include "telemetry/traceparent.h"
 #include "topic/append_call.h"
+#include "topic/erased_events.h"
 
 #include "base/refusal.h"
 #include <inttypes.h>
@@ -11,8 +12,9 @@
 /* The distinct ids that the caller supplied. */
 struct brought {
     struct append_call *call;
-    struct text *ids; /* text form */
-    size_t *events;   /* index of the first event with each id */
+    struct text *ids;     /* text form */
+    size_t *events;       /* index of the first event with each id */
+    const char **differs; /* how the stored event differs, or NULL */
     size_t count;
 };
 
@@ -67,8 +69,8 @@ static enum status on_stored(void *arg, size_t index, struct db_rows *row,
         .payload = db_get_text(row, STORED(TOPIC_PAYLOAD)),
         .occurred_at = db_get_timestamp(row, STORED(TOPIC_OCCURRED_AT)),
     };
-    const char *differs;
 
+    (void)diag;
     if (!db_is_null(row, STORED(TOPIC_METADATA)))
         was.metadata = db_get_text(row, STORED(TOPIC_METADATA));
     if (call->store != NULL) {
@@ -81,13 +83,42 @@ static enum status on_stored(void *arg, size_t index, struct db_rows *row,
     result->position = db_get_int64(row, STORED(TOPIC_POSITION));
     result->repeated = true;
     call->items[event].stored = true;
-    differs = difference(&call->events[event], &was);
-    if (differs != NULL && !call->options->any_content) {
-        char where[64];
+    if (!call->options->any_content)
+        brought->differs[index] = difference(&call->events[event], &was);
+    return STATUS_OK;
+}
 
+/* Refuses an event that differs from the stored one, unless an erasure has
+ * changed the stored content. */
+static enum status check_stored(const struct brought *brought,
+                                struct diag *diag)
+{
+    struct append_call *call = brought->call;
+    struct topic *topic = call->topic;
+    bool *erased = NULL;
+    char where[64];
+
+    for (size_t i = 0; i < brought->count; i++) {
+        const char *differs = brought->differs[i];
+
+        if (differs == NULL)
+            continue;
+        if (erased == NULL) {
+            enum status status;
+
+            erased = arena_alloc(&topic->scratch, brought->count);
+            status = erased_events_find(
+                call->db, topic->tables->fill[TABLE_ERASED_EVENTS].value,
+                brought->ids, brought->count, erased, diag);
+            if (status != STATUS_OK)
+                return status;
+        }
+        if (erased[i] && (strcmp(differs, "payload") == 0 ||
+                          strcmp(differs, "metadata") == 0))
+            continue;
         snprintf(where, sizeof(where), "stored at position %" PRId64,
-                 result->position);
-        return refuse(call, event, where, differs, diag);
+                 call->results[brought->events[i]].position);
+        return refuse(call, brought->events[i], where, differs, diag);
     }
     return STATUS_OK;
 }
@@ -166,9 +197,11 @@ enum status append_repeat_find(struct append_call *call, struct diag *diag)
                               call->count * sizeof(*brought.ids));
     brought.events = arena_alloc(&topic->scratch,
                                  call->count * sizeof(*brought.events));
+    brought.differs = arena_alloc_zero(&topic->scratch,
+                                       call->count * sizeof(*brought.differs));
     status = collect(call, &brought, diag);
     for (size_t t = 0; t < topic->ntables && status == STATUS_OK; t++)
         status = db_lookup(call->db, &topic->tables[t].rows, brought.ids,
                            brought.count, on_stored, &brought, diag);
-    return status;
+    return status == STATUS_OK ? check_stored(&brought, diag) : status;
 }

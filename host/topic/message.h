@@ -24,6 +24,9 @@
 /** The type under which a reader receives a state that was superseded. */
 #define READ_MODEL_RETRACTED "read-model.Retracted"
 
+/** The event that follows an erasure. A handler for "*" does not receive it. */
+#define MESSAGE_FORGOTTEN "subject.Forgotten"
+
 /** Limits of the columns, in characters. */
 #define MESSAGE_KEY_MAX  255
 #define MESSAGE_TYPE_MAX 255

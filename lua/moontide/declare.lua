@@ -17,6 +17,7 @@ assert(name)
 local decision = require "moontide.declare_decision"
 local listener = require "moontide.declare_listener"
 local envelope = require "moontide.declare_envelope"
+local personal = require "moontide.declare_personal"
 local route = require "moontide.declare_route"
 local saga = require "moontide.declare_saga"
 local sources = require "moontide.declare_sources"
@@ -516,6 +517,7 @@ function declare.finish(digest_of)
   table.sort(event_types, by_name)
   tags.check_all(ordered, digest_of)
   decision.check_all(ordered)
+  personal.check_all(consumers, event_types, aggregates)
   table.sort(publishers, by_name)
   check_publishers(publishers)
   envelope.check_all(publishers, consumers)

@@ -11,6 +11,7 @@ if type(native) ~= "table" then
   native = require "moontide.core"
 end
 assert(name)
+local personal = require "moontide.declare_personal"
 local tags = require "moontide.declare_tags"
 local take = require "moontide.declare_take"
 local types = require "moontide.types"
@@ -19,7 +20,8 @@ local fail, describe, show = take.fail, take.describe, take.show
 
 local RESERVED = "read-model." -- of the messages that topics of read models have
 
-local KEYS = { "revision", "upcast", "into", "fields", "extra_fields", "store", "recorded", "table", "tags" }
+local KEYS = { "revision", "upcast", "into", "fields", "extra_fields", "store", "recorded", "table", "tags",
+  "personal" }
 local STEP_KEYS = { "rename", "default", "remove" }
 
 local function check_step(d, key, step)
@@ -197,4 +199,5 @@ return function(d, spec)
   end
   take_extra_fields(d, spec.extra_fields)
   tags.take(d, spec)
+  personal.take(d, spec.personal)
 end

@@ -3,6 +3,8 @@
 local inputs = require "moontide.prove_inputs"
 local support = require "moontide.testing_support"
 
+local prove_erasure = require "moontide.prove_erasure"
+
 local EVENT_ID = "00000000-0000-7000-8000-%012x"
 local EVENT_TIME = "1970-01-01T00:00:00.000000Z"
 local SHUFFLES = 3
@@ -180,11 +182,13 @@ local function prove_on_hosts(kit, declaration, events, chains, options)
     host:rebuild(name)
     host:run()
     compare(name, reference, read(host), "after a rebuild")
-    if not declaration.retracts then return end
-    host.core:compact()
-    host:rebuild(name)
-    host:run()
-    compare(name, reference, read(host), "after compaction and a rebuild")
+    if declaration.retracts then
+      host.core:compact()
+      host:rebuild(name)
+      host:run()
+      compare(name, reference, read(host), "after compaction and a rebuild")
+    end
+    prove_erasure(host, name)
   end)
   host:close()
   if not good then error(problem, 0) end

@@ -68,4 +68,18 @@ function Host:delete(filter)
   return self:call("dead-letters.delete", filter_of(filter))
 end
 
+--- Erases a subject's personal data and returns the report. Obstacles raise an error, except in a dry run.
+---@param subject string
+---@param options? { dry_run: boolean?, force: boolean? }
+---@return table
+function Host:forget(subject, options)
+  options = check_words(options or {}, { "dry_run", "force" }, "forget")
+  local report = self:call("subjects.forget", merge({ subject = subject }, options))
+  if report.refused and not report.dry_run then
+    local first = report.obstacles[1]
+    error(("the subject cannot be forgotten: %s '%s': %s"):format(first.place, first.name, first.reason), 2)
+  end
+  return report
+end
+
 return Host

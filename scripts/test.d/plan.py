@@ -14,7 +14,7 @@ from outcome import Outcome, count_cmocka, count_summary, count_tap
 
 DIALECTS = ("sqlite", "postgres", "mysql")
 FAULT_CASES = ("flow", "delivery", "hosts", "sagas", "compaction", "outage", "messaging", "jobs",
-               "shadow", "changes", "decisions")
+               "shadow", "changes", "decisions", "forget")
 QUICK_FAULTS = ("hosts postgres", "messaging postgres", "jobs sqlite", "changes sqlite")
 MYSQL_SPECS = ("spec/storage/mysql_spec.lua", "spec/storage/guard_spec.lua")
 FUZZ_SECONDS = 10  # per target

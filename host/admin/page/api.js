@@ -11,7 +11,7 @@ export const token = {
 };
 
 /** What the token allows. */
-export const access = { operate: false };
+export const access = { operate: false, forget: false };
 
 export class ApiError extends Error {
   /** @param {number} code 0 without a response @param {string} message */

@@ -135,6 +135,7 @@ async function load(sample) {
   const [current, { declarations }, { scopes }] =
     await Promise.all([get("status", { sample }), get("declarations"), get("session"), follow()]);
   access.operate = scopes.includes("operate");
+  access.forget = scopes.includes("forget");
   status = current;
   record(status);
   return screen ? screen.view({ query, sample, status, declarations }) : empty("Not found", link("Go to the overview", ""));

@@ -3,6 +3,7 @@ import { ApiError, get, ifInvalid } from "./api.js";
 import { json, preview } from "./code.js";
 import { h } from "./dom.js";
 import { filters, PERIOD } from "./filters.js";
+import { forgetButton } from "./forget.js";
 import { count, time } from "./format.js";
 import { limitOf } from "./list.js";
 import { empty, facts, heading, link, muted, notice, panel, table } from "./widgets.js";
@@ -75,7 +76,7 @@ export async function events({ query, status, declarations }) {
     ...declarations.flatMap((d) => [...d.sources ?? [d.source ?? []].flat(), ...d.topic ? [`read-model:${d.name}`] : []])])]
     .filter((name) => name !== SHARED_MARK);
   return [
-    heading("Events", "Newest first"),
+    heading("Events", "Newest first", forgetButton()),
     filters("events", query, {
       topic: ["", ...topics], type: "", key: "", correlation: "Or an event id", text: "Key, payload", ...PERIOD,
     }),

@@ -56,6 +56,11 @@ declare namespace Api {
     sources?: string[]; source?: string; target?: string; publisher?: string; transport?: string;
     topic?: boolean; types?: string[]; fields?: { name: string }[]; steps?: StepRule[];
   }
+  interface ErasureEntry { place: string; name: string | null; count: number | null; reason: string | null }
+  interface Erasure {
+    dry_run: boolean; refused: boolean; complete: boolean; events: number;
+    erased: ErasureEntry[]; remaining: ErasureEntry[]; obstacles: ErasureEntry[];
+  }
   interface Event {
     position: number; id: string; type: string; revision: number; key: string | null; occurred_at: string;
     aggregate_type?: string; sequence?: number; payload: unknown; metadata: Record<string, unknown> | null;

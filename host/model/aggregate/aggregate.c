@@ -489,6 +489,9 @@ enum status aggregate_dispatch(struct aggregates *aggregates, struct db *db,
     enum status status;
 
     aggregates_reset(aggregates);
+    status = aggregates_hold_erasures(aggregates, db, diag);
+    if (status != STATUS_OK)
+        return status;
     status = aggregate_decide(aggregates, db, command, outcome, failure, &d,
                               diag);
     if (status != STATUS_OK || outcome->repeated)

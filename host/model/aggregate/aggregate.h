@@ -37,6 +37,7 @@ struct aggregates_options {
     const struct log *log;
     struct telemetry telemetry;
     int64_t payload_limit; /* bytes, limits.payload */
+    bool erasable;         /* some event type has personal members */
 };
 
 enum status aggregates_open(const struct aggregates_options *options,

@@ -22,6 +22,12 @@ struct aggregates {
     size_t nnew_tags;
 };
 
+/** Makes an erasure wait for this transaction. A command that has loaded the
+ * old events could otherwise store a snapshot of them afterwards. */
+enum status aggregates_hold_erasures(struct aggregates *aggregates,
+                                     struct db *db,
+                                     struct diag *diag) MUST_CHECK;
+
 /* The state of a running command. */
 struct dispatch {
     struct aggregates *aggregates;

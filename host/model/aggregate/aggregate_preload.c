@@ -11,6 +11,17 @@ struct asked {
     size_t count;
 };
 
+enum status aggregates_hold_erasures(struct aggregates *aggregates,
+                                     struct db *db, struct diag *diag)
+{
+    const struct aggregates_options *options = &aggregates->options;
+
+    if (!options->erasable)
+        return STATUS_OK;
+    return db_queue(db, catalog_sql(options->catalog, SQL_ERASURE_GATE_PASS),
+                    NULL, 0, DB_ANY_ROWS, -1, diag);
+}
+
 static enum status take_known(void *arg, struct db_rows *row, struct diag *diag)
 {
     const struct asked *asked = arg;
@@ -89,8 +100,10 @@ enum status aggregates_preload(struct aggregates *aggregates, struct db *db,
                                size_t count, struct diag *diag)
 {
     const struct aggregates_options *options = &aggregates->options;
-    enum status status = preload_ids(aggregates, db, commands, count, diag);
+    enum status status = aggregates_hold_erasures(aggregates, db, diag);
 
+    if (status == STATUS_OK)
+        status = preload_ids(aggregates, db, commands, count, diag);
     for (size_t i = 0; status == STATUS_OK && i < options->count; i++)
         status = preload_streams(aggregates, db, &options->declarations[i],
                                  commands, count, diag);

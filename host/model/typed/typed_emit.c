@@ -4,6 +4,7 @@
 #include "model/typed/job_detail.h"
 #include "model/typed/job_unique.h"
 #include "topic/capture.h"
+#include "topic/erased_events.h"
 #include "topic/notify.h"
 
 static enum status check_job(const struct typed_env *env,
@@ -104,6 +105,25 @@ static const struct typed_event *earlier(const struct typed_event *from,
     return NULL;
 }
 
+/* An event that differs from the stored one is a repeat only if an erasure has
+ * changed the stored one. */
+static enum status refuse_unless_erased(const struct typed_env *env,
+                                        const struct typed_event *event,
+                                        struct diag *diag)
+{
+    const struct text id = typed_store_id(env->arena, &event->message.id);
+    bool erased = false;
+    enum status status = erased_events_find(
+        env->db, env->names->table[TABLE_ERASED_EVENTS], &id, 1, &erased, diag);
+
+    if (status != STATUS_OK || erased)
+        return status;
+    return diag_set(diag, STATUS_REFUSED,
+                    "the %s event %s is already stored with different data; "
+                    "use a new id",
+                    event->type->name, id.data);
+}
+
 enum status typed_emit_compare(const struct typed_env *env,
                                struct typed_event *events, size_t first,
                                size_t count, size_t *bad, struct diag *diag)
@@ -136,12 +156,9 @@ enum status typed_emit_compare(const struct typed_env *env,
         event->repeated = other != NULL;
         if (other == NULL || is_same(event, &other->message))
             continue;
-        *bad = i;
-        status = diag_set(diag, STATUS_REFUSED,
-                          "the %s event %s is already stored with different "
-                          "data; use a new id",
-                          event->type->name,
-                          typed_store_id(env->arena, &event->message.id).data);
+        status = refuse_unless_erased(env, event, diag);
+        if (status == STATUS_REFUSED)
+            *bad = i;
     }
     map_free(&seen);
     return status;

@@ -94,7 +94,9 @@ static inline int64_t handler_code_find(const struct handler_code *code,
     const struct map *types = &code->types[d->index];
     int64_t at = map_get(types, type);
 
-    return at != MAP_ABSENT ? at : map_get(types, DECLARATION_ANY_TYPE);
+    if (at != MAP_ABSENT || text_equal(type, TEXT_LITERAL(MESSAGE_FORGOTTEN)))
+        return at;
+    return map_get(types, DECLARATION_ANY_TYPE);
 }
 
 /** Closes any open query result. Call it after every protected call, because an

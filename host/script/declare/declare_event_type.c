@@ -1,6 +1,7 @@
 #include "script/declare/declare_event_type.h"
 
 #include "model/typed/typed_layout.h"
+#include "script/declare/declare_personal.h"
 #include "topic/message.h"
 
 #include <lauxlib.h>
@@ -53,6 +54,7 @@ static void take_event_type(const struct declare_build *b,
     type->extra_fields = declare_boolean(b, b->at, "extra_fields");
     type->into = declare_texts(b, "into", &type->ninto);
     take_tags(b, type);
+    type->personal = declare_personal(b);
     lua_getfield(b->L, b->at, "fields");
     type->has_fields = lua_istable(b->L, -1);
     type->fields = declare_fields(b, &type->nfields);

@@ -582,6 +582,13 @@ function moontide.source(name) end
 
 ---@alias moontide.UpcastStep moontide.UpcastTable | fun(payload: any): any
 
+--- Replacements are keyed by member, or by a path such as "contact.phone". "{token}" in a text differs by subject.
+---@class moontide.Personal
+---@field subject? string the member or tag that identifies the person
+---@field erase? table<string, any> replacements for members of the payload
+---@field metadata? table<string, any> replacements for members of the metadata
+---@field revisions? table<integer, table<string, any>> replacements for the stored members of older revisions
+
 ---@class moontide.EventTypeSpec
 ---@field revision? integer the newest revision; default 0
 ---@field upcast? table<integer, moontide.UpcastStep> keyed by the revision to convert from, without gaps
@@ -589,6 +596,7 @@ function moontide.source(name) end
 ---@field fields? table<string, moontide.Type> payload fields, validated on append
 ---@field extra_fields? boolean allows undeclared members, also in nested records
 ---@field tags? table<integer|string, string|string[]> payload members that decisions select by, or members by tag name
+---@field personal? moontide.Personal the members that `moontide forget` replaces
 ---@field store? "log" | "typed" "typed": a table of its own instead of a topic
 ---@field recorded? boolean typed: store it even without a deferred listener
 ---@field table? string typed: the name of its table

@@ -365,6 +365,12 @@ function Host:history(projection, key, options) end
 ---@return table
 function Host:unsubscribe(consumer, options) end
 
+--- Erases a subject's personal data and returns the report. Raises an error if obstacles prevent that.
+---@param subject string TAG=VALUE, or VALUE if all event types use one tag
+---@param options? { dry_run?: boolean, force?: boolean }
+---@return table
+function Host:forget(subject, options) end
+
 --- Sends a command to an aggregate.
 ---@param aggregate string
 ---@param id string

@@ -1,0 +1,323 @@
+#include "erasure/erasure.h"
+
+#include "app/tagging.h"
+#include "erasure/erasure_announce.h"
+#include "erasure/erasure_copies.h"
+#include "erasure/erasure_events.h"
+#include "erasure/erasure_fence.h"
+#include "erasure/erasure_letters.h"
+#include "erasure/erasure_projections.h"
+#include "erasure/erasure_rights.h"
+#include "erasure/erasure_streams.h"
+
+#include <stdio.h>
+#include <time.h>
+
+#define TRIES      20 /* of a transaction that conflicts with others */
+#define ECHO_TURNS 5
+
+struct run {
+    struct application *app;
+    const struct erasure_order *order;
+    struct erasure_report *report;
+    struct erasure_report attempt; /* of the latest transaction */
+    struct erasure_subject subject;
+    struct erased_values values;
+    struct erasure_request former; /* the row before this run */
+    enum erasure_state reached;    /* by the latest turn that wrote */
+    bool resumes;
+    int64_t now;
+    int turn;     /* the turns after the first erase only echoes */
+    bool erasing; /* the latest turn erased new events */
+};
+
+/* --- the subject ---------------------------------------------------------- */
+
+/* Splits TAG=VALUE. Without a tag, all types must use the same one. */
+static enum status split_subject(struct run *r, struct diag *diag)
+{
+    const struct event_types *types = script_event_types(r->app->script);
+    const char *given = r->order->subject;
+    struct text other = TEXT_NONE;
+
+    r->subject.value = text_of(given);
+    for (size_t i = 0; i < types->count; i++) {
+        const struct event_personal *personal = types->items[i].personal;
+        const struct text tag = personal ? personal->subject : TEXT_NONE;
+
+        if (tag.data == NULL)
+            continue;
+        if (strncmp(given, tag.data, tag.len) == 0 && given[tag.len] == '=') {
+            r->subject.tag = tag;
+            r->subject.value = text_of(given + tag.len + 1);
+            return STATUS_OK;
+        }
+        if (r->subject.tag.data == NULL)
+            r->subject.tag = tag;
+        else if (!text_equal(r->subject.tag, tag))
+            other = tag;
+    }
+    if (r->subject.tag.data == NULL)
+        return diag_set(diag, STATUS_USAGE,
+                        "no event type declares `personal`, so nothing can be "
+                        "erased");
+    if (other.data == NULL && strchr(given, '=') == NULL)
+        return STATUS_OK;
+    return diag_set(diag, STATUS_USAGE,
+                    "give the subject as TAG=VALUE, with the personal.subject "
+                    "of an event type, such as %s=VALUE%s%s%s",
+                    r->subject.tag.data, other.data != NULL ? " or " : "",
+                    other.data != NULL ? other.data : "",
+                    other.data != NULL ? "=VALUE" : "");
+}
+
+static enum status take_subject(struct run *r, struct diag *diag)
+{
+    static const struct uuid space = {{0x5b, 0x0d, 0x7a, 0x36, 0x92, 0xc4, 0x4e,
+                                       0x1f, 0xa8, 0x53, 0x27, 0xe9, 0x6c, 0xb0,
+                                       0x41, 0xd7}};
+    struct erasure_subject *subject = &r->subject;
+    struct uuid of_tag;
+    enum status status = split_subject(r, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    if (subject->value.len == 0 || !text_utf8_valid(subject->value) ||
+        text_utf8_length(subject->value) > MESSAGE_KEY_MAX)
+        return diag_set(diag, STATUS_USAGE,
+                        "the subject must be UTF-8 text of 1 to %d characters",
+                        MESSAGE_KEY_MAX);
+    of_tag = uuid_v5(&space, subject->tag);
+    subject->id = uuid_v5(&of_tag, subject->value);
+    for (size_t i = 0; i < PERSONAL_TOKEN_LEN / 2; i++)
+        (void)snprintf(subject->token + 2 * i, 3, "%02x",
+                       subject->id.bytes[8 + i]);
+    return STATUS_OK;
+}
+
+/* --- transactions --------------------------------------------------------- */
+
+/* Runs `body` in a transaction, again after a conflict. It commits only if
+ * `body` sets *keep. */
+static enum status transact(struct run *r,
+                            enum status (*body)(struct run *, bool *keep,
+                                                struct diag *),
+                            struct diag *diag)
+{
+    struct db *db = r->app->db;
+
+    for (int try = 1;; try++) {
+        bool keep = false;
+        enum status status = db_begin(db, diag);
+
+        if (status == STATUS_OK)
+            status = body(r, &keep, diag);
+        if (status == STATUS_OK && keep)
+            status = db_commit(db, NULL, diag);
+        db_rollback(db);
+        if ((status != STATUS_CONFLICT && status != STATUS_BUSY) ||
+            try == TRIES)
+            return status;
+        nanosleep(&(struct timespec){.tv_nsec = try * 10000000L}, NULL);
+    }
+}
+
+/* Records the request first, so that it survives a crash. */
+static enum status record(struct run *r, bool *keep, struct diag *diag)
+{
+    const struct erasure_order *order = r->order;
+    struct erasure_request request;
+    enum status status = erasure_request_lock(r->app, &r->subject,
+                                              r->report->arena, &request, diag);
+
+    r->former = request;
+    r->resumes = request.state >= ERASURE_PARTIAL &&
+                 (order->resume ||
+                  (order->requested_at != 0 &&
+                   order->requested_at <= request.requested_at));
+    *keep = !r->resumes && !order->dry_run;
+    if (status != STATUS_OK || !*keep)
+        return status;
+    if (request.state == ERASURE_NONE)
+        request.requested_at = order->requested_at != 0 ? order->requested_at
+                                                        : r->now;
+    request.state = ERASURE_PENDING;
+    return erasure_request_write(r->app, &r->subject, &request, diag);
+}
+
+/* Undoes `record` after a refusal. */
+static enum status withdraw(struct run *r, bool *keep, struct diag *diag)
+{
+    struct erasure_request request;
+    enum status status = erasure_request_lock(r->app, &r->subject,
+                                              r->report->arena, &request, diag);
+
+    *keep = request.state == ERASURE_PENDING;
+    if (status != STATUS_OK || !*keep)
+        return status;
+    return erasure_request_write(r->app, &r->subject, &r->former, diag);
+}
+
+static enum status conclude(struct run *r, struct erasure_work *work,
+                            struct diag *diag)
+{
+    struct erasure_request request = work->request;
+    const bool is_new = r->turn == 0 &&
+                        (request.erased_at == 0 || work->fresh > 0);
+    enum status status = is_new ? erasure_announce(work, diag) : STATUS_OK;
+
+    if (r->order->requested_at > request.requested_at)
+        request.requested_at = r->order->requested_at;
+    else if (is_new && request.erased_at != 0)
+        request.requested_at = r->now;
+    if (work->changed)
+        request.erased_at = r->now;
+    r->reached = work->partial ? ERASURE_PARTIAL : ERASURE_DONE;
+    /* The request stays pending until a turn has found no echo. */
+    request.state = r->erasing && r->turn + 1 < ECHO_TURNS ? ERASURE_PENDING
+                                                           : r->reached;
+    request.copies = buffer_text(&work->copies);
+    if (status == STATUS_OK && work->changed)
+        status = erasure_fence_raise(work, diag);
+    if (status != STATUS_OK)
+        return status;
+    return erasure_request_write(r->app, &r->subject, &request, diag);
+}
+
+static enum status erase_rest(struct erasure_work *work, struct diag *diag)
+{
+    static enum status (*const steps[])(struct erasure_work *,
+                                        struct diag *) = {
+        erasure_streams_check,   erasure_projections_update,
+        erasure_fence_wait,      erasure_streams_drop_snapshots,
+        erasure_letters_rewrite, erasure_copies_redact,
+        erasure_events_retag,
+    };
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0;
+         status == STATUS_OK && i < sizeof(steps) / sizeof(steps[0]); i++)
+        status = steps[i](work, diag);
+    return status == STATUS_OK ? erasure_work_check_stop(work, diag) : status;
+}
+
+static enum status erase(struct run *r, bool *keep, struct diag *diag)
+{
+    struct erasure_report *report = &r->attempt;
+    struct erasure_work work = {
+        .app = r->app,
+        .order = r->order,
+        .subject = &r->subject,
+        .report = report,
+        .values = &r->values,
+        .takes_new = r->turn == 0 && !r->resumes,
+        .takes_echoes = r->turn > 0,
+    };
+    enum status status = erasure_request_lock(r->app, &r->subject, &work.arena,
+                                              &work.request, diag);
+
+    *report = (struct erasure_report){.arena = r->report->arena,
+                                      .dry_run = r->order->dry_run};
+    work.repeats = r->turn == 0 && r->former.state == ERASURE_DONE;
+    if (status == STATUS_OK)
+        status = erasure_copies_recall(&work, diag);
+    if (status == STATUS_OK)
+        status = erasure_events_rewrite(&work, diag);
+    r->erasing = work.fresh > 0 || (r->turn > 0 && work.changed);
+    if (status == STATUS_OK && (r->turn == 0 || r->erasing)) {
+        status = erase_rest(&work, diag);
+        report->refused = report->obstacles.count > 0 && !r->order->force &&
+                          r->turn == 0 && !r->resumes;
+        if (r->order->dry_run && (work.request.erased_at == 0 || r->erasing))
+            (void)erasure_announce_list(&work);
+        *keep = !report->refused && !r->order->dry_run;
+        if (status == STATUS_OK && *keep)
+            status = conclude(r, &work, diag);
+    } else if (status == STATUS_OK) {
+        *keep = true;
+        work.request.state = r->reached;
+        status = erasure_request_write(r->app, &r->subject, &work.request,
+                                       diag);
+    }
+    if (status == STATUS_OK && *keep) /* the queue borrows from the work */
+        status = db_flush(r->app->db, NULL, diag);
+    else
+        db_rollback(r->app->db);
+    erasure_work_free(&work);
+    return status;
+}
+
+static enum status update_tags(struct run *r, struct diag *diag)
+{
+    struct tag_index index = tagging_index(r->app, r->app->script);
+    bool done = !tagging_is_used(r->app->script);
+    enum status status = STATUS_OK;
+
+    while (status == STATUS_OK && !done)
+        status = tag_index_update(&index, 0, &done, diag);
+    return status;
+}
+
+/* The later turn has the current list of what remains. */
+static void merge_report(struct run *r)
+{
+    const struct erasure_report earlier = *r->report;
+
+    *r->report = r->attempt;
+    for (size_t i = 0; i < earlier.erased.count; i++)
+        erasure_report_add(r->report, &r->report->erased,
+                           &earlier.erased.items[i], TEXT_NONE);
+    if (r->turn > 0)
+        r->report->notified = earlier.notified;
+    if (r->report->refused)
+        r->report->erased.count = r->report->notified.count = 0;
+}
+
+/* A command or listener that was running during the erasure may have copied an
+ * old value into a new event of the subject. Later turns erase these echoes. */
+static enum status run_turns(struct run *r, struct diag *diag)
+{
+    for (r->turn = 0; r->turn < ECHO_TURNS; r->turn++) {
+        enum status status = update_tags(r, diag);
+
+        if (status == STATUS_OK)
+            status = transact(r, erase, diag);
+        if (status != STATUS_OK)
+            return status;
+        if (r->turn == 0 || r->erasing)
+            merge_report(r);
+        if (!r->erasing || r->report->refused || r->order->dry_run)
+            break;
+    }
+    return STATUS_OK;
+}
+
+enum status erasure_run(struct application *app,
+                        const struct erasure_order *order,
+                        struct erasure_report *report, struct diag *diag)
+{
+    struct run r = {.app = app,
+                    .order = order,
+                    .report = report,
+                    .values.arena = report->arena};
+    enum status status = take_subject(&r, diag);
+
+    if (status == STATUS_OK)
+        status = erasure_rights_check(app, diag);
+    if (status == STATUS_OK)
+        status = tagging_prepare(app, app->script, diag);
+    if (status == STATUS_OK)
+        status = application_clock(app, &r.now, diag);
+    if (status == STATUS_OK)
+        status = transact(&r, record, diag);
+    if (status != STATUS_OK)
+        return status;
+    status = run_turns(&r, diag);
+    if (status == STATUS_OK && report->refused && !order->dry_run)
+        status = transact(&r, withdraw, diag);
+    if (status != STATUS_OK && !order->dry_run)
+        diag_append(diag, "; the request is recorded, so finish it with "
+                          "`moontide forget --resume`");
+    erased_values_free(&r.values);
+    return status;
+}

@@ -1,0 +1,36 @@
+/*
+ * Erasure -- forgets a subject: rewrites its events and every copy that can be
+ * reached, and reports the rest. docs/internals.md explains the order.
+ */
+#ifndef HOST_ERASURE_ERASURE_H
+#define HOST_ERASURE_ERASURE_H
+
+#include "erasure/erasure_report.h"
+#include "erasure/erasure_request.h"
+
+#include <signal.h>
+
+struct erasure_order {
+    const char *subject; /* TAG=VALUE, or VALUE if all types use one tag */
+    bool dry_run;
+    bool force; /* erase what can be erased, despite obstacles */
+    /* Continue a recorded request, and leave later events unchanged. */
+    bool resume;
+    /* The time of an exported request, or 0. If the database already has that
+     * request, the order resumes it. */
+    int64_t requested_at;
+    const volatile sig_atomic_t *stop; /* may be NULL */
+};
+
+/**
+ * Runs an erasure in its own transactions. The application needs its database
+ * and scripts. Obstacles are no error: they are in the report. USAGE for an
+ * invalid subject, and REFUSED if a privilege is missing. No error quotes the
+ * subject.
+ */
+enum status erasure_run(struct application *app,
+                        const struct erasure_order *order,
+                        struct erasure_report *report,
+                        struct diag *diag) MUST_CHECK;
+
+#endif

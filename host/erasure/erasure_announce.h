@@ -1,0 +1,18 @@
+/*
+ * Erasure announce -- writes the event subject.Forgotten.
+ */
+#ifndef HOST_ERASURE_ERASURE_ANNOUNCE_H
+#define HOST_ERASURE_ERASURE_ANNOUNCE_H
+
+#include "erasure/erasure_work.h"
+
+/** Lists the event's handlers in the report. Returns whether one of them reads
+ * the capture topic but not the event store. */
+bool erasure_announce_list(struct erasure_work *work);
+
+/** Lists the handlers and appends the event to the event store. It is also
+ * captured if a handler needs that. */
+enum status erasure_announce(struct erasure_work *work,
+                             struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,395 @@
+#include "erasure/erasure_copies.h"
+
+#include "base/digest.h"
+#include "schema/rights.h"
+#include "sql_statements.h"
+
+#include <stdlib.h>
+
+#define COLUMNS_MAX  4
+#define LINKS_MAX    3
+#define DIGEST_CHARS 6    /* enough to recognize a value within one row */
+#define RECALLED_MAX 1000 /* rows per table */
+
+#define ERASED_REJECTION "{\"rejected\":{\"reason\":\"(erased)\"}}"
+
+enum treatment {
+    KEY,      /* identifies the row or orders it; only reported */
+    KEEP,     /* only reported */
+    MESSAGE,  /* text for people; redacted in a finished row */
+    OUTCOME,  /* JSON for people; redacted in a finished row */
+    DOCUMENT, /* JSON; redacted in a finished row that belongs to the subject */
+};
+
+/* The statement of a place gives: id, name, whether the row is finished, the
+ * links, and the columns. Links are ids that show whose row it is. */
+struct place {
+    const char *word;
+    enum table_id table;
+    enum sql_statement statement;
+    const char *key; /* the primary key; NULL: "id" */
+    size_t nlinks;
+    bool shows_link;    /* operators know the row by its first link */
+    const char *reason; /* why a row that is not finished stays */
+    struct {
+        const char *name;
+        enum treatment treatment;
+    } columns[COLUMNS_MAX];
+};
+
+#define ACTIVE_SAGA    "the saga is still active"
+#define UNSENT         "the message has not been sent"
+#define UNFINISHED_JOB "the job is not finished"
+
+/* clang-format off */
+static const struct place PLACES[] = {
+    {"undelivered", TABLE_UNDELIVERED, SQL_ERASURE_IN_UNDELIVERED,
+     .reason = "the message has not been applied",
+     .columns = {{"failure_reason", MESSAGE}, {"message_copy", KEEP},
+                 {"resolved_key", KEY}}},
+    {"command-results", TABLE_COMMAND_RESULTS, SQL_ERASURE_IN_RESULTS,
+     .columns = {{"outcome", OUTCOME}}},
+    {"sagas", TABLE_SAGA_INSTANCES, SQL_ERASURE_IN_SAGAS, .nlinks = 1,
+     .shows_link = true, .reason = ACTIVE_SAGA,
+     .columns = {{"state_json", DOCUMENT}, {"saga_id", KEY}}},
+    {"associations", TABLE_SAGA_ASSOCIATIONS, SQL_ERASURE_IN_ASSOCIATIONS,
+     .nlinks = 1, .shows_link = true, .columns = {{"value", KEY}}},
+    {"saga-steps", TABLE_SAGA_STEPS, SQL_ERASURE_IN_STEPS, .nlinks = 1,
+     .shows_link = true, .reason = "the step awaits a reply",
+     .columns = {{"message_json", KEEP}, {"failure_reason", MESSAGE}}},
+    {"deadlines", TABLE_SAGA_DEADLINES, SQL_ERASURE_IN_DEADLINES, .nlinks = 1,
+     .shows_link = true, .reason = ACTIVE_SAGA,
+     .columns = {{"payload_json", KEEP}, {"metadata_json", KEEP},
+                 {"failure_reason", KEEP}}},
+    {"outbox", TABLE_OUTBOX, SQL_ERASURE_IN_OUTBOX, .nlinks = 3,
+     .reason = UNSENT,
+     .columns = {{"payload", DOCUMENT}, {"metadata", DOCUMENT},
+                 {"last_error", MESSAGE}, {"ordering_key", KEY}}},
+    {"delayed-messages", TABLE_OUTBOX_DELAYS, SQL_ERASURE_IN_DELAYS,
+     .reason = UNSENT,
+     .columns = {{"payload", KEEP}, {"metadata", KEEP}, {"ordering_key", KEY}}},
+    {"inbox-letters", TABLE_INBOX_LETTERS, SQL_ERASURE_IN_INBOX_LETTERS,
+     .columns = {{"reason", MESSAGE}}},
+    {"inbox-letters", TABLE_INBOX_PARTS, SQL_ERASURE_IN_INBOX_PARTS,
+     .reason = "the refused message has not been retried or deleted",
+     .columns = {{"content", KEEP}}},
+    {"jobs", TABLE_JOBS, SQL_ERASURE_IN_JOBS, .reason = UNFINISHED_JOB,
+     .columns = {{"last_error", MESSAGE}, {"ordering_key", KEY}}},
+    {"jobs", TABLE_JOB_DETAILS, SQL_ERASURE_IN_JOB_DETAILS, .key = "job_id",
+     .reason = UNFINISHED_JOB,
+     .columns = {{"gave_up", MESSAGE}, {"errors", MESSAGE},
+                 {"unique_text", KEY}}},
+    {"job-requests", TABLE_JOB_REQUESTS, SQL_ERASURE_IN_JOB_REQUESTS,
+     .reason = "the request has not become a job",
+     .columns = {{"payload", KEEP}, {"last_error", KEEP}}},
+};
+/* clang-format on */
+
+#define PLACE_COUNT (sizeof(PLACES) / sizeof(PLACES[0]))
+
+unsigned erasure_copies_rights(enum table_id table)
+{
+    unsigned rights = 0;
+
+    for (size_t p = 0; p < PLACE_COUNT; p++)
+        for (size_t i = 0; PLACES[p].table == table && i < COLUMNS_MAX; i++)
+            rights |= PLACES[p].columns[i].treatment <= KEEP
+                          ? RIGHT_SELECT
+                          : RIGHT_SELECT | RIGHT_UPDATE;
+    return rights;
+}
+
+/* --- reading -------------------------------------------------------------- */
+
+struct copy {
+    struct text id, name;
+    bool finished;
+    struct text links[LINKS_MAX];
+    struct text columns[COLUMNS_MAX];
+};
+
+/* One table of a place. */
+struct search {
+    struct erasure_work *work;
+    const struct place *place;
+    const char *table;
+    struct copy *rows;
+    size_t count;
+    size_t remembered; /* rows that were added to work->copies */
+};
+
+static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct search *s = arg;
+    struct copy copy = {
+        .id = erasure_work_text(s->work, row, 0),
+        .name = erasure_work_text(s->work, row, 1),
+        .finished = db_get_int64(row, 2) != 0,
+    };
+    size_t at = 3;
+
+    (void)diag;
+    for (size_t i = 0; i < s->place->nlinks; i++)
+        copy.links[i] = erasure_work_text(s->work, row, at++);
+    for (size_t i = 0; at < db_columns(row); i++)
+        copy.columns[i] = erasure_work_text(s->work, row, at++);
+    s->rows = arena_grow(&s->work->arena, s->rows, s->count, sizeof(copy));
+    s->rows[s->count++] = copy;
+    return STATUS_OK;
+}
+
+/* Reads the rows that hold one of `values` or have one of `ids`. */
+static enum status read_rows(struct search *s, struct db_value values,
+                             struct db_value ids, struct diag *diag)
+{
+    struct erasure_work *work = s->work;
+    const struct db_sql sql = s->place->table == TABLE_SAGA_INSTANCES
+                                  ? erasure_work_sql(work, s->place->statement,
+                                                     s->table)
+                                  : *catalog_sql(work->app->catalog,
+                                                 s->place->statement);
+    bool exists = true;
+    enum status status = STATUS_OK;
+
+    if (values.as.texts.count + ids.as.texts.count == 0)
+        return STATUS_OK;
+    if (s->place->table >= TABLE_FIRST_OPTIONAL)
+        status = erasure_work_has_table(work, s->table, &exists, diag);
+    if (status != STATUS_OK || !exists)
+        return status;
+    return db_rows_each(work->app->db, &sql, (struct db_value[]){values, ids},
+                        2, take_row, s, diag);
+}
+
+static enum status each_table(struct erasure_work *work,
+                              enum status (*fn)(struct search *, struct diag *),
+                              struct diag *diag)
+{
+    const struct names *names = &work->app->settings->names;
+    enum status status = STATUS_OK;
+
+    for (size_t p = 0; p < PLACE_COUNT; p++) {
+        for (size_t i = 0; status == STATUS_OK && i < names_tables(names);
+             i++) {
+            enum table_id like;
+            struct search s = {.work = work,
+                               .place = &PLACES[p],
+                               .table = names_table(names, i, &like)};
+
+            if (s.table != NULL && like == PLACES[p].table)
+                status = fn(&s, diag);
+        }
+    }
+    return status;
+}
+
+/* --- recalling values ----------------------------------------------------- */
+
+static void digest_of(const struct erasure_work *work, struct text value,
+                      char out[DIGEST_LEN + 1])
+{
+    struct digest digest;
+
+    digest_begin(&digest);
+    digest_text(&digest, uuid_bytes(&work->subject->id));
+    digest_text(&digest, value);
+    digest_end(&digest, out);
+    out[DIGEST_CHARS] = '\0';
+}
+
+static void remember(struct search *s, const struct copy *copy,
+                     struct text text)
+{
+    const struct erased_values *values = s->work->values;
+
+    for (size_t i = 0; i < values->count; i++) {
+        char digest[DIGEST_LEN + 1];
+
+        if (!erased_values_holds(values, i, text))
+            continue;
+        digest_of(s->work, values->items[i], digest);
+        buffer_printf(&s->work->copies, "%s %s %zu %s\n", s->place->word,
+                      copy->id.data, values->items[i].len, digest);
+    }
+}
+
+/* Returns the rest of the next line that starts with these words, or NULL. */
+static const char *next_line(const char **lines, const char *words)
+{
+    const size_t len = strlen(words);
+
+    while (*lines != NULL && **lines != '\0') {
+        const char *line = *lines;
+
+        *lines += strcspn(line, "\n");
+        *lines += **lines != '\0';
+        if (strncmp(line, words, len) == 0 && line[len] == ' ')
+            return line + len + 1;
+    }
+    return NULL;
+}
+
+static void recall_value(struct erasure_work *work, const char *line,
+                         struct text text)
+{
+    char *wanted, digest[DIGEST_LEN + 1];
+    const size_t len = strtoul(line, &wanted, 10);
+
+    for (size_t at = 0;
+         *wanted == ' ' && len <= text.len && at <= text.len - len; at++) {
+        const struct text value = {text.data + at, len};
+
+        digest_of(work, value, digest);
+        if (strncmp(digest, wanted + 1, DIGEST_CHARS) == 0 &&
+            text_utf8_valid(value))
+            erased_values_add_spelling(work->values, value);
+    }
+}
+
+static enum status recall_table(struct search *s, struct diag *diag)
+{
+    struct erasure_work *work = s->work;
+    const char *lines = work->request.copies.data, *line;
+    struct buffer words = BUFFER_EMPTY;
+    struct text *ids = NULL;
+    size_t count = 0;
+    enum status status;
+
+    while ((line = next_line(&lines, s->place->word)) != NULL) {
+        ids = arena_grow(&work->arena, ids, count, sizeof(*ids));
+        ids[count++] = (struct text){line, strcspn(line, " \n")};
+    }
+    status = read_rows(s, db_texts(ids, 0), db_texts(ids, count), diag);
+    for (size_t r = 0; r < s->count; r++) {
+        buffer_clear(&words);
+        buffer_printf(&words, "%s %s", s->place->word, s->rows[r].id.data);
+        lines = work->request.copies.data;
+        while ((line = next_line(&lines, words.data)) != NULL)
+            for (size_t i = 0; i < COLUMNS_MAX; i++)
+                recall_value(work, line, s->rows[r].columns[i]);
+    }
+    buffer_free(&words);
+    return status;
+}
+
+enum status erasure_copies_recall(struct erasure_work *work, struct diag *diag)
+{
+    return each_table(work, recall_table, diag);
+}
+
+/* --- redacting ------------------------------------------------------------ */
+
+/* A value such as a city also occurs in the rows of other people. */
+static bool is_linked(const struct erasure_work *work, const struct copy *copy)
+{
+    const struct text subject = work->subject->value;
+
+    for (size_t i = 0; i < LINKS_MAX; i++)
+        if (copy->links[i].data != NULL &&
+            (text_equal(copy->links[i], subject) ||
+             map_get(&work->links, copy->links[i]) != MAP_ABSENT))
+            return true;
+    return erased_values_locate(copy->columns[0], subject, true) != NULL;
+}
+
+/* Returns why a column must stay as it is, or NULL. */
+static const char *reason_to_keep(const struct search *s,
+                                  const struct copy *copy, size_t column,
+                                  struct text redacted)
+{
+    const enum treatment treatment = s->place->columns[column].treatment;
+    struct diag ignored;
+
+    if (treatment == KEY)
+        return "the value is a key, which stays until its row is deleted";
+    if (treatment == KEEP || !copy->finished)
+        return s->place->reason;
+    if (treatment == DOCUMENT && !is_linked(s->work, copy))
+        return "it holds an erased value, but does not name the subject";
+    if (treatment != MESSAGE &&
+        json_check(redacted, NULL, &ignored) != STATUS_OK)
+        return "the value is not a JSON string";
+    return NULL;
+}
+
+static enum status redact_row(struct search *s, const struct copy *copy,
+                              struct diag *diag)
+{
+    struct erasure_work *work = s->work;
+    const struct place *place = s->place;
+    struct erasure_entry entry = {.place = place->word,
+                                  .table = s->table,
+                                  .name = copy->name.data,
+                                  .count = 1};
+    struct uuid id = {{0}};
+    bool written = false;
+    enum status status = STATUS_OK;
+
+    (void)uuid_parse(copy->id, &id);
+    for (size_t i = 0; status == STATUS_OK && i < COLUMNS_MAX; i++) {
+        const struct text text = copy->columns[i];
+        struct text redacted;
+        const char *reason;
+
+        if (!erased_values_any(work->values, text))
+            continue;
+        redacted = erased_values_redact(work->values, text);
+        reason = reason_to_keep(s, copy, i, redacted);
+        if (reason == NULL) {
+            status = erasure_work_update(
+                work, s->table, place->key != NULL ? place->key : "id", id,
+                place->columns[i].name, redacted, diag);
+            written = true;
+            continue;
+        }
+        entry.reason = reason;
+        if (s->remembered < RECALLED_MAX)
+            remember(s, copy, text);
+    }
+    erasure_work_erased(work, place->word, s->table, entry.name, written);
+    if (entry.reason != NULL) {
+        erasure_report_add(work->report, &work->report->remaining, &entry,
+                           place->shows_link ? erased_values_redact(
+                                                   work->values, copy->links[0])
+                                             : copy->id);
+        work->partial = true;
+        s->remembered++;
+    }
+    return status;
+}
+
+static enum status redact_table(struct search *s, struct diag *diag)
+{
+    enum status status = read_rows(s, erased_values_param(s->work->values),
+                                   db_texts(s->work->values->items, 0), diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < s->count; i++)
+        status = redact_row(s, &s->rows[i], diag);
+    return status;
+}
+
+/* A rejected command may quote data that never reached an event. */
+static enum status redact_rejections(struct erasure_work *work,
+                                     struct diag *diag)
+{
+    struct application *app = work->app;
+    const struct db_value params[] = {db_text_value(work->subject->value),
+                                      db_string(ERASED_REJECTION)};
+    int64_t count = 0;
+    enum status status = db_execute(
+        app->db, catalog_sql(app->catalog, SQL_ERASURE_REJECTIONS), params, 2,
+        &count, diag);
+
+    erasure_work_erased(work, "command-results",
+                        app->settings->names.table[TABLE_COMMAND_RESULTS], NULL,
+                        count);
+    return status;
+}
+
+enum status erasure_copies_redact(struct erasure_work *work, struct diag *diag)
+{
+    enum status status = work->takes_new ? redact_rejections(work, diag)
+                                         : STATUS_OK;
+
+    return status == STATUS_OK ? each_table(work, redact_table, diag) : status;
+}

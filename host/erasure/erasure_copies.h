@@ -1,0 +1,26 @@
+/*
+ * Erasure copies -- searches the host's working tables for erased values. It
+ * redacts the rows that no work depends on any more, and reports the others.
+ *
+ * After an erasure, the values exist only in the reported rows. The request
+ * therefore keeps a line "PLACE ROW-ID LENGTH DIGEST" for each such value, by
+ * which the next run finds the value in that row again.
+ */
+#ifndef HOST_ERASURE_ERASURE_COPIES_H
+#define HOST_ERASURE_ERASURE_COPIES_H
+
+#include "erasure/erasure_work.h"
+
+/** Adds the values of the rows that the previous run reported. */
+enum status erasure_copies_recall(struct erasure_work *work,
+                                  struct diag *diag) MUST_CHECK;
+
+/** Redacts or reports the rows, and fills work->copies. Call it after
+ * erasure_fence_wait. */
+enum status erasure_copies_redact(struct erasure_work *work,
+                                  struct diag *diag) MUST_CHECK;
+
+/** The privileges (schema/rights.h) that the search needs on a table. */
+unsigned erasure_copies_rights(enum table_id table);
+
+#endif

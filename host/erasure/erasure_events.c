@@ -1,0 +1,408 @@
+#include "erasure/erasure_events.h"
+
+#include "app/tagging.h"
+#include "app/typed_events.h"
+#include "db/shape.h"
+#include "model/typed/typed_store.h"
+#include "sql_statements.h"
+#include "topic/erased_events.h"
+
+#define PAGE_EVENTS 1000
+
+/* Events that may be the subject's. */
+struct candidates {
+    struct erasure_work *work;
+    struct message *items;
+    struct text *ids;
+    bool *known; /* an earlier run covered the event */
+    size_t count;
+};
+
+static void add_candidate(struct candidates *c, const struct message *message)
+{
+    struct arena *arena = &c->work->arena;
+
+    c->items = arena_grow(arena, c->items, c->count, sizeof(*c->items));
+    c->ids = arena_grow(arena, c->ids, c->count, sizeof(*c->ids));
+    c->ids[c->count] = typed_store_id(arena, &message->id);
+    c->items[c->count++] = *message;
+}
+
+static enum status read_known(struct candidates *c, struct diag *diag)
+{
+    struct application *app = c->work->app;
+
+    c->known = arena_alloc(&c->work->arena, c->count + 1);
+    return erased_events_find(app->db,
+                              app->settings->names.table[TABLE_ERASED_EVENTS],
+                              c->ids, c->count, c->known, diag);
+}
+
+static void add_link(struct erasure_work *work, struct text link)
+{
+    bool added;
+
+    if (link.data != NULL)
+        (void)map_put(&work->links, link, 0, &added);
+}
+
+static bool is_echo(const struct erasure_work *work,
+                    const struct erased_values *removed)
+{
+    for (size_t i = 0; work->takes_echoes && i < removed->count; i++)
+        if (erased_values_any(work->values, removed->items[i]))
+            return true;
+    return false;
+}
+
+static enum status record(struct erasure_work *work, const struct uuid *id,
+                          struct diag *diag)
+{
+    const struct db_value row[] = {db_uuid(*id), db_uuid(work->subject->id)};
+
+    work->fresh++;
+    return db_queue(work->app->db,
+                    catalog_sql(work->app->catalog, SQL_ERASURE_EVENT_ADD), row,
+                    2, DB_ANY_ROWS, -1, diag);
+}
+
+/* Computes the change of one candidate. Sets *taken if this run covers it. */
+static enum status take(struct candidates *c, size_t index,
+                        struct erasure_change *change, bool *taken,
+                        struct diag *diag)
+{
+    struct erasure_work *work = c->work;
+    const struct message *event = &c->items[index];
+    const bool due = c->known[index] || work->takes_new;
+    struct erased_values removed = {.arena = &work->arena};
+    struct diag cause;
+    enum status status;
+
+    *change = (struct erasure_change){.before = *event};
+    status = event_rewrite(work->app->script, work->subject, event,
+                           &change->after, taken, &removed, &cause);
+    *taken = *taken && status == STATUS_OK && (due || is_echo(work, &removed));
+    for (size_t i = 0; *taken && i < removed.count; i++)
+        erased_values_add_spelling(work->values, removed.items[i]);
+    erased_values_free(&removed);
+    if (status != STATUS_OK && due)
+        erasure_work_obstacle(work, "events",
+                              arena_string(&work->arena, event->type),
+                              "an event of revision %d cannot be erased: %s",
+                              event->revision, cause.message);
+    if (!*taken)
+        return STATUS_OK;
+    work->report->events++;
+    add_link(work, c->ids[index]);
+    add_link(work, event->key);
+    if (c->known[index] || !erasure_work_differs(change))
+        return STATUS_OK;
+    return record(work, &event->id, diag);
+}
+
+static enum status take_all(struct candidates *c, struct erasure_topic *topic,
+                            struct diag *diag)
+{
+    enum status status = read_known(c, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < c->count; i++) {
+        struct erasure_change change;
+        bool taken;
+
+        status = take(c, i, &change, &taken, diag);
+        if (taken)
+            erasure_work_add(c->work, topic, &change);
+    }
+    return status;
+}
+
+/* --- the event store ------------------------------------------------------ */
+
+static const char *table_of(const struct erasure_work *work,
+                            const struct message *event)
+{
+    const struct names *names = &work->app->settings->names;
+
+    for (size_t i = 0; i < names->naggregates; i++)
+        if (text_equal(text_of(names->aggregates[i].aggregate_type),
+                       event->aggregate_type))
+            return names->aggregates[i].events;
+    return names->table[TABLE_EVENT_STORE];
+}
+
+static enum status rewrite_store(struct erasure_work *work, struct diag *diag)
+{
+    const struct names *names = &work->app->settings->names;
+    const struct tag tag = {work->subject->tag, work->subject->value};
+    struct tag_index index = tagging_index(work->app, work->app->script);
+    struct erasure_topic *topic = erasure_work_topic(work, TOPIC_EVENT_STORE);
+    struct candidates c = {.work = work};
+    enum status status = tag_index_complete(&index, &tag, 1, diag);
+
+    if (status == STATUS_REFUSED) {
+        erasure_work_obstacle(work, "events", TOPIC_EVENT_STORE, "%s",
+                              diag->message);
+        status = STATUS_OK;
+    }
+    for (size_t count = 1; status == STATUS_OK && count > 0;) {
+        struct message *page = NULL;
+
+        status = tag_index_read(&index, &tag, 1,
+                                c.count > 0 ? c.items[c.count - 1].position : 0,
+                                PAGE_EVENTS, &work->arena, &page, &count, diag);
+        for (size_t i = 0; status == STATUS_OK && i < count; i++)
+            add_candidate(&c, &page[i]);
+    }
+    if (status == STATUS_OK)
+        status = take_all(&c, topic, diag);
+    for (size_t i = 0; status == STATUS_OK && i < names_tables(names); i++) {
+        enum table_id like;
+        const char *table = names_table(names, i, &like);
+
+        if (table != NULL && like == TABLE_EVENT_STORE)
+            status = erasure_work_write(work, "events", table, topic, table_of,
+                                        diag);
+    }
+    return status;
+}
+
+enum status erasure_events_retag(struct erasure_work *work, struct diag *diag)
+{
+    const struct erasure_topic *topic = erasure_work_topic(work,
+                                                           TOPIC_EVENT_STORE);
+    struct tag_index index = tagging_index(work->app, work->app->script);
+    struct message *events = arena_alloc(&work->arena,
+                                         topic->count * sizeof(*events) + 1);
+    size_t count = 0;
+
+    for (size_t i = 0; i < topic->count; i++)
+        if (erasure_work_differs(&topic->changes[i]))
+            events[count++] = topic->changes[i].after;
+    return count > 0 ? tag_index_replace(&index, events, count, diag)
+                     : STATUS_OK;
+}
+
+/* --- the capture topic ---------------------------------------------------- */
+
+static enum status take_captured(void *arg, struct db_rows *row,
+                                 struct diag *diag)
+{
+    struct candidates *c = arg;
+    const struct message message = erasure_work_message(c->work, row);
+
+    (void)diag;
+    add_candidate(c, &message);
+    return STATUS_OK;
+}
+
+static enum status rewrite_captured(struct erasure_work *work,
+                                    struct diag *diag)
+{
+    struct application *app = work->app;
+    struct erasure_topic *topic = erasure_work_topic(work, TOPIC_EVENT_CAPTURE);
+    const struct text subject = erased_values_plain(work->subject->value);
+    const struct db_value params[] = {db_texts(work->types, work->ntypes),
+                                      db_texts(&subject, 1)};
+    struct candidates c = {.work = work};
+    enum status status = db_rows_each(
+        app->db, catalog_sql(app->catalog, SQL_ERASURE_CAPTURED), params, 2,
+        take_captured, &c, diag);
+
+    if (status == STATUS_OK)
+        status = take_all(&c, topic, diag);
+    if (status != STATUS_OK)
+        return status;
+    return erasure_work_write(work, "events",
+                              app->settings->names.table[TABLE_CAPTURE], topic,
+                              NULL, diag);
+}
+
+/* --- typed events --------------------------------------------------------- */
+
+struct typed_search {
+    struct arena *arena;
+    const struct event_type *type;
+    struct typed_event *events;
+    size_t count;
+    struct map unfinished; /* the ids of events that have an unfinished job */
+};
+
+static enum status take_typed_id(void *arg, struct db_rows *row,
+                                 struct diag *diag)
+{
+    struct typed_search *s = arg;
+
+    (void)diag;
+    s->events = arena_grow(s->arena, s->events, s->count, sizeof(*s->events));
+    s->events[s->count++] = (struct typed_event){
+        .type = s->type, .message.id = db_get_uuid(row, 0)};
+    return STATUS_OK;
+}
+
+static enum status take_unfinished(void *arg, struct db_rows *row,
+                                   struct diag *diag)
+{
+    struct typed_search *s = arg;
+    const struct uuid id = db_get_uuid(row, 0);
+    bool added;
+
+    (void)diag;
+    (void)map_put(&s->unfinished, typed_store_id(s->arena, &id), 0, &added);
+    return STATUS_OK;
+}
+
+static enum status find_typed(struct erasure_work *work,
+                              const struct typed_env *env,
+                              struct typed_search *s, struct diag *diag)
+{
+    const struct typed_layout *layout = s->type->layout;
+    const struct db_value subject = db_text_value(work->subject->value);
+    struct buffer source = BUFFER_EMPTY;
+    struct db_sql sql;
+    enum status status;
+
+    buffer_append_string(&source, "(SELECT event_id, ");
+    for (size_t i = 0; i < layout->nfields; i++)
+        if (text_equal(text_of(layout->fields[i].field->name),
+                       s->type->personal->member))
+            db_print_name(
+                env->db, layout->tables->columns[layout->fields[i].column].name,
+                &source);
+    buffer_append_string(&source, " AS ordering_key FROM ");
+    db_print_name(env->db, typed_store_shape(env, layout->tables).name,
+                  &source);
+    buffer_append_char(&source, ')');
+    sql = erasure_work_sql(work, SQL_ERASURE_TYPED, source.data);
+    buffer_free(&source);
+    status = db_rows_each(env->db, &sql, &subject, 1, take_typed_id, s, diag);
+    return status == STATUS_OK
+               ? typed_store_load(env, s->events, s->count, diag)
+               : status;
+}
+
+/* Deletes the event's rows and inserts the new ones with the same time. */
+static enum status replace_typed(const struct typed_env *env,
+                                 const struct typed_event *stored,
+                                 const struct message *after, struct diag *diag)
+{
+    const struct text id = typed_store_id(env->arena, &after->id);
+    struct typed_event event = {
+        .type = stored->type,
+        .message = *after,
+        .rows = typed_rows_new(stored->type->layout, env->arena),
+    };
+    enum status status = typed_encode(event.type->layout, after->payload,
+                                      env->arena, event.rows, diag);
+
+    if (status == STATUS_OK)
+        status = typed_store_delete(env, event.type, &id, 1, diag);
+    if (status != STATUS_OK)
+        return status;
+    return typed_store_insert(
+        env, &event, 1, stored->rows->values[TYPED_STORED].as.integer, diag);
+}
+
+static enum status rewrite_found(struct erasure_work *work,
+                                 const struct typed_env *env,
+                                 struct typed_search *s, struct diag *diag)
+{
+    const struct erasure_entry held = {
+        .place = "typed-events",
+        .table = typed_store_shape(env, s->type->layout->tables).name,
+        .name = s->type->name,
+        .reason = "a job of the event is not finished",
+        .count = 1,
+    };
+    struct candidates c = {.work = work};
+    enum status status;
+
+    for (size_t i = 0; i < s->count; i++)
+        add_candidate(&c, &s->events[i].message);
+    status = read_known(&c, diag);
+    if (status == STATUS_OK)
+        status = db_rows_each(env->db,
+                              catalog_sql(env->catalog, SQL_ERASURE_UNFINISHED),
+                              (struct db_value[]){db_texts(c.ids, c.count)}, 1,
+                              take_unfinished, s, diag);
+    for (size_t i = 0; status == STATUS_OK && i < s->count; i++) {
+        struct erasure_change change;
+        bool taken = false;
+
+        if (s->events[i].error == NULL)
+            status = take(&c, i, &change, &taken, diag);
+        else if (s->events[i].rows->count > 0)
+            erasure_work_obstacle(work, held.place, held.name,
+                                  "the event %s does not match its fields; see "
+                                  "`moontide jobs migration`",
+                                  c.ids[i].data);
+        if (status != STATUS_OK || !taken || !erasure_work_differs(&change))
+            continue;
+        if (map_get(&s->unfinished, c.ids[i]) != MAP_ABSENT) {
+            erasure_report_add(work->report, &work->report->remaining, &held,
+                               c.ids[i]);
+            work->partial = true;
+            continue;
+        }
+        status = replace_typed(env, &s->events[i], &change.after, diag);
+        erasure_work_erased(work, held.place, held.table, held.name, 1);
+    }
+    return status;
+}
+
+static enum status rewrite_typed(struct erasure_work *work,
+                                 const struct event_type *type,
+                                 struct diag *diag)
+{
+    const struct typed_env env = typed_events_env(work->app, work->app->script,
+                                                  &work->arena);
+    struct typed_search s = {.arena = &work->arena, .type = type};
+    bool exists = false;
+    enum status status = erasure_work_has_table(
+        work, typed_store_shape(&env, type->layout->tables).name, &exists,
+        diag);
+
+    if (status == STATUS_OK && exists)
+        status = find_typed(work, &env, &s, diag);
+    if (status == STATUS_OK && s.count > 0)
+        status = rewrite_found(work, &env, &s, diag);
+    map_free(&s.unfinished);
+    return status;
+}
+
+/* Lists the stored types that may become a personal event of the subject's
+ * tag. */
+static void list_types(struct erasure_work *work,
+                       const struct event_types *types)
+{
+    size_t personal = 0;
+
+    work->types = arena_alloc(&work->arena,
+                              types->count * sizeof(*work->types) + 1);
+    for (size_t i = 0; i < types->count; i++)
+        if (erasure_work_erases(work, &types->items[i]) &&
+            types->items[i].layout == NULL)
+            work->types[personal++] = text_of(types->items[i].name);
+    work->ntypes = personal;
+    for (size_t i = 0; i < types->count; i++)
+        if (!erasure_work_erases(work, &types->items[i]) &&
+            event_types_lead(types, text_of(types->items[i].name), work->types,
+                             personal))
+            work->types[work->ntypes++] = text_of(types->items[i].name);
+}
+
+enum status erasure_events_rewrite(struct erasure_work *work, struct diag *diag)
+{
+    const struct event_types *types = script_event_types(work->app->script);
+    enum status status = STATUS_OK;
+
+    list_types(work, types);
+    if (work->ntypes > 0)
+        status = rewrite_store(work, diag);
+    if (status == STATUS_OK && work->ntypes > 0)
+        status = rewrite_captured(work, diag);
+    for (size_t i = 0; status == STATUS_OK && i < types->count; i++)
+        if (erasure_work_erases(work, &types->items[i]) &&
+            types->items[i].layout != NULL)
+            status = rewrite_typed(work, &types->items[i], diag);
+    return status;
+}

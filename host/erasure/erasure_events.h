@@ -1,0 +1,19 @@
+/*
+ * Erasure events -- finds and rewrites the subject's events: in the event
+ * store, in the capture topic and in the tables of typed events.
+ */
+#ifndef HOST_ERASURE_ERASURE_EVENTS_H
+#define HOST_ERASURE_ERASURE_EVENTS_H
+
+#include "erasure/erasure_work.h"
+
+/** Rewrites the events, and lists them in the work's topics. The tag index must
+ * be up to date. */
+enum status erasure_events_rewrite(struct erasure_work *work,
+                                   struct diag *diag) MUST_CHECK;
+
+/** Replaces the tags of the rewritten events. */
+enum status erasure_events_retag(struct erasure_work *work,
+                                 struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,20 @@
+/*
+ * Erasure fence -- keeps work in flight from writing an erased value back.
+ */
+#ifndef HOST_ERASURE_ERASURE_FENCE_H
+#define HOST_ERASURE_ERASURE_FENCE_H
+
+#include "erasure/erasure_work.h"
+
+/** Waits for the current batch of every consumer and for running commands, and
+ * blocks new ones until the transaction ends. Reports the projections that no
+ * script declares. */
+enum status erasure_fence_wait(struct erasure_work *work,
+                               struct diag *diag) MUST_CHECK;
+
+/** Raises the generation of all leases. Each worker then drops the messages and
+ * states that it has cached, before it commits another batch. */
+enum status erasure_fence_raise(struct erasure_work *work,
+                                struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,120 @@
+/*
+ * Erasure work -- the state of one erasure transaction, and the helpers that
+ * its steps share. Only this folder includes it.
+ */
+#ifndef HOST_ERASURE_ERASURE_WORK_H
+#define HOST_ERASURE_ERASURE_WORK_H
+
+#include "erasure/erasure.h"
+
+/** A message that the erasure concerns. It may already be erased. */
+struct erasure_change {
+    struct message before, after;
+    /* `after` is the read model's last state, because the script no longer
+     * computes the state in `before`. */
+    bool guessed;
+};
+
+/** The concerned messages of one topic. */
+struct erasure_topic {
+    struct erasure_topic *next;
+    const char *name;
+    struct erasure_change *changes; /* in position order */
+    size_t count;
+};
+
+struct erasure_work {
+    struct application *app;
+    const struct erasure_order *order;
+    const struct erasure_subject *subject;
+    struct erasure_report *report;
+    struct erased_values *values;
+    struct arena arena;
+    struct erasure_request request; /* as stored */
+    bool repeats;                   /* an earlier run left nothing to do */
+    /* Whether events that no earlier run covered are erased: all of them, or
+     * only those that repeat an erased value. */
+    bool takes_new, takes_echoes;
+
+    struct text *types; /* the stored types that may hold the subject's data */
+    size_t ntypes;
+    struct erasure_topic *topics;
+    struct map links; /* the ids, keys and streams of the subject's events */
+    struct map unstarted; /* affected projections that were not subscribed */
+    int64_t fresh;        /* events that no earlier run covered */
+    bool changed;         /* a row was written */
+    bool partial;         /* a later run may reach more */
+    struct buffer copies; /* the new value of request.copies */
+};
+
+static inline bool erasure_work_differs(const struct erasure_change *change)
+{
+    return !text_equal(change->before.payload, change->after.payload) ||
+           !text_equal(change->before.metadata, change->after.metadata);
+}
+
+/** Whether the type declares personal members under the subject's tag. */
+static inline bool erasure_work_erases(const struct erasure_work *work,
+                                       const struct event_type *type)
+{
+    return type->personal != NULL &&
+           text_equal(type->personal->subject, work->subject->tag);
+}
+
+void erasure_work_free(struct erasure_work *work);
+
+/** Returns the topic's list, which starts empty. */
+struct erasure_topic *erasure_work_topic(struct erasure_work *work,
+                                         const char *name);
+/** Appends a change, whose position must be the highest so far. */
+void erasure_work_add(struct erasure_work *work, struct erasure_topic *topic,
+                      const struct erasure_change *change);
+/** Returns the change at a position, or NULL. */
+const struct erasure_change *erasure_work_at(const struct erasure_topic *topic,
+                                             int64_t position);
+
+/** Reports rows that were changed. */
+void erasure_work_erased(struct erasure_work *work, const char *place,
+                         const char *table, const char *name, int64_t count);
+/** Reports an obstacle. Erased values are removed from the reason. */
+void erasure_work_obstacle(struct erasure_work *work, const char *place,
+                           const char *name, const char *format, ...)
+    PRINTF_LIKE(4, 5);
+
+/** STOPPED if a stop was requested. */
+enum status erasure_work_check_stop(const struct erasure_work *work,
+                                    struct diag *diag) MUST_CHECK;
+
+enum status erasure_work_has_table(struct erasure_work *work, const char *table,
+                                   bool *exists, struct diag *diag) MUST_CHECK;
+
+/** Returns a statement in which `source` replaces its only table. `source` is a
+ * name or a subquery. */
+struct db_sql erasure_work_sql(struct erasure_work *work,
+                               enum sql_statement statement,
+                               const char *source);
+
+/** Copies a column to the work's arena; TEXT_NONE for NULL. */
+struct text erasure_work_text(struct erasure_work *work, struct db_rows *row,
+                              size_t column);
+/** Copies a row of position, id, key, type, revision, payload, metadata and
+ * time. */
+struct message erasure_work_message(struct erasure_work *work,
+                                    struct db_rows *row);
+
+/** Writes the payloads and metadata that differ to a table of messages. If
+ * `only` is not NULL, it selects the messages by their table. */
+enum status erasure_work_write(struct erasure_work *work, const char *place,
+                               const char *table,
+                               const struct erasure_topic *topic,
+                               const char *(*only)(const struct erasure_work *,
+                                                   const struct message *),
+                               struct diag *diag) MUST_CHECK;
+
+/** Queues the update of one text column of a row. */
+enum status erasure_work_update(struct erasure_work *work, const char *table,
+                                const char *key, struct uuid id,
+                                const char *column, struct text value,
+                                struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,178 @@
+local application = require "spec.support.application"
+local dialect = require "spec.support.dialect"
+local erasure = require "spec.support.erasure"
+local http = require "spec.support.http"
+local process = require "spec.support.process"
+
+local HEAD = 'local moontide = require "moontide"\nlocal t = moontide.types\n'
+
+local function named(customer, name)
+  return { aggregate_id = customer, type = "Named", payload = ('{"customer":"%s","name":"%s"}'):format(customer, name) }
+end
+
+local function new_app(database, more, config)
+  return application.new { database = database, config = config,
+    handlers = { ["spec.lua"] = HEAD .. erasure.PEOPLE .. (more or "") .. "\nreturn all" } }
+end
+
+local function count_marked(app, table_name, column)
+  return tonumber(app.db:value(("SELECT count(*) FROM %s WHERE concat(%s, '') LIKE '%%Ann%%'"):format(
+    table_name, column)))
+end
+
+describe("moontide forget", function()
+  local app
+  after_each(function() app:close() end)
+
+  it("exports its requests, and applies them to a restored database", function()
+    app = new_app(dialect.sqlite())
+    app:append { named("C-1", "Ann"), named("C-2", "Bob") }
+    app:ok("run", "--until-idle")
+    app.db:execute(("VACUUM INTO '%s'"):format(app:file "backup.db"))
+    assert.matches("read%-models 'people', 1 row in people", app:ok("forget", "customer=C-1"))
+    app:write("requests.ndjson", app:ok("forget", "--export"))
+    local restored = "--database=sqlite:" .. app:file "backup.db"
+
+    app:write("damaged.ndjson", app:read "requests.ndjson" .. '{"subject":"customer=C-2"}\n')
+    assert.matches("damaged.ndjson:2: .*nothing was erased",
+      app:fails(1, "forget", "--apply", "damaged.ndjson", restored))
+    assert.equal("Ann", app:events(restored)[1].payload.name)
+    app:ok("forget", "--apply", "requests.ndjson", restored)
+    app:append({ named("C-1", "Berta") }, restored)
+    app:ok("forget", "--apply", "requests.ndjson", restored)
+    local events = app:events("--type", "Named", restored)
+    assert.same({ "(erased)", "Bob", "Berta" },
+      { events[1].payload.name, events[2].payload.name, events[3].payload.name })
+  end)
+
+  it("needs the tag if subjects have several", function()
+    app = new_app(dialect.sqlite(),
+      'add(moontide.event_type "Hired" { personal = { subject = "clerk", erase = { a = 0 } } })')
+    app:append { named("7", "Ann") }
+    assert.matches("clerk=VALUE or customer=VALUE", app:fails(64, "forget", "7"))
+    assert.equal(0, app:json("forget", "clerk=7").events)
+    assert.equal(1, app:json("forget", "customer=7").events)
+  end)
+
+  it("needs its own scope and a confirmation over HTTP, and logs no subject", function()
+    app = new_app(dialect.sqlite(), nil, [[log = { level = "debug" }, admin = { tokens = {
+      operator = { token = "operator-token-0123", scopes = { "read", "write", "operate" } },
+      officer = { token = "officer-token-01234", scopes = { "forget" } } } }]])
+    app:append { named("C-4711", "Ann") }
+    local api = http.serve(app)
+    local confirmed = { subject = "C-4711", confirm = "C-4711" }
+    api.token = "operator-token-0123"
+    assert.equal(403, api:post("/v1/subjects/forget", confirmed).code)
+    api.token = "officer-token-01234"
+    assert.equal(400, api:post("/v1/subjects/forget", { subject = "C-4711" }).code)
+    assert.equal(400, api:post("/v1/subjects/forget", { subject = "C-4711", confirm = "C-4712" }).code)
+    assert.equal(400, api:post("/v1/subjects/forget?subject=C-4711&confirm=C-4711", {}).code)
+    assert.equal(1, api:post("/v1/subjects/forget", { subject = "C-4711", dry_run = true }).json.events)
+    assert.equal("Ann", app:events()[1].payload.name)
+    assert.is_true(api:post("/v1/subjects/forget", confirmed).json.complete)
+    assert.equal("(erased)", app:events()[1].payload.name)
+    api:logged "POST /v1/subjects/forget returned 200"
+    api:stop()
+    assert.not_matches("C%-4711", api.host:err())
+  end)
+end)
+
+dialect.servers(function(database)
+  local app
+  after_each(function() app:close() end)
+
+  it("waits for a command that has loaded the old events #slow", function()
+    local id = "00000000-0000-7000-8000-000000000001"
+    app = new_app(database, [[add(moontide.aggregate "spec.thing" { snapshot = { every = 1 },
+      apply = { Named = function(state, event) state.name = event.payload.name end },
+      commands = { echo = function(state)
+        return moontide.event("Named", { customer = "C-1", name = state.name }) end } })]])
+    app:append { named("C-1", "Ann Lee") }
+    app:ok("run", "--until-idle")
+    local held = app.db:hold(("BEGIN; INSERT INTO COMMAND_RESULTS VALUES ('%s', '', '', '', '{}', now());"):format(id))
+    local command = app:start("command", "spec.thing", "C-1", "echo", "--id", id)
+    process.wait_until(held.blocks, 30, "the command waits")
+    local forget = app:start("forget", "C-1")
+    process.wait_until(function() return app:count "MOONTIDE_ERASURES" == 1 end, 30, "the request is recorded")
+    process.pause(300) -- without the gate, the erasure would end now
+    held.release()
+    assert.equal(0, command:wait(60).code)
+    assert.equal(0, forget:wait(60).code)
+    assert.equal(2, #app:events("--type", "Named"))
+    assert.equal(0, count_marked(app, "EVENT_STORE", "payload"))
+    assert.equal(0, count_marked(app, "AGGREGATE_SNAPSHOTS", "payload"))
+  end)
+end)
+
+dialect.only("postgres", function(database)
+  local app
+  after_each(function() app:close() end)
+
+  local function waiting()
+    return tonumber(app.db:value [[SELECT count(*) FROM pg_stat_activity
+      WHERE datname = current_database() AND wait_event_type = 'Lock']])
+  end
+
+  it("fences a batch that has read the old event #slow", function()
+    app = new_app(database, nil, 'workers = 0, lease = { duration = "5m" }')
+    app:append { named("C-2", "Bob") }
+    local host = app:start "run"
+    process.wait_until(function() return app:moontide("read", "people", "C-2").code == 0 end, 30, "the host runs")
+    local held = app.db:hold "BEGIN; LOCK TABLE AGGREGATE_SNAPSHOTS;"
+    host:signal_all "STOP"
+    app:append { named("C-1", "Ann Lee") }
+    local forget = app:start("forget", "C-1")
+    process.wait_until(function() return waiting() > 0 end, 30, "the erasure waits")
+    host:signal_all "CONT"
+    process.wait_until(function() return held.blocks() and waiting() > 1 end, 30, "the host waits for the erasure")
+    held.release()
+    assert.equal(0, forget:wait(60).code)
+    process.wait_until(function() return app:count "people" == 2 end, 30, "the event is applied")
+    assert.equal(0, count_marked(app, "people", "state"))
+  end)
+
+  it("checks its privileges before it records a request #slow", function()
+    app = new_app(database)
+    app:append { named("C-1", "Ann") }
+    app:ok("run", "--until-idle")
+    local role = "eraser_" .. app.db:value "SELECT md5(current_database() || current_schema())"
+    app.db:execute((([[CREATE ROLE @ LOGIN; GRANT USAGE ON SCHEMA # TO @; GRANT ALL ON ALL TABLES IN SCHEMA # TO @;
+      GRANT ALL ON ALL SEQUENCES IN SCHEMA # TO @; REVOKE UPDATE ON EVENT_STORE FROM @]]):gsub("[@#]",
+      { ["@"] = role, ["#"] = app.db:value "SELECT current_schema()" })))
+    finally(function() app.db:execute(("DROP OWNED BY %s; DROP ROLE %s"):format(role, role)) end)
+    local url = "--database=" .. app.db.url:gsub("//[^@/]*@", "//" .. role .. "@")
+    assert.matches("update.*event_store", app:fails(3, "forget", "C-1", url):lower())
+    assert.equal(0, app:count "MOONTIDE_ERASURES")
+    app.db:execute("GRANT UPDATE ON EVENT_STORE TO " .. role)
+    app:ok("forget", "C-1", url)
+  end)
+
+  it("reads as many rows with ten times the events of other subjects #slow", function()
+    app = new_app(database, [[add(moontide.projection "mirror" { source = "read-model:people",
+      on = { ["read-model.Changed"] = function(_, event) return event.payload end } })]])
+    local sent = 0
+    local function rows_read()
+      process.wait_until(function()
+        return app.db:value [[SELECT count(*) FROM pg_stat_activity
+          WHERE datname = current_database() AND application_name LIKE 'moontide%']] == "0"
+      end, 30, "the sessions have reported their statistics")
+      return tonumber(app.db:value [[SELECT sum(seq_tup_read + coalesce(idx_tup_fetch, 0)) FROM pg_stat_user_tables
+        WHERE schemaname = current_schema()]])
+    end
+    local function cost(subject, others)
+      local events = {}
+      for i = 1, others do
+        sent = sent + 1
+        events[i] = named(i % (others / 10) == 0 and subject or "other-" .. sent, "Name " .. sent)
+      end
+      app:append(events)
+      app:ok("run", "--until-idle")
+      app.db:execute "ANALYZE"
+      local before = rows_read()
+      assert.equal(10, app:json("forget", subject).events)
+      return rows_read() - before
+    end
+    local small, large = cost("C-1", 2000), cost("C-2", 18000)
+    assert.is_true(large > 0 and large < small * 1.2 and large < sent / 4, ("%d rows, then %d"):format(small, large))
+  end)
+end)

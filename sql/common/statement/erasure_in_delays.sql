@@ -1,0 +1,9 @@
+-- The delayed messages that hold a value or have an id; see erasure/erasure_copies.c.
+-- ?1 values  ?2 ids
+SELECT @as_text(o.id), o.outbox_route, 0,
+       o.payload, o.metadata, o.ordering_key
+  FROM ${outbox_delays_table} AS o
+ WHERE @in_list(o.id, ?2, uuid)
+    OR @holds(o.payload, ?1)
+    OR @holds(o.metadata, ?1)
+    OR @holds(o.ordering_key, ?1)

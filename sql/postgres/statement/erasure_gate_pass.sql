@@ -1,0 +1,3 @@
+-- A command holds this lock from before it loads its aggregate until it commits.
+-- An erasure can therefore wait for the commands that have read the old events.
+SELECT 1 FROM pg_advisory_xact_lock_shared('${partition_metadata_table}'::regclass::oid::integer, 1)
