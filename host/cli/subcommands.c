@@ -190,7 +190,7 @@ static const struct cli_option dead_letters_options[] = {
      .doc = "debug: stop here instead of at the first line; repeatable"},
     {.name = "scratch",
      .argument = "URL",
-     .doc = "debug: a test server for the scratch database (default: SQLite)"},
+     .doc = "debug: a test server for the scratch database (default: memory)"},
     {.name = NULL},
 };
 

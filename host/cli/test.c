@@ -19,8 +19,9 @@ struct test_run {
     size_t nbreaks;
     bool debug;
     bool watch;
-    const char *config; /* the value of --config, or NULL */
-    const char *letter; /* the dead letter to apply, or NULL to run busted */
+    const char *config;  /* the value of --config, or NULL */
+    const char *scratch; /* the value of --scratch, or NULL */
+    const char *letter;  /* the dead letter to apply, or NULL to run busted */
     int exit_code;
 };
 
@@ -61,6 +62,8 @@ static void push_options(lua_State *L, const struct test_run *run)
     lua_setfield(L, -2, "scripts");
     lua_pushstring(L, run->config);
     lua_setfield(L, -2, "config");
+    lua_pushstring(L, run->scratch);
+    lua_setfield(L, -2, "scratch");
     lua_pushstring(L, run->coverage);
     lua_setfield(L, -2, "coverage");
     lua_pushboolean(L, run->debug || run->nbreaks > 0 ||
@@ -240,9 +243,8 @@ enum status test_debug_letter(struct cli *cli, const char *letter,
 
     while ((target = cli_value_at(cli, "break", run.nbreaks)) != NULL)
         add_break(&run, target);
-    /* Replace DATABASE_URL in any case, because it may name the real one. */
-    status = start(cli, &run,
-                   scratch != NULL ? scratch : "sqlite::memory:", diag);
+    run.scratch = scratch;
+    status = start(cli, &run, scratch, diag);
     mem_free(run.breaks);
     return status;
 }

@@ -9,7 +9,8 @@ local testing = require "moontide.testing"
 ---@return table host
 local function open_host(options, letter)
   local settings = reader.read(".", nil, options.config and options.config:match "[^/]*$")
-  local on_server = not (os.getenv "DATABASE_URL" or "sqlite"):find "^sqlite"
+  -- Without --scratch, DATABASE_URL may name the real database.
+  local on_server = options.scratch and options.scratch ~= "" and not options.scratch:find "^sqlite"
   settings.database, settings.databases = on_server and testing.database() or "sqlite::memory:", nil
   settings.config, settings.app = settings.app, nil
   settings.schema = reader.merge(settings.schema or {}, { create = true })

@@ -8,6 +8,7 @@ local specs_probe = {}
 ---@class moontide.specs.Options
 ---@field scripts string
 ---@field config? string the value of --config
+---@field scratch? string the value of --scratch, which is also in DATABASE_URL
 ---@field coverage? string the path of the lcov file
 ---@field may_stop boolean
 ---@field breaks string[] each FILE:LINE or "error"

@@ -186,6 +186,16 @@ static bool is_permanent(lua_State *L, int index)
     return same;
 }
 
+/* The text of an event includes its payload, which must not reach a reason or
+ * the log by accident. */
+static bool is_event(lua_State *L, int index)
+{
+    if (luaL_getmetafield(L, index, "__fill") == 0)
+        return false;
+    lua_pop(L, 1);
+    return true;
+}
+
 /* Converts a non-string error value: (description, value) -> text on the stack.
  * It may run a script's __tostring, so it is protected and keeps the failed
  * call's deadline. */
@@ -201,7 +211,7 @@ static int describe(lua_State *L)
         description->permanent = description->snooze_us == 0;
         lua_pushliteral(L, "message");
         lua_rawget(L, 2);
-    } else if (luaL_callmeta(L, 2, "__tostring") == 0) {
+    } else if (is_event(L, 2) || luaL_callmeta(L, 2, "__tostring") == 0) {
         if (lua_type(L, 2) == LUA_TTABLE) {
             lua_pushliteral(L, "message");
             lua_rawget(L, 2);
