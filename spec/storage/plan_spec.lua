@@ -119,6 +119,8 @@ dialect.each(function(database)
           uuid(1 + i % WITH_BACKLOG), i % 900, i, i, i % 900 % 12, failed and "FAILED" or "WAITING", failed and 1 or 0,
           failed and time(i) or "NULL", failed and "'refused'" or "NULL", time(i), bool(false))
       end)
+      app.db:execute(("INSERT INTO TOPIC_COMPACTION (topic_name, compacted_through) VALUES ('reader:%s, 0)")
+        :format(uuid(CONSUMERS):sub(2)))
     end
 
     local function fill_deadlines()
@@ -180,6 +182,7 @@ dialect.each(function(database)
         { "event_census", { "20000", "21000", "1000" }, 6000 },
         { "event_census_rows", { "20000", "21000", "1000" }, 2500 },
         { "event_stream", { "'order'", "'large'", "36000", "500" }, 1500 },
+        { "event_firsts", { "'order'", list("large", "key-7") }, 50 },
         { "append_streams", { "'order'", list("large", "key-7") }, 50 },
         { "capture_page", { "30000", upto, "500", none, none, none }, 1500, END },
         { "capture_page", { after, upto, "500", some, none, held }, window, END },
@@ -191,6 +194,8 @@ dialect.each(function(database)
         { "read_model_census", { "30000", "40000", "500", topic }, 2500 },
         { "read_model_census_rows", { "30000", "31000", "1000", topic }, 2500 },
         { "read_model_topic_left", { topic, "1000" }, 2500 },
+        { "read_model_previous", { topic, list(30007, 39999) }, 150 },
+        { "compaction_hold", { "'read-model:totals'" }, 5 * CONSUMERS + 10 * PARTITIONS },
         { "compaction_first", { topic, "30000", "40000" }, 10 },
         { "compaction_superseded", { topic, "30000", "40000", "500" }, 6000 },
         { "compaction_tombstones", { topic, "30000", "40000", "500" }, 1500 },
