@@ -148,7 +148,7 @@ dialect.each(function(database)
       assert.same({ x = 0, y = 0, z = 4 }, states)
     end)
 
-    it("equals the source's totals with any batch size, diff and rebuild" .. slow, function()
+    it("equals the source's totals with any batch size, diff and rebuild #slow", function()
       local draw, tickets = seeded.new(), {}
       local function change(count)
         local events = {}
