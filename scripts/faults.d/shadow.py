@@ -169,20 +169,22 @@ class Campaign:
         self.deploy(1)
         self.reload(1)
 
+    def has_killed_enough(self) -> bool:
+        return all(self.kills[phase] for phase in ("BUILDING", "SYNCING", "books BUILDING"))
+
     def disturb(self, rule: Rule, rounds: int) -> None:
         with ThreadPoolExecutor() as pool:
             writer, reader = pool.submit(self.write), pool.submit(self.read)
             try:
                 for number in range(1, rounds + 10):
-                    if number <= rounds or not (self.kills["BUILDING"] and self.kills["SYNCING"]):
+                    if number <= rounds or not self.has_killed_enough():
                         self.change(number)
             finally:
                 self.done.set()
                 rule("no query of the table failed", not reader.result(), reader.result())
             writer.result()
         rule("hosts were killed before and after the switch",
-             self.kills["BUILDING"] > 0 and self.kills["SYNCING"] > 0
-             and self.kills["books BUILDING"] > 0, str(dict(self.kills)))
+             self.has_killed_enough(), str(dict(self.kills)))
 
     def judge_books(self, rule: Rule) -> None:
         books = self.books
