@@ -7,6 +7,7 @@ local moontide = require "moontide"
 local SCRIPT = [[
 local function handle(saga, event, ctx)
   local p = event.payload
+  if p.crash and ctx.attempt == 1 then os.exit(1) end
   if p.broken and BROKEN then error(moontide.permanent "broken") end
   saga.state.seen = (saga.state.seen and saga.state.seen .. " " or "") .. p.n
   if p.query then ctx:try(function() saga:associate("shipment", "undone"); ctx:query "SELECT nonsense" end) end
@@ -193,6 +194,52 @@ dialect.each(function(database)
       resolve("retry", 3)
       assert.same({ { A = "1 3" }, {} }, { seen(), rig:waiting() })
     end)
+
+    it("takes replies to steps and requests by an association #slow", function()
+      rig = kit.start(database, [[
+        local function parcel(type) return { parcel = { value = moontide.by "parcel", events = { type } } } end
+        return { moontide.publisher "out" { to = "stdout:" },
+          moontide.saga "steps" { id = moontide.by "order", starts = { "Order" }, associations = parcel "Shipped",
+            on = { Order = function(saga) saga:associate("parcel", "P") end },
+            steps = { { name = "ship", to = "out", command = "Ship", succeeds = "Shipped", timeout = "1h",
+              compensate = false } } },
+          moontide.saga "asks" { id = moontide.by "order", starts = { "Order" }, associations = parcel "Answered",
+            deadlines = { Ask = function() end },
+            on = { Answered = function(saga) saga.state.replies = (saga.state.replies or 0) + 1 end,
+              Order = function(saga)
+                saga:associate("parcel", "P")
+                saga.state.id = saga:request("out", "Ask", {}, { timeout = "1h" })
+              end } } }]])
+      rig:append("A", "Order", { order = "A" })
+      rig:run()
+      local function show(name) return rig.host:call("sagas.show", { type = name, id = "A" }) end
+      local metadata = { command_id = show "asks".data.id }
+      for _ = 1, 2 do rig:append("P", "Answered", { parcel = "P" }, { metadata = metadata }) end
+      rig:append("P", "Shipped", { parcel = "P" })
+      rig:run()
+      assert.same({ "completed", 1, {} }, { show "steps".outcome, show "asks".data.replies, show "asks".deadlines })
+    end)
+
+    if database.name ~= "sqlite" then
+      it("applies an event once after its handler has crashed a worker #slow", function()
+        start()
+        rig:script((script {}:gsub("attempts = 1", 'attempts = 3, delay = "10ms"')))
+        rig.app:configure "partitions = 12, workers = 2, grants = { 'os' }"
+        rig:append_all {
+          { "s", "Order", { order = "A", take = "S", n = 1 } },
+          { "s", "Ship", { shipment = "S", crash = true, n = 2 } },
+          { "s", "Ship", { shipment = "S", n = 3 } }, { "s", "Order", { order = "A", n = 4 } },
+        }
+        rig.host:close()
+        rig.host = nil
+        rig.app:moontide("run", "--until-idle")
+        rig:open()
+        print(require "pl.pretty".write{rig:undelivered(), seen()})
+        rig.host:advance "1m"
+        rig:run()
+        assert.same({ { A = "1 2 3 4" }, {} }, { seen(), rig:waiting() })
+      end)
+    end
 
     it("fails an invalid value #slow", function()
       start { policy = "dead_letter" }

@@ -9,8 +9,11 @@ WITH members AS (
       FROM information_schema.columns
      WHERE table_schema = DATABASE() AND extra NOT LIKE '%INVISIBLE%'
 ), removed AS (
-    SELECT f.owner, f.name FROM fields AS f JOIN @set_of(?2) AS t ON t.stem = f.owner
-     WHERE NOT EXISTS (SELECT 1 FROM fields AS n WHERE n.owner = t.name AND n.name = f.name)
+    SELECT t.stem AS owner, f.name FROM @set_of(?2) AS t JOIN fields AS f ON f.owner IN (t.stem, t.name)
+     GROUP BY t.stem, f.name HAVING max(f.owner = t.name) = 0
+), parts AS (
+    SELECT DISTINCT @name(table_name) AS owner, @name(index_name) AS name
+      FROM information_schema.statistics WHERE table_schema = DATABASE() AND column_name IS NULL
 )
 SELECT CONCAT('trigger ', @name(trigger_name)) FROM information_schema.triggers
  WHERE event_object_schema = DATABASE() AND @name(event_object_table) IN (SELECT name FROM members)
@@ -22,12 +25,9 @@ SELECT CONCAT('the foreign key from ', @name(k.table_name), ' to ', @name(k.refe
     ON k.unique_constraint_schema = DATABASE() AND b.name = @name(k.referenced_table_name)
  WHERE NOT (a.side <=> b.side)
 UNION
-SELECT CONCAT('index ', @name(index_name), ' on an expression, or add it to the tables file')
-  FROM information_schema.statistics AS s JOIN @set_of(?2) AS t ON t.stem = @name(s.table_name)
- WHERE s.table_schema = DATABASE() AND s.column_name IS NULL
-   AND @name(s.index_name) NOT IN (
-       SELECT REPLACE(@name(index_name), @name(?2), '') FROM information_schema.statistics
-        WHERE table_schema = DATABASE() AND @name(table_name) = t.name)
+SELECT CONCAT('index ', min(p.name), ' on an expression, or add it to the tables file')
+  FROM @set_of(?2) AS t JOIN parts AS p ON p.owner IN (t.stem, t.name)
+ GROUP BY t.stem, REPLACE(p.name, @name(?2), '') HAVING max(p.owner = t.name) = 0
 UNION
 SELECT CONCAT('view ', @name(v.table_name), ', which may use the removed column ', r.name)
   FROM information_schema.views AS v, removed AS r
