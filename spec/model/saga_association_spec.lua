@@ -2,6 +2,7 @@ local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local moontide = require "moontide"
+local process = require "spec.support.process"
 
 -- Each saga lists the events that it receives. An event's payload says what its handler does.
 local SCRIPT = [[
@@ -232,11 +233,14 @@ dialect.each(function(database)
         }
         rig.host:close()
         rig.host = nil
-        rig.app:moontide("run", "--until-idle")
+        local host = rig.app:start "run"
+        finally(function() host:stop() end)
+        process.wait_until(function()
+          return (rig.app.db:value "SELECT state_json FROM SAGA_INSTANCES" or ""):find "4"
+        end, 60, "the last event")
+        host:signal "TERM"
+        assert.matches("crash", host:wait(60).err)
         rig:open()
-        print(require "pl.pretty".write{rig:undelivered(), seen()})
-        rig.host:advance "1m"
-        rig:run()
         assert.same({ { A = "1 2 3 4" }, {} }, { seen(), rig:waiting() })
       end)
     end
