@@ -26,7 +26,7 @@ local function add(d, tag, members)
   elseif type(members) == "table" and next(members) == nil then
     fail(d, "tags.%s names no member of the payload", tag)
   end
-  members = take.list(d, "tags." .. tag, type(members) == "string" and { members } or members)
+  members = take.list(d, "tags." .. tag, type(members) == "string" and { members } or members) or {}
   table.sort(members)
   d.tags[tag] = members
 end
