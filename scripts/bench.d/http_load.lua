@@ -14,8 +14,10 @@ function loads.append()
 end
 
 function loads.command()
-  return "POST", ("/v1/commands/bank.account/A-%d/%s"):format(account(), sent % 10000 < 1000 and "open" or "deposit"),
-    { ["Content-Type"] = "application/json", ["Idempotency-Key"] = "key-" .. sent }, '{"iban":"DE01","amount":100}'
+  local opens = sent % 10000 < 1000
+  return "POST", ("/v1/commands/bank.account/A-%d/%s"):format(account(), opens and "open" or "deposit"),
+    { ["Content-Type"] = "application/json", ["Idempotency-Key"] = "key-" .. sent },
+    opens and '{"iban":"DE01"}' or '{"amount":100}'
 end
 
 function loads.decision()
