@@ -75,7 +75,8 @@ enum status event_tags_lock_new(struct append_call *call, struct diag *diag)
 {
     struct event_store *store = call->store;
 
-    if (store->tags == TAGS_NONE || !event_tags_by_trigger(call->db))
+    if (store->tags == TAGS_NONE || call->options->tags_locked ||
+        !event_tags_by_trigger(call->db))
         return STATUS_OK;
     if (store->tags == TAGS_UNKNOWN) {
         bool has;

@@ -306,6 +306,7 @@ static enum status append(struct dispatch **all, size_t count,
         .ids = a->options.ids,
         .now_us = all[0]->now_us,
         .payload_limit = a->options.payload_limit,
+        .tags_locked = aggregate_tags_are_locked(all, count),
     };
     struct append_event *events = NULL;
     struct append_result *results;

@@ -40,6 +40,7 @@ struct dispatch {
     struct snapshot snapshot; /* to be written, if `found` */
     bool outdated; /* loaded from a snapshot written by different code */
     struct tag_selection *selection; /* only for a decision */
+    bool needs_locks; /* a new event has a tag that the query lacks */
     struct handler_decision decision;
     struct aggregate_outcome *outcome;
     struct failure *failure;
@@ -97,6 +98,10 @@ enum status aggregate_tags_load(struct dispatch *d,
 /** Gives a decision's new event its default stream, and notes its tags. */
 enum status aggregate_tags_place(struct dispatch *d, struct append_event *event,
                                  const struct message *message) MUST_CHECK;
+
+/** Whether preloaded decisions have already locked every tag of their events.
+ */
+bool aggregate_tags_are_locked(struct dispatch **all, size_t count);
 
 /** Call it after the append; see event_tags_decided. */
 enum status aggregate_tags_decided(struct dispatch **all, size_t count,

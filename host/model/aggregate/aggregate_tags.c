@@ -141,6 +141,24 @@ enum status aggregate_tags_load(struct dispatch *d, struct diag *diag)
     return status;
 }
 
+static bool is_queried(const struct tag_query *query, const struct tag *tag)
+{
+    for (size_t i = 0; i < query->count; i++)
+        if (tag_is_in(tag, query->items[i].tags, query->items[i].ntags))
+            return true;
+    return false;
+}
+
+/* The trigger may still need its lock for pending events. The append can then
+ * conflict, and is repeated without a preload. */
+bool aggregate_tags_are_locked(struct dispatch **all, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        if (all[i]->command->selection == NULL || all[i]->needs_locks)
+            return false;
+    return true;
+}
+
 enum status aggregate_tags_place(struct dispatch *d, struct append_event *event,
                                  const struct message *message)
 {
@@ -162,6 +180,7 @@ enum status aggregate_tags_place(struct dispatch *d, struct append_event *event,
         a->new_tags = arena_grow(&a->arena, a->new_tags, a->nnew_tags,
                                  sizeof(*tags));
         a->new_tags[a->nnew_tags++] = tags[i];
+        d->needs_locks |= !is_queried(&d->selection->query, &tags[i]);
     }
     return status;
 }
