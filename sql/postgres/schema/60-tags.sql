@@ -69,6 +69,7 @@ BEGIN
 
     -- Strings, booleans and plain integers are hashed here. Any other value,
     -- and JSON that the server cannot take apart, is left to the scripts.
+    -- OFFSET 0 keeps the planner from parsing a document once per use.
     SELECT array_agg(t.tag ORDER BY t.tag), array_agg(t.place ORDER BY t.tag)
       INTO tags, places
       FROM (SELECT DISTINCT positions[e.n] AS place,
@@ -83,7 +84,7 @@ BEGIN
              CROSS JOIN LATERAL (
                    SELECT CASE WHEN strpos(e.payload::text, chr(92) || 'u0000') = 0
                           THEN r.paths::json -> coalesce(e.revision, 0)::text END
-                   ) AS p (members)
+                   OFFSET 0) AS p (members)
              CROSS JOIN LATERAL (
                    SELECT '{}'::json
                     WHERE json_typeof(p.members) IS DISTINCT FROM 'array'
@@ -92,10 +93,11 @@ BEGIN
                      FROM json_array_elements_text(
                               CASE WHEN json_typeof(p.members) = 'array'
                               THEN p.members END) AS m (name),
+                          LATERAL (SELECT e.payload -> m.name OFFSET 0)
+                              AS f (value),
                           json_array_elements(
-                              CASE WHEN json_typeof(e.payload -> m.name) = 'array'
-                              THEN e.payload -> m.name
-                              ELSE json_build_array(e.payload -> m.name)
+                              CASE WHEN json_typeof(f.value) = 'array'
+                              THEN f.value ELSE json_build_array(f.value)
                               END) AS i (value)
                     WHERE json_typeof(i.value) <> 'null') AS v (value)) AS t;
     IF tags IS NULL THEN
