@@ -176,7 +176,8 @@ enum status op_tags_page(const struct op_event_reader *reader,
     arena_reset(&page->arena);
     page->count = 0;
     page->through = range->upto;
-    if (count == range->limit && messages[count - 1].position < range->upto)
+    if (count > 0 && count == range->limit &&
+        messages[count - 1].position < range->upto)
         page->through = messages[count - 1].position;
     for (size_t i = 0; i < count && messages[i].position <= range->upto; i++)
         if (op_events_match(&reader->filter, &messages[i]))

@@ -51,7 +51,7 @@ dialect.each(function(database)
       rig:run()
       assert.emitted(rig.host, "Granted", { payload = { why = "listener" }, count = 1 })
       assert.emitted(rig.host, "Denied", { payload = { why = "taken" }, count = 1 })
-      assert.error_matches(function() rig.host:command("register", "-", "decide") end, "no aggregate is called")
+      assert.error_matches(function() rig.host:command("register", "-", "decide") end, "is a decision, not an")
       assert.error_matches(function() decide("registr") end, "no decision is called 'registr'; did you mean 'register'")
     end)
 

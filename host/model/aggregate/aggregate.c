@@ -49,12 +49,17 @@ enum status aggregate_find_for(const struct declaration *declarations,
     char wanted[256];
     const char *near;
 
-    for (size_t i = 0; i < count; i++)
-        if (declarations[i].by_tags == command->by_tags &&
-            text_equal(text_of(declarations[i].name), command->aggregate)) {
-            *declaration = &declarations[i];
-            return STATUS_OK;
-        }
+    for (const struct declaration *d = declarations; d < declarations + count;
+         d++) {
+        if (!text_equal(text_of(d->name), command->aggregate))
+            continue;
+        if (d->by_tags != command->by_tags)
+            return diag_set(diag, STATUS_USAGE, "'%s' is %s", d->name,
+                            d->by_tags ? "a decision, not an aggregate"
+                                       : "an aggregate, not a decision");
+        *declaration = d;
+        return STATUS_OK;
+    }
     names = mem_alloc((count + 1) * sizeof(*names));
     for (size_t i = 0; i < count; i++)
         if (declarations[i].by_tags == command->by_tags)
