@@ -178,7 +178,8 @@ static void every_wrong_member_is_named(void **state)
     expect_refused(ON ", source = 'read-model:orders'",
                    "projection \"p\": on: the topic \"read-model:orders\" has "
                    "no messages of type \"a.B\"; they are "
-                   "\"read-model.Changed\" and \"read-model.Deleted\"");
+                   "\"read-model.Changed\", \"read-model.Deleted\" and "
+                   "\"read-model.Retracted\"");
     expect_refused(ON ", source = 'event-captured'",
                    "projection \"p\": source is \"event-captured\" (did you "
                    "mean \"event-capture\"?); it must be a topic: "
@@ -192,7 +193,8 @@ static void every_wrong_member_is_named(void **state)
         "function() end }",
         "projection \"p\": on: the topic \"read-model:p\" has no messages of "
         "type \"read-model.Chnaged\" (did you mean \"read-model.Changed\"?); "
-        "they are \"read-model.Changed\" and \"read-model.Deleted\"");
+        "they are \"read-model.Changed\", \"read-model.Deleted\" and "
+        "\"read-model.Retracted\"");
     expect_refused("source = 'read-model:p', on = { ['read-model.Changed'] = "
                    "function() end }",
                    "projection \"p\": reads its own read models: a change "
