@@ -253,8 +253,11 @@ static enum status update_tags(struct run *r, struct diag *diag)
     bool done = !tagging_is_used(r->app->script);
     enum status status = STATUS_OK;
 
-    while (status == STATUS_OK && !done)
-        status = tag_index_update(&index, 0, &done, diag);
+    while (status == STATUS_OK && !done) {
+        status = tagging_update(&index, CLOCK_SECOND, &done, diag);
+        if (status == STATUS_OK && r->order->stop != NULL && *r->order->stop)
+            status = diag_set(diag, STATUS_STOPPED, "interrupted");
+    }
     return status;
 }
 
@@ -305,7 +308,7 @@ enum status erasure_run(struct application *app,
     if (status == STATUS_OK)
         status = erasure_rights_check(app, diag);
     if (status == STATUS_OK)
-        status = tagging_prepare(app, app->script, diag);
+        status = tagging_add(app, app->script, diag);
     if (status == STATUS_OK)
         status = application_clock(app, &r.now, diag);
     if (status == STATUS_OK)

@@ -5,7 +5,8 @@ import { h, refreshScreen } from "./dom.js";
 import { count } from "./format.js";
 import { notice, panel, table } from "./widgets.js";
 
-const ROUTE = "subjects/forget";
+/** @param {Api.Args} args */
+const request = async (args) => /** @type {Api.Erasure} */ (/** @type {unknown} */ (await post("subjects/forget", args)));
 
 /** @param {string} title @param {Api.ErasureEntry[]} entries */
 const section = (title, entries) => entries.length > 0 && panel(title, table(entries, (e) => JSON.stringify(e), {
@@ -30,7 +31,7 @@ async function forget() {
   const subject = await prompt("Preview erasure", h("p", {}, "The preview changes nothing."), "Subject", false);
   if (!subject) return;
   try {
-    const preview = /** @type {Api.Erasure} */ (await post(ROUTE, { subject, dry_run: true }));
+    const preview = await request({ subject, dry_run: true });
     if (preview.refused) {
       await inform("The subject cannot be erased now", describe(preview));
       return;
@@ -38,7 +39,7 @@ async function forget() {
     const repeated = await prompt("Erase", [describe(preview), notice("warn", "This cannot be undone.")],
       "Type the subject again", true);
     if (!repeated) return;
-    const report = /** @type {Api.Erasure} */ (await post(ROUTE, { subject, confirm: repeated }));
+    const report = await request({ subject, confirm: repeated });
     refreshScreen();
     await inform(report.complete ? "The subject is forgotten" : "Copies remain", describe(report));
   } catch (error) {
