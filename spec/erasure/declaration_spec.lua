@@ -24,7 +24,7 @@ describe("the option personal", function()
       'moontide.by_first "name"', "Other" },
   }
 
-  it("is refused with its location if an erasure could not work", function()
+  it("is refused with its location if an erasure could not work #slow", function()
     local app = application.new { config = 'database = "sqlite:unused.db"' }
     finally(function() app:close() end)
     for _, case in ipairs(cases) do

@@ -100,7 +100,7 @@ dialect.each(function(database)
     assert.same({ { phone = "", tries = 2 } }, host:call("jobs.events", { type = "Called" }).events[1].payload.numbers)
   end)
 
-  it("rewrites tombstones, undelivered messages, snapshots and rejections", function()
+  it("rewrites tombstones, undelivered messages, snapshots and rejections #slow", function()
     local host = start(CHAIN .. [[
       add(moontide.projection "picky" { on_error = "dead_letter", on = { Named = function(state, event)
         assert(event.payload.name ~= "Ann Two", event.payload.name:upper())
@@ -133,7 +133,7 @@ dialect.each(function(database)
     assert.same({}, host:dead_letters())
   end)
 
-  it("refuses, and changes nothing, if a projection cannot rebuild a key", function()
+  it("refuses, and changes nothing, if a projection cannot rebuild a key #slow", function()
     local host = start [[
       add(moontide.projection "by-name" { key = function(event) return event.payload.name:lower() end,
         on = { Named = function() end } })
@@ -246,6 +246,14 @@ dialect.each(function(database)
     rig:run()
     name(rig, "C-1", "Ann")
     assert.same({ "read-models strict -" }, summary(host:forget("C-1", { dry_run = true }).obstacles))
+  end)
+
+  it("still refuses a changed event that was not erased, also without the optional table #slow", function()
+    start()
+    rig.app:append { { id = "e-1", payload = "1" } }
+    assert.matches("with a different payload", rig.app:refuses({ { id = "e-1", payload = "2" } }, 3))
+    rig.app.db:execute "DROP TABLE MOONTIDE_ERASED_EVENTS"
+    assert.matches("with a different payload", rig.app:refuses({ { id = "e-1", payload = "2" } }, 3))
   end)
 
   it("treats later events as new data #slow", function()

@@ -24,7 +24,7 @@ describe("moontide forget", function()
   local app
   after_each(function() app:close() end)
 
-  it("exports its requests, and applies them to a restored database", function()
+  it("exports its requests, and applies them to a restored database #slow", function()
     app = new_app(dialect.sqlite())
     app:append { named("C-1", "Ann"), named("C-2", "Bob") }
     app:ok("run", "--until-idle")
@@ -45,7 +45,7 @@ describe("moontide forget", function()
       { events[1].payload.name, events[2].payload.name, events[3].payload.name })
   end)
 
-  it("needs the tag if subjects have several", function()
+  it("needs the tag if subjects have several #slow", function()
     app = new_app(dialect.sqlite(),
       'add(moontide.event_type "Hired" { personal = { subject = "clerk", erase = { a = 0 } } })')
     app:append { named("7", "Ann") }
@@ -108,18 +108,27 @@ dialect.only("postgres", function(database)
   local app
   after_each(function() app:close() end)
 
+  -- Projections wait only briefly for locks, so they are not counted.
   local function waiting()
     return tonumber(app.db:value [[SELECT count(*) FROM pg_stat_activity
-      WHERE datname = current_database() AND wait_event_type = 'Lock']])
+      WHERE datname = current_database() AND wait_event_type = 'Lock' AND now() - query_start > '1s']])
   end
 
   it("fences a batch that has read the old event #slow", function()
-    app = new_app(database, nil, 'workers = 0, lease = { duration = "5m" }')
+    app = new_app(database, [[add(moontide.listener "copier" { start = "beginning",
+      on = { Named = function(event, ctx) ctx:emit("Copied", event.payload) end } })]],
+      'workers = 0, lease = { duration = "5m" }')
     app:append { named("C-2", "Bob") }
     local host = app:start "run"
-    process.wait_until(function() return app:moontide("read", "people", "C-2").code == 0 end, 30, "the host runs")
+    process.wait_until(function() return app:count "EVENT_CAPTURE_RECORDS" == 1 end, 30, "the host runs")
     local held = app.db:hold "BEGIN; LOCK TABLE AGGREGATE_SNAPSHOTS;"
-    host:signal_all "STOP"
+    -- A host that was stopped inside a transaction would block the erasure.
+    process.wait_until(function()
+      host:signal_all "CONT"
+      host:signal_all "STOP"
+      return app.db:value [[SELECT count(*) FROM pg_stat_activity
+        WHERE datname = current_database() AND application_name LIKE 'moontide%' AND state <> 'idle']] == "0"
+    end, 30, "the host is stopped while it is idle")
     app:append { named("C-1", "Ann Lee") }
     local forget = app:start("forget", "C-1")
     process.wait_until(function() return waiting() > 0 end, 30, "the erasure waits")
@@ -127,8 +136,8 @@ dialect.only("postgres", function(database)
     process.wait_until(function() return held.blocks() and waiting() > 1 end, 30, "the host waits for the erasure")
     held.release()
     assert.equal(0, forget:wait(60).code)
-    process.wait_until(function() return app:count "people" == 2 end, 30, "the event is applied")
-    assert.equal(0, count_marked(app, "people", "state"))
+    process.wait_until(function() return app:count "EVENT_CAPTURE_RECORDS" == 2 end, 30, "the event is applied")
+    assert.equal(0, count_marked(app, "EVENT_CAPTURE_RECORDS", "payload"))
   end)
 
   it("checks its privileges before it records a request #slow", function()
