@@ -17,8 +17,8 @@ static bool reads(const struct declaration *d, const struct message *message)
 {
     bool listed = d->naggregates == 0 || message->aggregate_type.data == NULL;
 
-    for (size_t i = 0; i < d->naggregates; i++)
-        listed |= text_equal(d->aggregates[i], message->aggregate_type);
+    for (size_t i = 0; !listed && i < d->naggregates; i++)
+        listed = text_equal(d->aggregates[i], message->aggregate_type);
     return listed && declaration_reads(d, message->type);
 }
 
