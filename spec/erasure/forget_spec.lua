@@ -206,7 +206,8 @@ dialect.each(function(database)
     name(rig, "C-1", "Ann Lée")
     host:deliver("replies", { id = "m-1", type = "Reply", body = '{"name":"Ann L\\u00e9e"}' })
     rig.app.db:execute [[INSERT INTO MOONTIDE_JOB_REQUESTS (id, requested_at, event_type, payload)
-      VALUES ('00000000-0000-7000-8000-000000000003', '2025-01-01T00:00:00.000000', 'Call', '["Ann Lée"]')]]
+      VALUES ('00000000-0000-7000-8000-000000000003', (SELECT max(occurred_at) FROM EVENT_STORE),
+        'Call', '["Ann Lée"]')]]
     rig:run()
     host:rebuild("people", { side_by_side = true })
     assert.error_matches(function() host:forget "C-1" end, "side%-by%-side rebuild is running")

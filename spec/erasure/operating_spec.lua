@@ -89,7 +89,8 @@ dialect.servers(function(database)
         return moontide.event("Named", { customer = "C-1", name = state.name }) end } })]])
     app:append { named("C-1", "Ann Lee") }
     app:ok("run", "--until-idle")
-    local held = app.db:hold(("BEGIN; INSERT INTO COMMAND_RESULTS VALUES ('%s', '', '', '', '{}', now());"):format(id))
+    local held = app.db:hold(database.name == "mysql" and "BEGIN; SELECT * FROM EVENT_STORE_GLOBAL_POSITION FOR UPDATE;"
+      or ("BEGIN; INSERT INTO COMMAND_RESULTS VALUES ('%s', '', '', '', '{}', now());"):format(id))
     local command = app:start("command", "spec.thing", "C-1", "echo", "--id", id)
     process.wait_until(held.blocks, 30, "the command waits")
     local forget = app:start("forget", "C-1")
