@@ -53,7 +53,7 @@ function tagged.append_sql(database, stream, event_type, payload)
   if database.sql_dialect == "postgres" then
     return ("SELECT repeated FROM moontide_append(NULL::event_store, 'other', '%s', 'any', ARRAY['%s'], "
       .. "ARRAY['%s']::json[]);"):format(stream, event_type, payload)
-  elseif database.sql_dialect == "mysql" then
+  elseif database.sql_dialect ~= "sqlite" then
     return ([[CALL moontide_append('other', '%s', 'any', '[{"type": "%s", "payload": %s}]');]])
       :format(stream, event_type, payload)
   end
