@@ -57,7 +57,7 @@ enum status event_tags_lock(struct event_store *store, struct db *db,
                             const struct text *tags, size_t count,
                             struct diag *diag) MUST_CHECK;
 
-/** Records that decisions read these distinct, locked tags and appended up to
+/** Records that decisions read these distinct, locked tags, and saw or wrote
  * `position`. Appends with a lower position then fail and are repeated. */
 enum status event_tags_decided(struct event_store *store, struct db *db,
                                const struct text *tags, size_t count,

@@ -332,7 +332,7 @@ static enum status append(struct dispatch **all, size_t count,
         return count == 1 ? blame(all[0], status, bad, diag) : status;
     for (size_t i = 0; i < count; results += all[i++]->decision.count)
         take_results(all[i], &all[i]->decision, results);
-    return aggregate_tags_decided(all, count, diag);
+    return STATUS_OK;
 }
 
 /* Refuses a wrong expected sequence number, unless a concurrent retry of the
@@ -477,6 +477,8 @@ enum status aggregate_write(struct dispatch **dispatches, size_t count,
 {
     enum status status = append(dispatches, count, diag);
 
+    if (status == STATUS_OK)
+        status = aggregate_tags_decided(dispatches, count, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         status = aggregate_keep_snapshot(dispatches[i], diag);
     if (status == STATUS_OK)

@@ -197,10 +197,14 @@ enum status aggregate_tags_decided(struct dispatch **all, size_t count,
 
     for (size_t i = 0; i < count; i++) {
         const struct aggregate_outcome *outcome = all[i]->outcome;
+        struct tag_selection *s = all[i]->selection;
 
-        if (all[i]->selection == NULL || outcome->nevents == 0)
+        if (s == NULL || s->count + outcome->nevents == 0)
             continue;
-        selections[n++] = all[i]->selection;
+        selections[n++] = s;
+        /* A rejection, too, must have seen every event up to its last one. */
+        if (s->count > 0 && s->positions[s->count - 1] > last)
+            last = s->positions[s->count - 1];
         for (size_t k = 0; k < outcome->nevents; k++)
             if (outcome->events[k].position > last)
                 last = outcome->events[k].position;

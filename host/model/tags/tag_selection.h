@@ -35,7 +35,8 @@ enum status tag_selection_read(const struct tag_index *index,
                                struct message **messages, size_t *count,
                                struct diag *diag) MUST_CHECK;
 
-/** Call it after appending, with the last position of the decisions' events. */
+/** Call it after appending, with the last position that the decisions have read
+ * or written. */
 enum status tag_selections_decided(const struct tag_index *index,
                                    struct tag_selection **selections,
                                    size_t count, int64_t position,

@@ -27,8 +27,8 @@ CREATE TABLE IF NOT EXISTS ${tag_rules_table} (
     PRIMARY KEY (event_type, tag_name)
 );
 
--- Appends and decisions lock the rows of their tags. decided is the position
--- of the last event of a decision that read the tag.
+-- Appends and decisions lock the rows of their tags. decided is the last
+-- position that a decision on the tag has read or written.
 CREATE TABLE IF NOT EXISTS ${tag_heads_table} (
     tag     VARCHAR(255) COLLATE "C" NOT NULL PRIMARY KEY,
     decided BIGINT NOT NULL
