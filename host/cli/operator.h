@@ -54,10 +54,4 @@ void operator_print(struct cli *cli, const struct operate_result *result,
 
 void operator_print_notes(FILE *out, const struct op_notes *notes);
 
-/** Opens the application, runs a call from operator_begin, prints its result
- * and closes the application. */
-enum status operator_call(struct cli *cli, struct op_call *call,
-                          operator_print_fn print,
-                          struct diag *diag) MUST_CHECK;
-
 #endif
