@@ -70,12 +70,16 @@ static void print_message(struct cli *cli, const struct message *m)
                      TEXT_LITERAL("the stored copy is unreadable"));
         return;
     }
-    buffer_append_text(&line, m->aggregate_type);
-    buffer_append_char(&line, ' ');
-    buffer_append_text(&line, m->aggregate_id);
-    buffer_printf(&line, ", sequence %" PRId64, m->sequence);
     output_field_id(cli->out, OUTPUT_FIELD_WIDTH, "message", &m->id);
-    output_field(cli->out, OUTPUT_FIELD_WIDTH, "stream", buffer_text(&line));
+    buffer_append_text(&line, m->aggregate_type);
+    if (line.len > 0)
+        buffer_append_char(&line, ' ');
+    buffer_append_text(&line, m->aggregate_id);
+    if (m->sequence >= 0)
+        buffer_printf(&line, ", sequence %" PRId64, m->sequence);
+    if (line.len > 0)
+        output_field(cli->out, OUTPUT_FIELD_WIDTH, "stream",
+                     buffer_text(&line));
     output_field_time(cli->out, OUTPUT_FIELD_WIDTH, "occurred at",
                       m->occurred_at);
     output_field(cli->out, OUTPUT_FIELD_WIDTH, "payload", m->payload);
