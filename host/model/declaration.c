@@ -37,6 +37,14 @@ struct event_filter declaration_filter(const struct declaration *d)
     };
 }
 
+enum error_policy declaration_error_policy(const struct declaration *d,
+                                           enum error_policy wanted)
+{
+    if (d->retracts && declaration_is_projection(d) && wanted != ON_ERROR_HALT)
+        return ON_ERROR_DEAD_LETTER_KEY;
+    return wanted;
+}
+
 const char *declaration_kind_word(enum declaration_kind kind)
 {
     switch (kind) {

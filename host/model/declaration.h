@@ -204,6 +204,12 @@ size_t declaration_filter_count(const struct declaration *declaration);
  * everything that its key function and handlers need. */
 struct event_filter declaration_filter(const struct declaration *declaration);
 
+/** The policy that applies if `wanted` is chosen. A projection that retracts
+ * states must apply every message in order, so its failures block their key. */
+enum error_policy
+declaration_error_policy(const struct declaration *declaration,
+                         enum error_policy wanted);
+
 /** The kind's name in messages: "projection", "sql_projection", "listener" or
  * "saga". */
 const char *declaration_kind_word(enum declaration_kind kind);

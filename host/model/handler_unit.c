@@ -29,7 +29,10 @@ enum status handler_unit_on_error(const struct handler *handler,
         .partition = unit->partition,
         .attempt = unit->attempt,
     };
+    enum status status = handler->ops->on_error(handler->code, &call, failures,
+                                                failure, policy, refused);
 
-    return handler->ops->on_error(handler->code, &call, failures, failure,
-                                  policy, refused);
+    if (status == STATUS_OK)
+        *policy = declaration_error_policy(declaration, *policy);
+    return status;
 }

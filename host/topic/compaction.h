@@ -96,6 +96,11 @@ enum status compaction_hold_take(struct db *db, const struct names *names,
                                  const char *consumer_id, const char *source,
                                  struct diag *diag) MUST_CHECK;
 
+/** Whether the consumer has taken a hold since it was subscribed. */
+enum status compaction_hold_exists(struct db *db, const struct catalog *catalog,
+                                   const char *consumer_id, bool *exists,
+                                   struct diag *diag) MUST_CHECK;
+
 /** Finds the holding consumer that needs the oldest messages of `source`.
  * Compaction may advance to holder->position. Call compaction_holder_free
  * afterwards. */

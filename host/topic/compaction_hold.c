@@ -3,6 +3,9 @@
 
 #include "sql_statements.h"
 
+/* The prefix of the row that marks a holding consumer. */
+#define READER "reader:"
+
 static enum status take_holder(void *arg, struct db_rows *row,
                                struct diag *diag)
 {
@@ -60,11 +63,28 @@ enum status compaction_hold_take(struct db *db, const struct names *names,
     struct buffer marker = BUFFER_EMPTY;
     enum status status;
 
-    buffer_printf(&marker, "reader:%s", consumer_id);
+    buffer_printf(&marker, READER "%s", consumer_id);
     rows[2] = db_string(marker.data);
     status = db_queue_bulk(db, DB_UPSERT, &table, rows, 2, -1, diag);
     if (status == STATUS_OK)
         status = db_flush(db, NULL, diag);
+    buffer_free(&marker);
+    return status;
+}
+
+enum status compaction_hold_exists(struct db *db, const struct catalog *catalog,
+                                   const char *consumer_id, bool *exists,
+                                   struct diag *diag)
+{
+    struct buffer marker = BUFFER_EMPTY;
+    struct db_value param;
+    int64_t unused;
+    enum status status;
+
+    buffer_printf(&marker, READER "%s", consumer_id);
+    param = db_string(marker.data);
+    status = db_query_int64(db, catalog_sql(catalog, SQL_COMPACTION_POSITION),
+                            &param, 1, &unused, exists, diag);
     buffer_free(&marker);
     return status;
 }

@@ -100,6 +100,11 @@ local function take_on_error(d, on_error)
   if on_error == nil or type(on_error) == "function" then
     return on_error
   end
+  if d.retracts and (d.kind == "projection" or d.kind == "sql_projection")
+    and (on_error == "skip" or on_error == "dead_letter") then
+    fail(d, 'on_error is "%s", but a projection that handles read-model.Retracted must apply every message in order; '
+      .. 'use "dead_letter_key" or "halt"', on_error)
+  end
   for _, word in ipairs(ON_ERROR) do
     if on_error == word then return on_error end
   end

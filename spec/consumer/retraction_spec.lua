@@ -121,6 +121,57 @@ dialect.each(function(database)
       compact_to(2)
     end)
 
+    local function fail_on_second_state(on_error, options)
+      start((workload "sign > 0 and event.payload.n == 2":gsub('on_error = "dead_letter_key",', on_error)), options)
+      set("other", "x", 100)
+      for n = 1, 3 do set("1", "x", n) end
+      rig:run()
+      assert.same({ x = 101 }, rig:totals "workload")
+    end
+
+    local function assert_repaired()
+      rig:script(workload())
+      rig:reopen()
+      rig.host:retry { consumer = "workload", all = true }
+      rig:run()
+      assert.same({ x = 103 }, rig:totals "workload")
+    end
+
+    it("refuses to delete a projection's dead letter, also without its script" .. slow, function()
+      fail_on_second_state 'on_error = "dead_letter_key",'
+      assert.error_matches(function() rig.host:delete { all = true } end, "would leave its read models wrong")
+      assert.not_matches("sequence", rig.app:ok("dead-letters", "show", tostring(rig:undelivered()[1].position)))
+      rig:script(SOURCE .. "return tickets")
+      rig:reopen()
+      assert.error_matches(function() rig.host:delete { all = true } end, "would leave its read models wrong")
+      assert_repaired()
+    end)
+
+    it("refuses to resume a projection past a message #slow", function()
+      fail_on_second_state 'on_error = "halt",'
+      assert.error_matches(function() rig.host:resume("workload", { past = true }) end, "read models wrong")
+      assert_repaired()
+    end)
+
+    it("deletes a dead letter once the projection no longer retracts #slow", function()
+      fail_on_second_state 'on_error = "dead_letter_key",'
+      rig:script((workload():gsub(', %["read%-model.Retracted"%] = add%(%-1%)', "")))
+      rig.app:ok("dead-letters", "delete", tostring(rig:undelivered()[1].position))
+      assert.equal(1, #rig:undelivered())
+    end)
+
+    for _, policy in ipairs { "skip", "dead_letter" } do
+      it("blocks the key if the configuration says " .. policy .. " #slow", function()
+        fail_on_second_state("", { on_error = policy })
+        assert_repaired()
+      end)
+
+      it("blocks the key if on_error returns " .. policy .. " #slow", function()
+        fail_on_second_state(("on_error = function() return %q end,"):format(policy))
+        assert_repaired()
+      end)
+    end
+
     it("tells listeners and sagas whether the read model leaves the key" .. slow, function()
       start(SOURCE .. [[
         local function agent(event) return event.type == "read-model.Changed" and event.payload.agent or nil end
@@ -235,6 +286,17 @@ describe("read-model.Retracted in the testing kit", function()
     local keeps_empty = load((workload():gsub("state.count == 0", "false")))
     assert.error_matches(function() testing.prove(keeps_empty, events, { shuffles = 0 }) end,
       'key "x" is there in order and missing after compaction and a rebuild', 1, true)
+  end)
+
+  it("is refused for a projection that skips or reorders failed messages", function()
+    for _, kind in ipairs { "projection", "sql_projection" } do
+      for _, policy in ipairs { "skip", "dead_letter" } do
+        assert.error_matches(function()
+          moontide[kind] "totals" { source = "read-model:tickets", on_error = policy,
+            on = { ["read-model.Retracted"] = function() end } }
+        end, "must apply every message in order")
+      end
+    end
   end)
 
   it("is refused for a route", function()

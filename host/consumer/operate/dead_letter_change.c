@@ -2,6 +2,10 @@
 
 #include "consumer/store/skipped.h"
 #include "sql_statements.h"
+#include "topic/compaction.h"
+#include "topic/read_model_topic.h"
+
+#include <string.h>
 
 /* Runs one statement for all rows of the dead letters. */
 static enum status change_rows(struct db *db, const struct db_sql *sql,
@@ -87,6 +91,44 @@ static enum status delete_positions(const struct operate_env *env,
     return status;
 }
 
+/* Whether the scripts declare the projection without retractions. Its hold on
+ * compaction may remain from an earlier declaration. */
+static bool is_declared_plain(const struct operate_env *env,
+                              const struct letter *letter)
+{
+    for (size_t i = 0; env->declared != NULL && env->declared[i] != NULL; i++)
+        if (strcmp(env->types[i], letter->consumer_type) == 0 &&
+            strcmp(env->declared[i], letter->consumer) == 0)
+            return !env->retracts[i];
+    return false;
+}
+
+/* After a skip, a projection would retract a state that it never added, and
+ * keep the state before that one forever. */
+static enum status check_skippable(const struct operate_env *env,
+                                   const struct letter *letter,
+                                   struct diag *diag)
+{
+    bool retracts = false;
+    enum status status;
+
+    if (strcmp(letter->consumer_type, CONSUMER_TYPE_PROJECTION) != 0 ||
+        read_model_topic_projection(letter->source) == NULL ||
+        is_declared_plain(env, letter))
+        return STATUS_OK;
+    status = compaction_hold_exists(env->db, env->catalog, letter->consumer_id,
+                                    &retracts, diag);
+    if (status != STATUS_OK || !retracts)
+        return status;
+    return diag_set(diag, STATUS_REFUSED,
+                    "projection '%s' handles " READ_MODEL_RETRACTED
+                    ", so skipping a message would leave its read models "
+                    "wrong; make its handlers accept or ignore the state, then "
+                    "run `moontide dead-letters retry --consumer %s` or, if it "
+                    "is halted, `moontide resume %s`",
+                    letter->consumer, letter->consumer, letter->consumer);
+}
+
 enum status dead_letters_skip(const struct operate_env *env,
                               const struct letters *letters, bool every_key,
                               struct arena *arena, int64_t *deleted,
@@ -97,7 +139,9 @@ enum status dead_letters_skip(const struct operate_env *env,
     *deleted = 0;
     if (letters->count == 0)
         return STATUS_OK;
-    status = record_skips(env, letters, every_key, arena, diag);
+    status = check_skippable(env, letters->items, diag);
+    if (status == STATUS_OK)
+        status = record_skips(env, letters, every_key, arena, diag);
     if (status == STATUS_OK)
         status = change_rows(env->db,
                              catalog_sql(env->catalog, SQL_UNDELIVERED_DELETE),

@@ -152,6 +152,8 @@ static void take_policy(const struct declare_build *b)
     }
     if (lua_isstring(b->L, -1))
         error_policy_parse(text_of(lua_tostring(b->L, -1)), &policy->on_error);
+    policy->on_error = declaration_error_policy(b->declaration,
+                                                policy->on_error);
     lua_pop(b->L, 1);
 }
 
