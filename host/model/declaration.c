@@ -7,7 +7,7 @@
 
 bool declaration_reads(const struct declaration *declaration, struct text type)
 {
-    const bool must_name = text_equal(type, TEXT_LITERAL(MESSAGE_FORGOTTEN));
+    const bool must_name = declaration_must_name(declaration, type);
 
     for (size_t i = 0; i < declaration->nstored; i++)
         if (text_equal(declaration->stored[i], type) ||

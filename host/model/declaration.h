@@ -11,6 +11,7 @@
 #include "consumer/store/policy.h"
 #include "db/shape.h"
 #include "schema/query_table.h"
+#include "topic/message.h"
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -126,6 +127,7 @@ struct declaration {
     bool own_key;            /* a key function replaces the message's key */
     const char *first_field; /* the member of moontide.by_first, or NULL */
     bool retracts;           /* handles READ_MODEL_RETRACTED */
+    bool beside_personal;    /* some event type declares personal members */
     /* Failure policy; the configuration supplies the settings that the
      * declaration omits. */
     struct failure_policy policy;
@@ -203,6 +205,15 @@ size_t declaration_filter_count(const struct declaration *declaration);
 /** The filter that reads the declaration's messages from its `source`, with
  * everything that its key function and handlers need. */
 struct event_filter declaration_filter(const struct declaration *declaration);
+
+/** Whether a handler for "*" must not receive this type. An application
+ * without personal members may have its own type of that name. */
+static inline bool declaration_must_name(const struct declaration *d,
+                                         struct text type)
+{
+    return d->beside_personal &&
+           text_equal(type, TEXT_LITERAL(MESSAGE_FORGOTTEN));
+}
 
 /** The policy that applies if `wanted` is chosen. A projection that retracts
  * states must apply every message in order, so its failures block their key. */

@@ -151,7 +151,11 @@ end
 ---@param event_types table[]
 ---@param aggregates table[]
 function personal.check_all(consumers, event_types, aggregates)
+  local is_used = false
+  for _, event_type in ipairs(event_types) do is_used = is_used or event_type.personal ~= nil end
+  if not is_used then return end
   for _, d in ipairs(consumers) do
+    d.beside_personal = true
     local reads_events = take.contains(d.sources, "event-store") or take.contains(d.sources, "event-capture")
     for _, event_type in ipairs(event_types) do
       if reads_events and event_type.personal and not event_type.typed then check_key(d, event_type, aggregates) end

@@ -1,3 +1,4 @@
+local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local erasure = require "spec.support.erasure"
 local moontide = require "moontide"
@@ -285,4 +286,15 @@ dialect.each(function(database)
     assert.equal(1, rig.app:count "welcomes")
     assert.equal(moontide.json.decode(rig:value "SELECT payload AS value FROM things").name, "(erased)")
   end)
+end)
+
+it("leaves the type subject.Forgotten to an application without personal members", function()
+  local app = application.new { database = dialect.sqlite(), handlers = { ["cards.lua"] = [[
+    return require("moontide").projection "cards" {
+      on = { ["*"] = function(state, event) state.type = event.type end } }
+  ]] } }
+  finally(function() app:close() end)
+  app:append { { type = "subject.Forgotten" } }
+  app:ok("run", "--until-idle")
+  assert.equal('{"type":"subject.Forgotten"}', app.db:value "SELECT state FROM cards")
 end)

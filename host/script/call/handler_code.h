@@ -94,7 +94,7 @@ static inline int64_t handler_code_find(const struct handler_code *code,
     const struct map *types = &code->types[d->index];
     int64_t at = map_get(types, type);
 
-    if (at != MAP_ABSENT || text_equal(type, TEXT_LITERAL(MESSAGE_FORGOTTEN)))
+    if (at != MAP_ABSENT || declaration_must_name(d, type))
         return at;
     return map_get(types, DECLARATION_ANY_TYPE);
 }

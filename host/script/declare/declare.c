@@ -213,6 +213,7 @@ static void take_common(struct declare_build *b, size_t index)
     d->source = declare_text(b, "source").data;
     d->types = declare_texts(b, "types", &d->ntypes);
     d->retracts = declare_boolean(b, b->at, "retracts");
+    d->beside_personal = declare_boolean(b, b->at, "beside_personal");
     declare_stored_types(b);
     take_handlers(b);
     b->code->initial = declare_function(b, "initial");
