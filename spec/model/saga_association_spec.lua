@@ -178,6 +178,20 @@ dialect.each(function(database)
       assert.same({ A = "1 2" }, seen())
     end)
 
+    it("stalls a renamed saga until its associations have the new name #slow", function()
+      start { unknown = "ignore" }
+      give { { order = "A", take = "S" } }
+      rig:query "UPDATE CONSUMERS SET consumer_name = 'sale' WHERE consumer_name = 'order'"
+      rig:query "UPDATE SAGA_INSTANCES SET saga_type = 'sale'"
+      rig:script((script { unknown = "ignore" }:gsub('saga "order"', 'saga "sale"')))
+      rig:reopen()
+      assert.error_matches(function() give { { shipment = "S" } } end, "still have the former saga name 'order'")
+      rig:query "UPDATE MOONTIDE_SAGA_ASSOCIATIONS SET saga_type = 'sale'"
+      rig:reopen()
+      rig:run()
+      assert.same({ A = "1 2" }, seen())
+    end)
+
     it("needs its table only when it is turned on, and takes values for running sagas by SQL #slow", function()
       rig, sent = kit.start(database, (script {}:gsub("  associations = .-\n", ""))), 0
       rig:query "DROP TABLE MOONTIDE_SAGA_ASSOCIATIONS"

@@ -7,7 +7,14 @@ static enum status refuse_row(void *arg, struct db_rows *row, struct diag *diag)
 {
     const struct declaration *d = arg;
     struct text name = db_get_text(row, 0), saga_id = db_get_text(row, 1);
+    struct text saga_type = db_get_text(row, 2);
 
+    if (!text_equal(saga_type, text_of(d->name)))
+        return diag_set(diag, STATUS_REFUSED,
+                        "the associations of sagas such as '%.*s' still have "
+                        "the former saga name '%.*s'; set their saga_type to "
+                        "'%s' in the table of saga associations",
+                        TEXT_ARGS(saga_id), TEXT_ARGS(saga_type), d->name);
     return diag_set(diag, STATUS_REFUSED,
                     "%s:%d: active sagas such as '%.*s' use the association "
                     "'%.*s', which is no longer declared; keep it, or give its "

@@ -21,7 +21,8 @@ struct saga_association_list {
 };
 
 /** REFUSED if a saga with associations lacks a name that its active instances
- * use, because their events would no longer find them. */
+ * use, or was renamed without its associations. Events would then no longer
+ * find their sagas. */
 enum status saga_association_store_check(struct db *db,
                                          const struct catalog *catalog,
                                          const struct declaration *declaration,
