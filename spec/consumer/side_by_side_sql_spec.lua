@@ -147,7 +147,7 @@ dialect.each(function(database)
       for sql, reason in pairs {
         ["UPDATE units SET one = 2"] = "could write units",
         ["DELETE FROM main.entries"] = "names main.entries",
-        ["SELECT * FROM every"] = "uses the view every",
+        ["SELECT * FROM every"] = "uses the view or sequence every",
       } do
         write { options = AUTO .. 'on_error = "skip",', more = ("pcall(ctx.query, ctx, %q)"):format(sql) }
         rig.app:ok("rebuild", "sums", "--side-by-side", "--restart")
@@ -176,7 +176,33 @@ dialect.each(function(database)
       assert.same({ 0, BEFORE }, { rig:value "SELECT count(*) AS value FROM MOONTIDE_REBUILDS", totals() })
     end)
 
+    if database.name ~= "mysql" then
+      it("halts on SQL that reads the counter of a live table #slow", function()
+        for _, sql in ipairs(database.name == "sqlite" and { "SELECT seq FROM sqlite_sequence" }
+          or { "SELECT last_value FROM entries_id_seq", "SELECT currval(pg_get_serial_sequence('entries', 'id'))" }) do
+          write { options = AUTO, more = ("ctx:query(%q)"):format(sql) }
+          rig.app:ok("rebuild", "sums", "--side-by-side", "--restart")
+          rig:reload()
+          rig:run()
+          assert.matches("^shadow: .*could reach live data", rig:undelivered "sums@shadow"[1].reason)
+          assert.same(BEFORE, totals())
+        end
+      end)
+    end
+
     if database.name == "postgres" then
+      it("uses the row type and the generated constraint names of the new tables #slow", function()
+        write { options = AUTO, more = [[ctx:execute([=[INSERT INTO sums
+          SELECT * FROM jsonb_populate_record(NULL::sums, '{"name": "Z", "sums": 1, "note": 7}')
+          ON CONFLICT ON CONSTRAINT sums_pkey DO NOTHING]=])]] }
+        rig:reload()
+        rig:run()
+        assert.same({ AFTER, 7 }, { totals(), rig:value "SELECT note AS value FROM sums WHERE name = 'Z'" })
+        put("C", 1)
+        rig:run()
+        assert.same({ A = 40, B = 20, C = 10 }, totals())
+      end)
+
       it("copies grants, and gives sequences and constraints their names #slow", function()
         execute "GRANT SELECT ON sums TO PUBLIC; GRANT USAGE ON entries_id_seq TO PUBLIC"
         write { options = AUTO, more = [[ctx:execute(

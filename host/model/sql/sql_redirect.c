@@ -10,12 +10,6 @@
 /* Word lists for `is`. Each word is followed by a space. */
 #define VERBS                                                                  \
     "select with values table insert replace update delete merge truncate "
-#define MODIFIERS                                                              \
-    "only lateral table into ignore low_priority high_priority delayed quick " \
-    "or rollback abort replace fail "
-#define LIST_ENDS                                                              \
-    "where set group order having limit union except intersect returning "     \
-    "window conflict duplicate "
 
 struct statement {
     struct text *tokens;
@@ -30,6 +24,8 @@ struct clause {
     bool expects; /* the next name is a table */
     bool writes;  /* the statement may write the tables of this clause */
     bool deletes; /* the next FROM lists the tables of a DELETE */
+    bool joined;  /* USING lists the columns of a join, not tables */
+    bool casts;   /* AS is followed by a type */
 };
 
 /* --- tokens --------------------------------------------------------------- */
@@ -153,7 +149,7 @@ static enum status check_opaque(const struct sql_redirect *r, struct text t,
         return STATUS_OK;
     return diag_set(diag, STATUS_INVALID,
                     "the SQL uses the %s %.*s, which could reach live data",
-                    routine ? "function" : "view", TEXT_ARGS(t));
+                    routine ? "function" : "view or sequence", TEXT_ARGS(t));
 }
 
 static enum status refuse_write(struct text table, struct diag *diag)
@@ -162,6 +158,17 @@ static enum status refuse_write(struct text table, struct diag *diag)
                     "the SQL could write %.*s, which the `tables` file does "
                     "not create",
                     TEXT_ARGS(table));
+}
+
+static enum status refuse_qualifier(const struct statement *s, size_t first,
+                                    size_t last, struct diag *diag)
+{
+    const char *start = s->tokens[first].data;
+
+    return diag_set(diag, STATUS_INVALID,
+                    "the SQL names %.*s, which could be the live table; "
+                    "remove the qualifier",
+                    (int)(text_end(s->tokens[last]) - start), start);
 }
 
 static enum status mark(struct statement *s, size_t i, struct diag *diag)
@@ -180,7 +187,8 @@ static enum status mark(struct statement *s, size_t i, struct diag *diag)
 static enum status take_table(const struct sql_redirect *r, struct statement *s,
                               size_t *i, bool writes, struct diag *diag)
 {
-    const struct text first = s->tokens[*i];
+    const size_t start = *i;
+    const struct text first = s->tokens[start];
     struct text whole, alias;
     bool own;
 
@@ -189,11 +197,8 @@ static enum status take_table(const struct sql_redirect *r, struct statement *s,
     whole = (struct text){first.data,
                           (size_t)(text_end(s->tokens[*i]) - first.data)};
     own = own_table(r, s->tokens[*i]) != NULL;
-    if (own && whole.len > first.len)
-        return diag_set(diag, STATUS_INVALID,
-                        "the SQL names %.*s, which could be the live table; "
-                        "remove the qualifier",
-                        TEXT_ARGS(whole));
+    if (own && *i > start)
+        return refuse_qualifier(s, start, *i, diag);
     if (own)
         return mark(s, *i, diag);
     alias = token(s, *i + (is(s, *i + 1, "as ") ? 2 : 1));
@@ -205,6 +210,12 @@ static enum status take_table(const struct sql_redirect *r, struct statement *s,
                   : check_opaque(r, s->tokens[*i], is(s, *i + 1, "( "), diag);
 }
 
+/* Whether the name is the type of a cast, which can be a table's row type. */
+static bool is_type(const struct statement *s, size_t i, const struct clause *c)
+{
+    return is(s, i - 1, ": :: ") || (c->casts && is(s, i - 1, "as "));
+}
+
 /* Whether a table's name is used as a qualifier, or is defined as an alias or a
  * common table expression. These change with the table, so that each reference
  * keeps its meaning. */
@@ -214,9 +225,8 @@ static bool stands_for_table(const struct statement *s, size_t i,
     if (is(s, i - 1, ". "))
         return false;
     return is(s, i + 1, ". ") || is(s, i - 1, "with recursive ") ||
-           (c->list &&
-            (is(s, i - 1, "as ) ") || s->renamed[i > 0 ? i - 1 : 0])) ||
-           (c->query && is(s, i - 1, "in ")) ||
+           (c->list && (is(s, i - 1, "as ) ordinality ") ||
+                        s->renamed[i > 0 ? i - 1 : 0])) ||
            (is(s, i - 1, ", ") && is(s, i + 1, "( ")) ||
            (is(s, i + 1, "as ") && is(s, i + 2, "( materialized not "));
 }
@@ -226,8 +236,16 @@ static enum status take_name(const struct sql_redirect *r, struct statement *s,
                              size_t i, const struct clause *c,
                              struct diag *diag)
 {
-    if (own_table(r, s->tokens[i]) != NULL && stands_for_table(s, i, c))
+    const bool own = own_table(r, s->tokens[i]) != NULL;
+
+    if (own && is(s, i - 1, ". ") && i >= 2 &&
+        (is(s, i + 1, ". ") || is_type(s, i - 2, c)))
+        return refuse_qualifier(s, i - 2, i, diag);
+    if (own && (stands_for_table(s, i, c) || is_type(s, i, c)))
         return mark(s, i, diag);
+    /* SQLite accepts a table or a view after IN. */
+    if (is(s, i - 1, "in ") && strcmp(r->dialect, "sqlite") == 0)
+        return take_table(r, s, &i, false, diag);
     if ((is(s, i - 1, "constraint ") &&
          !is(s, i, "primary unique foreign check ")) ||
         (is(s, i - 1, "by ") && is(s, i - 2, "indexed ")))
@@ -235,8 +253,7 @@ static enum status take_name(const struct sql_redirect *r, struct statement *s,
     if (is(s, i, "next ") && is(s, i + 1, "value ") && is(s, i + 2, "for ") &&
         !is(s, 0, "create "))
         return diag_set(diag, STATUS_INVALID, "the SQL advances a sequence");
-    if (is(s, i - 1, "references ") && !is(s, i + 1, ". ") &&
-        own_table(r, s->tokens[i]) != NULL)
+    if (is(s, i - 1, "references ") && !is(s, i + 1, ". ") && own)
         return mark(s, i, diag);
     if (is(s, 0, "create ") && is(s, i - 1, "references "))
         return diag_set(diag, STATUS_INVALID,
@@ -249,17 +266,51 @@ static enum status take_name(const struct sql_redirect *r, struct statement *s,
 
 /* --- clauses -------------------------------------------------------------- */
 
-/* Whether the word begins a write, unlike FOR UPDATE or the function
- * REPLACE(). */
+/* Whether the word begins a write, unlike FOR UPDATE or the functions
+ * REPLACE() and TRUNCATE(). */
 static bool begins_write(const struct statement *s, size_t i)
 {
-    return (i == 0 || is(s, i - 1, "( ) ")) &&
-           (is(s, i, "update delete truncate ") ||
-            (is(s, i, "insert replace merge ") && is_name(token(s, i + 1))));
+    if (i == 0)
+        return is(s, i, "update delete truncate insert replace merge ");
+    return is(s, i - 1, "( ) ") &&
+           (is(s, i, "update ") || (is(s, i, "delete insert replace merge ") &&
+                                    is_name(token(s, i + 1))));
+}
+
+/* Whether the word stands between a keyword and the table that it expects.
+ * Elsewhere, most of these words are valid names of tables. */
+static bool is_modifier(const struct sql_redirect *r, const struct statement *s,
+                        size_t i)
+{
+    if (is(s, i, "table into or ") || is(s, i - 1, "or "))
+        return true;
+    if (strcmp(r->dialect, "postgres") == 0)
+        return is(s, i, "only lateral ");
+    return strcmp(r->dialect, "mysql") == 0 &&
+           (is(s, i, "lateral ignore low_priority high_priority delayed ") ||
+            (is(s, i, "quick ") && is(s, i - 1, "delete low_priority ")));
+}
+
+/* Whether the word ends a list of tables. A word that can also be a name, or a
+ * part of a list such as WITH ORDINALITY, counts only in its context. */
+static bool ends_list(const struct statement *s, size_t i,
+                      const struct clause *c)
+{
+    if (is(s, i, "select values "))
+        return true;
+    if (c->expects)
+        return is(s, i, "with ");
+    return is(s, i, "where having limit union except intersect returning ") ||
+           (is(s, i, "group order ") && !is(s, i - 1, "for ")) ||
+           (is(s, i, "set ") && (c->writes || is(s, i - 1, "update "))) ||
+           (is(s, i, "window ") && is(s, i + 2, "as ")) ||
+           (is(s, i - 1, "on ") && is(s, i, "conflict duplicate ") &&
+            is(s, i + 1, "( on do key "));
 }
 
 /* Returns whether the token is a keyword that changes the clause. */
-static bool take_keyword(const struct statement *s, size_t i, struct clause *c)
+static bool take_keyword(const struct sql_redirect *r,
+                         const struct statement *s, size_t i, struct clause *c)
 {
     if (is(s, i - 1, ". "))
         return false;
@@ -275,17 +326,21 @@ static bool take_keyword(const struct statement *s, size_t i, struct clause *c)
                !(is(s, i - 1, "distinct ") && is(s, i - 2, "is not "))) {
         *c = (struct clause){
             .query = true, .list = true, .expects = true, .writes = c->deletes};
-    } else if (c->expects && is(s, i, MODIFIERS)) {
+    } else if (c->expects && is_modifier(r, s, i)) {
         return true;
-    } else if (is(s, i, "select with values " LIST_ENDS)) {
+    } else if (ends_list(s, i, c)) {
         *c = (struct clause){.query = c->query || is(s, i, "select ")};
-    } else if (is(s, i, "join ") || (c->list && is(s, i, ", straight_join "))) {
+    } else if ((is(s, i, "join ") && !is(s, i - 1, "for ")) ||
+               (c->list && is(s, i, ", straight_join "))) {
         c->list = c->expects = true;
+        c->joined = !is(s, i, ", ");
     } else if (is(s, i, "into ")) {
         *c = (struct clause){.query = true, .expects = true, .writes = true};
-    } else if (is(s, i, "table of ") ||
-               (is(s, i, "using ") &&
-                (!is(s, i + 1, "( ") || is(s, i + 2, VERBS)))) {
+    } else if (is(s, i, "table ") ||
+               (is(s, i, "of ") && is(s, i - 1, "update share ") &&
+                !c->expects) ||
+               (is(s, i, "using ") && c->query && !c->joined &&
+                (is(s, i + 1, "( ") || is_name(token(s, i + 1))))) {
         c->list = c->expects = true;
         c->writes = false;
     } else {
@@ -309,18 +364,19 @@ static enum status scan(const struct sql_redirect *r, struct statement *s,
         if (t.len > 1 && t.data[0] == '/')
             return diag_set(diag, STATUS_INVALID,
                             "the SQL has an executable comment");
-        if (take_keyword(s, i, c))
+        if (take_keyword(r, s, i, c))
             continue;
         c->expects = false;
-        if (is(s, i, "( ")) {
+        if (is(s, i, "( [ ")) {
             if (c == &stack[DEPTH_MAX - 1])
                 return diag_set(diag, STATUS_INVALID,
                                 "the SQL is nested too deeply");
             c[1] = (struct clause){.list = expected,
                                    .expects = expected,
-                                   .writes = expected && c->writes};
+                                   .writes = expected && c->writes,
+                                   .casts = is(s, i - 1, "cast ")};
             c++;
-        } else if (is(s, i, ") ")) {
+        } else if (is(s, i, ") ] ")) {
             c -= c > stack;
         } else if (expected && is_name(t)) {
             status = take_table(r, s, &i, c->writes, diag);
@@ -328,6 +384,10 @@ static enum status scan(const struct sql_redirect *r, struct statement *s,
             /* SQLite accepts a string as the name of a table. */
             status = diag_set(diag, STATUS_INVALID,
                               "the SQL names a table by the string %.*s",
+                              TEXT_ARGS(t));
+        } else if (expected) {
+            status = diag_set(diag, STATUS_INVALID,
+                              "the SQL has %.*s in place of a table name",
                               TEXT_ARGS(t));
         } else if (is_name(t)) {
             status = take_name(r, s, i, c, diag);

@@ -8,7 +8,9 @@
 
 #include <cmocka.h>
 
-#define DDL "CREATE TABLE IF NOT EXISTS t (a INT); create table \"U\" (a INT)"
+#define DDL                                                                    \
+    "CREATE TABLE IF NOT EXISTS t (a INT); create table \"U\" (a INT);"        \
+    "CREATE TABLE duplicate (a INT)"
 
 /* In `marked`, each ~ is a place where the suffix belongs. With a `refusal`,
  * the SQL must fail with that text. */
@@ -69,6 +71,20 @@ static void only_names_of_tables_change(void **state)
         {"mysql",
          "INSERT IGNORE `t~` SET t = 1 ON DUPLICATE KEY UPDATE t = 2, u = 3"},
         {"mysql", "DELETE a FROM t~ a JOIN u~ b ON a.t = b.t"},
+        {"mysql", "INSERT INTO t~ VALUES (TRUNCATE(?, 2), t)"},
+        {"mysql", "DELETE QUICK IGNORE FROM t~"},
+        {"mysql", "SELECT 1 FROM x USE INDEX FOR ORDER BY (i), t~"},
+        {"mysql", "INSERT INTO t~ SELECT 1 FROM u~ ON DUPLICATE KEY UPDATE a = "
+                  "1, t = 2"},
+        {"mysql", "CREATE TABLE t~ (a INT, KEY (a) USING BTREE, u INT);\n"},
+        {"sqlite", "INSERT INTO duplicate~ SELECT 1 FROM x AS conflict, t~"},
+        {"sqlite", "SELECT 1 FROM x JOIN y ON duplicate = window, t~"},
+        {"postgres", "SELECT t~.a FROM unnest($1) WITH ORDINALITY t~ (a), u~"},
+        {"postgres",
+         "SELECT 1 FROM x JOIN y ON a::time with time zone = set, t~"},
+        {"postgres", "SELECT 1 FROM x JOIN y ON a && ARRAY['a', 'b', t], u~"},
+        {"postgres", "DELETE FROM t~ USING (u~ a JOIN x USING (t))"},
+        {"postgres", "SELECT NULL::t~, CAST(NULL AS u~), 1 AS t"},
     };
 
     (void)state;
@@ -83,7 +99,15 @@ static void sql_that_could_reach_live_data_is_refused(void **state)
         {"sqlite", "WITH a AS (SELECT 1) UPDATE x SET a = 1", "could write x"},
         {"sqlite", "DELETE FROM 't'", "by the string"},
         {"sqlite", "SELECT * FROM main.t", "names main.t"},
-        {"sqlite", "SELECT * FROM t, main.v", "the view v"},
+        {"sqlite", "SELECT * FROM t, main.v", "the view or sequence v"},
+        {"sqlite", "SELECT 1 IN v", "the view or sequence v"},
+        {"sqlite", "SELECT 1 IN main.t", "names main.t"},
+        {"sqlite", "INSERT INTO fail VALUES (1)", "could write fail"},
+        {"postgres", "DELETE FROM conflict", "could write conflict"},
+        {"postgres", "SELECT public.t.a FROM t", "names public.t"},
+        {"postgres", "SELECT NULL::public.t", "names public.t"},
+        {"mysql", "UPDATE quick SET a = 1", "could write quick"},
+        {"mysql", "DELETE FROM 2024_x", "in place of a table name"},
         {"sqlite", "CREATE TRIGGER g AFTER INSERT ON t BEGIN SELECT 1; END",
          "CREATE TRIGGER"},
         {"postgres", "WITH d AS (DELETE FROM x RETURNING a) SELECT 1",

@@ -1,7 +1,8 @@
 -- Statements that prepare a set of tables to replace the live ones. They can be repeated.
 -- ?1 live suffix, which is empty  ?2 incoming suffix
 -- They copy the owner, grants and replica identity. They also copy each index that an
--- incoming table lacks, if it has the index's columns.
+-- incoming table lacks, if it has the index's columns. The suffix moves to the end of each
+-- generated constraint name, where the rewritten ON CONFLICT ON CONSTRAINT expects it.
 WITH tables AS (
     SELECT * FROM @set_of(?2) AS t WHERE live IS NOT NULL AND ?1::text = ''
 ), sequences AS (
@@ -70,5 +71,10 @@ SELECT statement FROM (
       FROM tables AS t JOIN pg_class AS c ON c.oid = t.live
       LEFT JOIN indexes AS i ON i.live = t.live AND i.indisreplident
       LEFT JOIN twins AS w ON w.indexrelid = i.indexrelid
+    UNION
+    SELECT 6, format('ALTER TABLE %s RENAME CONSTRAINT %I TO %I', t.oid::regclass, k.conname,
+                     replace(k.conname::text, ?2::text, '') || ?2::text)
+      FROM @set_of(?2) AS t JOIN pg_constraint AS k ON k.conrelid = t.oid AND k.contype IN ('p', 'u', 'x')
+     WHERE strpos(k.conname::text, ?2::text || '_') > 0
 ) AS s (step, statement)
  ORDER BY step
