@@ -64,7 +64,7 @@ struct consumer_retries {
     int conflicts;     /* number of consecutive conflicts */
 };
 
-/** The schedule of a saga's deadlines. Written by fire.c and step.c. */
+/** The schedule of a saga's deadlines. Written by fire*.c and step.c. */
 struct consumer_fire {
     int64_t allowed_until; /* set by fire_allow; 0: every due deadline fires */
     int64_t next_at; /* deadline_clock of the next deadline; INT64_MAX: none is

@@ -5,6 +5,7 @@
 #include "consumer/core/declared.h"
 #include "consumer/recovery/recovery.h"
 #include "consumer/run/fire.h"
+#include "consumer/run/fire_schedule.h"
 #include "db/traits.h"
 
 /* Minimum interval between saves of progress past irrelevant messages. */

@@ -7,6 +7,7 @@
 #include "consumer/recovery/recovery.h"
 #include "consumer/run/checkpoint_cache.h"
 #include "consumer/run/fire.h"
+#include "consumer/run/fire_schedule.h"
 #include "consumer/run/gap.h"
 #include "consumer/run/page.h"
 #include "consumer/run/rebuild_finish.h"

@@ -1,7 +1,7 @@
 /*
  * Deadline -- reads the due rows of SAGA_DEADLINES for a saga's consumer, finds
  * the next due time, and records failures. Handlers set and cancel deadlines
- * through model/saga/saga_deadline.h. The consumer's fire.c decides when to
+ * through model/saga/saga_deadline.h. fire_schedule.c decides when to
  * fire them.
  *
  * Times come from the database's clock plus the clock_offset (deadline_clock),

@@ -1,5 +1,5 @@
 #include "base/memory.h"
-#include "consumer/run/fire.h"
+#include "consumer/run/fire_schedule.h"
 #include "run/host/host_parts.h"
 
 /* Maximum age of a cached mark while some consumers have a backlog and other

@@ -1,6 +1,6 @@
 #include "run/host/host_replies.h"
 
-#include "consumer/run/fire.h"
+#include "consumer/run/fire_schedule.h"
 #include "consumer/store/deadline.h"
 #include "run/host/host_parts.h"
 

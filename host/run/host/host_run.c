@@ -1,4 +1,4 @@
-#include "consumer/run/fire.h"
+#include "consumer/run/fire_schedule.h"
 #include "consumer/run/retry_turn.h"
 #include "run/host/host_parts.h"
 #include "topic/notify.h"

@@ -1,7 +1,7 @@
 #include "base/arena.h"
 #include "base/hash.h"
 #include "consumer/batch/blocked.h"
-#include "consumer/run/fire.h"
+#include "consumer/run/fire_schedule.h"
 #include "consumer/run/retry_turn.h"
 #include "consumer/store/deadline.h"
 #include "run/host/host_parts.h"
