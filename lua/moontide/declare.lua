@@ -478,10 +478,10 @@ local function check_publishers(publishers)
   end
 end
 
---- finish(digest_of) -> the consumers in order, the aggregates, the event types and the
+--- finish(inspect) -> the consumers in order, the aggregates, the event types and the
 -- publishers, both sorted by name; raises for one that was left out, for two of
 -- one name, and for a publisher that is named and not declared.
-function declare.finish(digest_of)
+function declare.finish(inspect)
   local names = {}
   for _, d in ipairs(made) do
     if not declared[d] then
@@ -520,7 +520,7 @@ function declare.finish(digest_of)
   saga_steps.check_all(ordered)
   sources.check_all(consumers, consumers.sources)
   table.sort(event_types, by_name)
-  tags.check_all(ordered, digest_of)
+  tags.check_all(ordered, inspect)
   decision.check_all(ordered)
   personal.check_all(consumers, event_types, aggregates)
   table.sort(publishers, by_name)

@@ -6,6 +6,7 @@ if type(native) ~= "table" then
   native = require "moontide.core"
 end
 assert(name)
+local digest = require "moontide.declare_digest"
 local take = require "moontide.declare_take"
 
 local fail, describe, sorted_keys = take.fail, take.describe, take.sorted_keys
@@ -47,6 +48,26 @@ function tags.take(d, spec)
   end
 end
 
+--- A member that an upcast step renames or removes would tag no old event.
+---@param d table
+---@param tag string
+---@param member string
+local function check_kept(d, tag, member)
+  for revision = d.revision - 1, d.oldest, -1 do
+    local step = d.upcast[revision]
+    if type(step) ~= "table" then return end
+    local renamed, removed = step.rename or {}, take.contains(step.remove or {}, member)
+    local filled = step.default and step.default[member] ~= nil
+    for _, to in pairs(renamed) do filled = filled or to == member end
+    if filled and not removed then return end
+    if removed or renamed[member] then
+      fail(d, 'tag "%s": upcast[%d] %s; declare "%s" in fields if new events have it again', tag, revision,
+        removed and ('removes the member "%s", so remove it from tags'):format(member)
+          or ('renames the member "%s", so write tags = { %s = "%s" }'):format(member, tag, renamed[member]), member)
+    end
+  end
+end
+
 --- A misspelt member would tag nothing, and every decision would pass.
 ---@param d table
 ---@param tag string
@@ -66,6 +87,7 @@ local function check_member(d, tag, member)
   if d.fields and not d.extra_fields then
     fail(d, 'tag "%s": fields has no "%s"%s', tag, member, take.hint(member, names))
   end
+  check_kept(d, tag, member)
 end
 
 --- The members that a step reads to produce `members`, or nil if only running
@@ -165,8 +187,13 @@ local function take_rules(scope, d)
 end
 
 ---@param declarations table[] of all kinds
----@param digest_of fun(step: function): string
-function tags.check_all(declarations, digest_of)
+---@param inspect moontide.Inspect
+function tags.check_all(declarations, inspect)
+  local digests = {}
+  local function digest_of(step)
+    digests[step] = digests[step] or digest(inspect, step)
+    return digests[step]
+  end
   local scope = { types = {}, handled = {}, digest_of = digest_of }
   for _, d in ipairs(declarations) do
     if d.kind == "event_type" then scope.types[d.name] = d end

@@ -15,6 +15,11 @@ describe("tags and decisions", function()
       ["a typed event cannot have tags"] = tagged.users 'tags = { "email" }, store = "typed", fields = {}',
       ["is not a tag name"] = tagged.users 'tags = { "a=b" }',
       ['apply["Registered"] would never run'] = tagged.users "",
+      ['so write tags = { email = "to" }'] =
+        tagged.users [[tags = { "email" }, revision = 2,
+          upcast = { [0] = { rename = { email = "to" } }, [1] = { remove = { "x" } } }]],
+      ['removes the member "email"'] =
+        tagged.users 'tags = { "email" }, revision = 1, upcast = { [0] = { remove = { "email" } } }',
       ["is already declared"] = tagged.users(nil, 'moontide.aggregate "register" { apply = {} }'),
     } do
       app:write("handlers/spec.lua", tagged.HEAD .. text)

@@ -530,7 +530,7 @@ void declare_end(lua_State *L, struct declare_set *set)
 
     luaL_checkstack(L, 20, NULL);
     push_function(L, "finish");
-    lua_pushcfunction(L, fingerprint_compute_function);
+    lua_pushcfunction(L, fingerprint_compute_inspect);
     lua_call(L, 1, 5); /* one list per kind */
     take_inboxes(&b, top + 5);
     declare_schedules(&b, top + 3);

@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "db/placeholder.h"
+#include "script/vm/lock.h"
 #include "script/vm/lua_token.h"
 #include "script/vm/source_set.h"
 
@@ -162,8 +163,19 @@ static size_t line_start(struct text source, int line)
     return token.from;
 }
 
-/* Adds the function's tokens to the digest, or all tokens on its lines if the
- * function cannot be identified. */
+/* The function's text, or all of its lines if it cannot be identified. */
+static struct function function_in(struct text source, const lua_Debug *info)
+{
+    struct function function;
+
+    if (!find_function(source, info->linedefined, info->lastlinedefined,
+                       &function)) {
+        function.from = line_start(source, info->linedefined);
+        function.to = line_start(source, info->lastlinedefined + 1);
+    }
+    return function;
+}
+
 static void add_function(lua_State *L, struct digest *digest, int reference)
 {
     const struct script_state *state = script_state_of(L);
@@ -179,11 +191,7 @@ static void add_function(lua_State *L, struct digest *digest, int reference)
     source = *info.source == '@'
                  ? source_set_text(state->sources, info.source + 1)
                  : text_of(info.source);
-    if (!find_function(source, info.linedefined, info.lastlinedefined,
-                       &function)) {
-        function.from = line_start(source, info.linedefined);
-        function.to = line_start(source, info.lastlinedefined + 1);
-    }
+    function = function_in(source, &info);
     source_set_tokens(digest, source, function.from, function.to);
 }
 
@@ -367,18 +375,89 @@ void fingerprint_compute_apply(lua_State *L, struct declaration *declaration,
     end_part(&digest, declaration, FINGERPRINT_CODE);
 }
 
-int fingerprint_compute_function(lua_State *L)
+/* Adds the module that a `require` inside a function will load. `lexer` is
+ * after that word. For a computed name, adds the whole file instead. */
+static void add_required(const struct script_state *state,
+                         struct digest *digest, const char *chunk,
+                         struct lua_lexer lexer)
 {
+    struct arena arena = ARENA_EMPTY;
     char text[DIGEST_LEN + 1];
+    struct lua_token token;
+    struct text source;
+    const char *module = NULL;
+
+    /* This also reads the modules that have not been loaded yet. */
+    source_set_digest(state->sources, state, chunk, text);
+    lua_token_next(&lexer, &token);
+    if (lua_token_is(&token, "("))
+        lua_token_next(&lexer, &token);
+    if (token.kind == LUA_TOKEN_STRING) {
+        module = arena_copy(&arena, token.text).data;
+        lua_token_next(&lexer, &token);
+    }
+    if (module != NULL && !lua_token_is(&token, "..")) {
+        *text = '\0';
+        if (source_set_module(state->sources, module, &chunk, &source))
+            source_set_digest(state->sources, state, chunk, text);
+    }
+    digest_text(digest, text_of(text));
+    lua_lexer_free(&lexer);
+    arena_free(&arena);
+}
+
+/* Pushes the digest of a function's code, and the list of its tokens. */
+static void push_code(lua_State *L, struct text source, const lua_Debug *info)
+{
+    const struct function function = function_in(source, info);
+    struct lua_lexer lexer = {
+        .source = {source.data, function.to}, .at = function.from, .line = 1};
+    char text[DIGEST_LEN + 1];
+    struct lua_token token;
     struct digest digest;
 
-    lua_settop(L, 1);
-    lua_newtable(L);
-    lua_insert(L, 1);
     digest_begin(&digest);
-    if (script_state_of(L)->sources != NULL)
-        add_closure(L, &digest, 1);
+    source_set_tokens(&digest, source, function.from, function.to);
+    lua_newtable(L);
+    for (int n = 1;; n++) {
+        bool is_require;
+
+        lua_token_next(&lexer, &token);
+        is_require = lua_token_is(&token, "require");
+        lua_lexer_free(&lexer); /* the pushes below can raise an error */
+        if (token.kind == LUA_TOKEN_END)
+            break;
+        if (is_require)
+            add_required(script_state_of(L), &digest, info->source + 1, lexer);
+        lua_pushlstring(L, source.data + token.from, token.to - token.from);
+        lua_rawseti(L, -2, n);
+    }
     digest_end(&digest, text);
     lua_pushstring(L, text);
-    return 1;
+    lua_insert(L, -2);
+}
+
+int fingerprint_compute_inspect(lua_State *L)
+{
+    const struct source_set *sources = script_state_of(L)->sources;
+    struct text source = TEXT_NONE;
+    const char *name;
+    lua_Debug info;
+
+    lua_settop(L, 1);
+    if (!lua_isfunction(L, 1)) {
+        lock_push_real(L, 1);
+        return 1 + lua_getmetatable(L, -1);
+    }
+    lua_pushvalue(L, 1);
+    if (lua_getinfo(L, ">S", &info) != 0 && sources != NULL)
+        source = source_set_text(sources, info.source + 1);
+    if (source.data == NULL)
+        return 0;
+    push_code(L, source, &info);
+    lua_newtable(L);
+    for (int i = 1; (name = lua_getupvalue(L, 1, i)) != NULL; i++)
+        lua_setfield(L, -2, name);
+    lua_getfenv(L, 1);
+    return 4;
 }

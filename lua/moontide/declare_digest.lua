@@ -1,0 +1,121 @@
+--- The digest of a function and of everything that it can read: other
+-- functions, constants, tables, modules and settings. Of a table that is used
+-- only as `t.name`, only that member counts, so an unrelated edit of a module
+-- keeps the digest.
+local name, native = ...
+if type(native) ~= "table" then
+  native = require "moontide.core"
+end
+assert(name)
+
+--- See fingerprint_compute_inspect in script/declare/fingerprint_compute.h.
+---@alias moontide.Inspect fun(value: function|table): any, any, any, any
+
+---@class moontide.DigestWalk
+---@field inspect moontide.Inspect
+---@field names table<function, string> the functions of the libraries
+---@field queue any[] the tables and functions, in the order of their first use
+---@field places table<any, integer> their indexes in `queue`
+---@field texts string[]
+
+---@param value any
+---@return boolean
+local function is_object(value)
+  return type(value) == "table" or type(value) == "function"
+end
+
+--- A text that is equal in every process. It gives only the type of an object.
+---@param value any
+---@return string
+local function text_of(value)
+  local kind = type(value)
+  if kind == "string" then return ("%d:%s"):format(#value, value) end
+  if kind == "number" then return ("%.17g"):format(value) end
+  return is_object(value) and kind or kind .. tostring(value):gsub("0x%x+", "")
+end
+
+---@param walk moontide.DigestWalk
+---@param value any
+local function add(walk, value)
+  if is_object(value) and not walk.places[value] then
+    walk.queue[#walk.queue + 1] = value
+    walk.places[value] = #walk.queue
+  end
+  walk.texts[#walk.texts + 1] = is_object(value) and "#" .. walk.places[value] or text_of(value)
+end
+
+---@param walk moontide.DigestWalk
+---@param value table
+local function add_table(walk, value)
+  local real, meta = walk.inspect(value)
+  local entries = {}
+  for key, member in next, real do
+    entries[#entries + 1] = { text = text_of(key) .. "=" .. text_of(member), key = key }
+  end
+  table.sort(entries, function(a, b) return a.text < b.text end)
+  for _, entry in ipairs(entries) do
+    walk.texts[#walk.texts + 1] = entry.text
+    -- Keys that are objects have no stable order, so their members are not followed.
+    if not is_object(entry.key) and is_object(rawget(real, entry.key)) then add(walk, rawget(real, entry.key)) end
+  end
+  add(walk, meta)
+end
+
+--- Follows the `.name` tokens after tokens[at], without running a metamethod.
+---@param walk moontide.DigestWalk
+---@param value any
+---@param tokens string[]
+---@param at integer
+---@return any
+local function member_at(walk, value, tokens, at)
+  while type(value) == "table" and tokens[at + 1] == "." do
+    local real, meta = walk.inspect(value)
+    local member = rawget(real, tokens[at + 2])
+    if member == nil and meta then break end
+    value, at = member, at + 2
+  end
+  return value
+end
+
+---@param walk moontide.DigestWalk
+---@param value function
+local function add_function(walk, value)
+  local code, tokens, upvalues = walk.inspect(value)
+  walk.texts[#walk.texts + 1] = code or walk.names[value] or "library"
+  for at, token in ipairs(tokens or {}) do
+    if upvalues[token] ~= nil and tokens[at - 1] ~= "." and tokens[at - 1] ~= ":" then
+      add(walk, member_at(walk, upvalues[token], tokens, at))
+    end
+  end
+end
+
+--- Names the functions of a library, which have no source to digest.
+---@param walk moontide.DigestWalk
+---@param library table
+---@param prefix string
+---@param depth integer
+local function add_names(walk, library, prefix, depth)
+  for key, value in next, (walk.inspect(library)) do
+    local path = prefix .. text_of(key)
+    if type(value) == "function" and (not walk.names[value] or path < walk.names[value]) then
+      walk.names[value] = path
+    elseif type(value) == "table" and depth > 0 and key ~= "_G" then
+      add_names(walk, value, path, depth - 1)
+    end
+  end
+end
+
+---@param inspect moontide.Inspect
+---@param root function
+---@return string
+return function(inspect, root)
+  local walk = { inspect = inspect, names = {}, queue = {}, places = {}, texts = {} }
+  add_names(walk, select(4, inspect(root)) or {}, "", 1)
+  add_names(walk, require "moontide", "moontide", 1)
+  add(walk, root)
+  for _, value in ipairs(walk.queue) do
+    walk.texts[#walk.texts + 1] = ";"
+    if type(value) == "table" then add_table(walk, value) else add_function(walk, value) end
+  end
+  return native.sha256(table.concat(walk.texts, " ")):sub(1, 32)
+end
