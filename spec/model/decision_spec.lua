@@ -162,6 +162,27 @@ dialect.each(function(database)
       assert.same({ "taken", "accepted" }, { register "a", register "A" })
     end)
 
+    it("is refused by scripts that do not know the type of a matching event #slow", function()
+      local newer = tagged.users(nil, 'moontide.event_type "Moved" { tags = { "email" } }')
+      local UNKNOWN = 'has the tag "email", but these scripts do not declare its type "Moved"'
+      rig = kit.start(database, newer)
+      rig:append("1", "Moved", { email = "a" })
+      assert.equal("accepted", register "b")
+      deploy(tagged.users())
+      assert.same({ "taken", "accepted" }, { register "b", register "c" })
+      assert.error_matches(function() register "a" end, "position 1 " .. UNKNOWN, 1, true)
+      rig:append("1", "Moved", { email = "d" })
+      assert.error_matches(function() register "d" end, "position 4 " .. UNKNOWN, 1, true)
+      rig:run()
+      deploy(newer)
+      assert.equal("accepted", register "e")
+      deploy(tagged.users())
+      assert.equal("accepted", register "f")
+      assert.error_matches(function() register "d" end, "position 4 " .. UNKNOWN, 1, true)
+      rig.host:call "tags.prune"
+      assert.same({ "accepted", "accepted" }, { register "a", register "d" })
+    end)
+
     it("sees the events that arrived while its tag was removed #slow", function()
       rig = kit.start(database, tagged.users())
       for _, prunes in ipairs { false, true } do

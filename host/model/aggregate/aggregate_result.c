@@ -196,12 +196,23 @@ enum status aggregate_result_find(struct dispatch *d, bool *done,
     if (!text_equal(result.aggregate_type, text_of(d->declaration->name)) ||
         !text_equal(result.aggregate_id, d->command->id) ||
         !text_equal(result.name, d->command->name)) {
+        const struct aggregate_command decision = aggregate_decision(
+            result.aggregate_type);
+
         uuid_format(&d->id, id);
-        diag_set(diag, STATUS_REFUSED,
-                 "command id %s was used for '" TEXT_FORMAT "' of " TEXT_FORMAT
-                 " \"" TEXT_FORMAT "\" already; use a new id for each command",
-                 id, TEXT_ARGS(result.name), TEXT_ARGS(result.aggregate_type),
-                 TEXT_ARGS(result.aggregate_id));
+        if (text_equal(result.aggregate_id, decision.id) &&
+            text_equal(result.name, decision.name))
+            diag_set(diag, STATUS_REFUSED,
+                     "command id %s was used for the decision '" TEXT_FORMAT
+                     "' already; use a new id for each command",
+                     id, TEXT_ARGS(result.aggregate_type));
+        else
+            diag_set(
+                diag, STATUS_REFUSED,
+                "command id %s was used for '" TEXT_FORMAT "' of " TEXT_FORMAT
+                " \"" TEXT_FORMAT "\" already; use a new id for each command",
+                id, TEXT_ARGS(result.name), TEXT_ARGS(result.aggregate_type),
+                TEXT_ARGS(result.aggregate_id));
         return refusal_mark(diag, REFUSAL_ID);
     }
     *done = d->outcome->repeated = true;

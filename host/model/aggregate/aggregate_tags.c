@@ -91,6 +91,26 @@ static bool is_relevant(const struct declaration *d, struct text type)
     return false;
 }
 
+/* An event of an unknown type may change what the decision must answer. */
+static enum status check_page(const struct dispatch *d,
+                              const struct tag_index *index,
+                              const struct message *messages, size_t count,
+                              struct diag *diag)
+{
+    struct text checked = TEXT_LITERAL("");
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
+        if (text_equal(messages[i].type, checked) ||
+            event_types_find(index->types, messages[i].type) != NULL)
+            continue;
+        checked = messages[i].type;
+        status = tag_index_check_unknown(index, &d->selection->query,
+                                         &messages[i], diag);
+    }
+    return status;
+}
+
 static enum status apply_page(struct dispatch *d,
                               const struct message *messages, size_t count)
 {
@@ -135,6 +155,8 @@ enum status aggregate_tags_load(struct dispatch *d, struct diag *diag)
         arena_reset(&a->page);
         status = tag_selection_read(&index, d->selection, &next, &a->page,
                                     &messages, &count, diag);
+        if (status == STATUS_OK)
+            status = check_page(d, &index, messages, count, diag);
         if (status == STATUS_OK && count > 0)
             status = apply_page(d, messages, count);
     }

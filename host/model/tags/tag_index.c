@@ -35,6 +35,15 @@ static bool is_wanted(const struct step *s, struct text name)
     return s->tags == NULL;
 }
 
+/* Whether other scripts use the rule for an event type that these scripts do
+ * not know. No decision uses a rule before the end of its backfill. */
+static bool is_foreign(const struct tag_index *index,
+                       const struct tag_rule *rule)
+{
+    return rule->indexed_to >= rule->backfill_to &&
+           event_types_find(index->types, rule->type) == NULL;
+}
+
 static enum status read_rules(struct step *s, struct diag *diag)
 {
     enum status status;
@@ -44,7 +53,9 @@ static enum status read_rules(struct step *s, struct diag *diag)
     s->rules = (struct tag_rules){
         arena_alloc(&s->arena, s->all.count * sizeof(*s->all.items) + 1), 0};
     for (size_t i = 0; i < s->all.count; i++)
-        if (s->all.items[i].agrees && is_wanted(s, s->all.items[i].name))
+        if ((s->all.items[i].agrees ||
+             is_foreign(s->index, &s->all.items[i])) &&
+            is_wanted(s, s->all.items[i].name))
             s->rules.items[s->rules.count++] = s->all.items[i];
     return status;
 }
@@ -68,7 +79,8 @@ static bool has_work(const struct step *s)
     for (size_t i = 0; i < s->rules.count; i++) {
         const struct tag_rule *rule = &s->rules.items[i];
 
-        if (rule->indexed_to < target_of(s, rule) || rule->first_pending > 0)
+        if (rule->indexed_to < target_of(s, rule) ||
+            (rule->agrees && rule->first_pending > 0))
             return true;
     }
     return false;
@@ -113,6 +125,26 @@ static enum status store_tags(struct step *s, const struct message *messages,
                             diag);
 }
 
+/* Leaves the new events of foreign rules to the scripts that know them. */
+static enum status store_foreign(struct step *s, const struct tag_rules *rules,
+                                 const struct event_page *page,
+                                 struct diag *diag)
+{
+    struct tag_rows rows = {.arena = &s->arena};
+
+    for (size_t k = 0; k < rules->count; k++) {
+        const struct tag_rule *rule = &rules->items[k];
+
+        for (size_t i = 0; !rule->agrees && i < page->count; i++)
+            if (page->messages[i].position > rule->indexed_to &&
+                text_equal(page->messages[i].type, rule->type))
+                tag_rows_add(&rows, rule->pending_tag,
+                             page->messages[i].position);
+    }
+    return event_tags_write(s->index->store, s->index->db, DB_UPSERT, &rows,
+                            diag);
+}
+
 /* Indexes the next page for the rules that are behind. *more: there was one. */
 static enum status scan_page(struct step *s, bool *more, struct diag *diag)
 {
@@ -145,6 +177,8 @@ static enum status scan_page(struct step *s, bool *more, struct diag *diag)
         &page, diag);
     if (status == STATUS_OK)
         status = store_tags(s, page.messages, page.count, diag);
+    if (status == STATUS_OK)
+        status = store_foreign(s, &behind, &page, diag);
     for (size_t i = 0; i < behind.count; i++)
         if (behind.items[i].indexed_to < page.through)
             behind.items[i].indexed_to = page.through;
@@ -214,7 +248,7 @@ static enum status work(struct step *s, bool *more, struct diag *diag)
     if (status != STATUS_OK || *more)
         return status;
     for (size_t i = 0; status == STATUS_OK && i < s->rules.count; i++)
-        if (s->rules.items[i].first_pending > 0)
+        if (s->rules.items[i].agrees && s->rules.items[i].first_pending > 0)
             status = resolve_rule(s, &s->rules.items[i], &through, diag);
     *more = through < INT64_MAX;
     s->pending_after = *more ? through : 0;
@@ -269,11 +303,48 @@ static enum status check_rule(const struct step *s,
     return refusal_mark(diag, REFUSAL_TAGS);
 }
 
+static enum status refuse_foreign(const struct tag_rule *rule, int64_t position,
+                                  struct diag *diag)
+{
+    diag_set(diag, STATUS_REFUSED,
+             "the event at position %" PRId64 " has the tag \"" TEXT_FORMAT
+             "\", but these scripts do not declare its type \"" TEXT_FORMAT
+             "\"; deploy the newest scripts, or run `moontide tags prune` to "
+             "ignore the type",
+             position, TEXT_ARGS(rule->name), TEXT_ARGS(rule->type));
+    return refusal_mark(diag, REFUSAL_TAGS);
+}
+
+enum status tag_index_check_unknown(const struct tag_index *index,
+                                    const struct tag_query *query,
+                                    const struct message *message,
+                                    struct diag *diag)
+{
+    struct step s = {.index = index};
+    enum status status = read_rules(&s, diag);
+
+    for (size_t i = 0; i < query->count; i++) {
+        s.tags = query->items[i].tags;
+        s.ntags = query->items[i].ntags;
+        for (size_t k = 0; status == STATUS_OK && k < s.all.count; k++)
+            if (text_equal(s.all.items[k].type, message->type) &&
+                is_wanted(&s, s.all.items[k].name))
+                status = refuse_foreign(&s.all.items[k], message->position,
+                                        diag);
+    }
+    arena_free(&s.arena);
+    return status;
+}
+
 static enum status check_rules(const struct step *s, struct diag *diag)
 {
     const struct event_types *types = s->index->types;
     enum status status = STATUS_OK;
 
+    for (size_t i = 0; i < s->rules.count; i++)
+        if (!s->rules.items[i].agrees && s->rules.items[i].first_pending > 0)
+            return refuse_foreign(&s->rules.items[i],
+                                  s->rules.items[i].first_pending, diag);
     for (size_t i = 0; i < types->count; i++)
         for (size_t k = 0; status == STATUS_OK && k < types->items[i].ntags;
              k++)

@@ -53,4 +53,11 @@ enum status tag_index_replace(const struct tag_index *index,
                               const struct message *messages, size_t count,
                               struct diag *diag) MUST_CHECK;
 
+/** For an event whose type the scripts do not declare: REFUSED if the database
+ * has a rule that gives the type one of the query's tags. */
+enum status tag_index_check_unknown(const struct tag_index *index,
+                                    const struct tag_query *query,
+                                    const struct message *message,
+                                    struct diag *diag) MUST_CHECK;
+
 #endif
