@@ -43,6 +43,13 @@ static void add_part(struct parts *parts, const char *kind, struct text name,
         parts->digest = uuid_v5(&parts->digest, row[i].as.text);
 }
 
+/* RabbitMQ's quorum queues add this header to a redelivery. With it, the same
+ * message would get a second dead letter. */
+static bool counts_deliveries(struct text name)
+{
+    return text_equal(name, TEXT_LITERAL("x-delivery-count"));
+}
+
 static struct parts split(const struct inbox_batch *batch,
                           const struct wire_message *message)
 {
@@ -61,8 +68,9 @@ static struct parts split(const struct inbox_batch *batch,
     if (message->key.data != NULL)
         add_part(&parts, "key", TEXT_NONE, message->key);
     for (size_t i = 0; i < message->header_count; i++)
-        add_part(&parts, "header", message->headers[i].name,
-                 message->headers[i].value);
+        if (!counts_deliveries(message->headers[i].name))
+            add_part(&parts, "header", message->headers[i].name,
+                     message->headers[i].value);
     do {
         size_t len = rest.len < PART_BYTES ? rest.len : PART_BYTES;
 

@@ -55,6 +55,15 @@ while channel.queue_declare(queue, passive=True).method.message_count == 0: pass
     assert.equal("1 2", t.inbox:payloads())
   end)
 
+  it("stores one dead letter for deliveries that differ only in their count", function()
+    t.inbox:declare()
+    t.inbox:run()
+    t.server:send(t.topic, { { body = "{}", headers = { n = "1" } },
+      { body = "{}", headers = { n = "1", ["x-delivery-count"] = "1" } } })
+    t.inbox:run()
+    assert.same({ 2, 1 }, { t.inbox:state().refused, t.inbox:state().dead_letters })
+  end)
+
   for _, kind in ipairs { "single", "quorum", "stream" } do
     it("reads a " .. kind .. " queue from its start, and continues after a restart #slow", function()
       use(kind)
