@@ -117,7 +117,9 @@ dialect.each(function(database)
       rig:run()
       assert.equal(0, left())
       assert.same({ A = 5 }, totals())
-      assert.same({ 1, 4 }, { rig:checkpoints "sums" }) -- the former topic's rows stay until it is unsubscribed
+      -- The former topic's rows are reset, and stay until it is unsubscribed.
+      assert.equal(kit.partitions, rig:value [[SELECT count(*) AS value FROM CONSUMER_CHECKPOINTS
+        WHERE source_name = 'event-store' AND position IS NULL]])
       rig.app:ok("unsubscribe", "sums", "--source", "event-store", "--force")
       rig:run()
       assert.equal(kit.partitions, rig:value "SELECT count(*) AS value FROM CONSUMER_CHECKPOINTS")
