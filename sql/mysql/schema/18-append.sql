@@ -31,10 +31,11 @@ CREATE OR REPLACE PROCEDURE ${append_routine}(
     IN expected LONGTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin,
     IN events LONGTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin)
     MODIFIES SQL DATA
-    COMMENT 'moontide routine version 3'
+    COMMENT 'moontide routine version 4'
 BEGIN
     DECLARE alone BOOLEAN DEFAULT @@autocommit = 1 AND @@in_transaction = 0;
     DECLARE has_savepoint, same BOOLEAN DEFAULT FALSE;
+    DECLARE same_content BOOLEAN;
     DECLARE fault VARCHAR(500) CHARACTER SET utf8mb4
         COLLATE utf8mb4_nopad_bin;
     DECLARE written_at DATETIME(6) DEFAULT UTC_TIMESTAMP(6);
@@ -281,13 +282,23 @@ BEGIN
                    MAX(s.aggregate_type = wanted_type
                        AND s.aggregate_id = wanted_id AND s.event_type = e.type
                        AND s.event_revision = e.revision
-                       AND s.payload = its_payload
-                       AND s.metadata <=> its_metadata
-                       AND (its_time IS NULL OR s.occurred_at = its_time))
-              INTO its_position, its_sequence, same
+                       AND (its_time IS NULL OR s.occurred_at = its_time)),
+                   MAX(s.payload = its_payload AND s.metadata <=> its_metadata)
+              INTO its_position, its_sequence, same, same_content
               FROM ${event_store_table} AS s
              WHERE s.id = its_id
               LOCK IN SHARE MODE;
+            -- The original of an erased event is a repeat. The table of erased
+            -- events is optional.
+            IF same AND NOT same_content THEN
+                BEGIN
+                    DECLARE CONTINUE HANDLER FOR 1142, 1146 SET same = FALSE;
+                    SELECT COUNT(*) > 0 INTO same
+                      FROM ${erased_events_table} AS x
+                     WHERE x.event_id = its_id
+                      LOCK IN SHARE MODE;
+                END;
+            END IF;
             -- An event in another table belongs to another aggregate type.
             -- A dropped or unreadable table must not stop this writer.
             /* for each other event table:

@@ -45,7 +45,7 @@ SET search_path FROM CURRENT
 SET standard_conforming_strings = on
 AS $append$
 #variable_conflict use_column
--- moontide routine version 4
+-- moontide routine version 5
 DECLARE
     of_type     CONSTANT text := $2;
     of_id       CONSTANT text := $3;
@@ -60,6 +60,7 @@ DECLARE
     happened_at timestamptz;
     stored      ${event_store_table}%ROWTYPE;
     differs     text;
+    rewritten   text;
     last_no     bigint;
     partition   bigint := 2166136261;
     position    bigint;
@@ -227,14 +228,26 @@ BEGIN
             END IF;
             */
             IF FOUND THEN
+                rewritten := CASE
+                    WHEN stored.payload::text <> payload::text THEN 'payload'
+                    WHEN stored.metadata::text IS DISTINCT FROM about::text
+                    THEN 'metadata'
+                END;
+                -- The original of an erased event is a repeat. The table of
+                -- erased events is optional.
+                IF rewritten IS NOT NULL AND has_table_privilege(
+                       to_regclass('${erased_events_table}'), 'SELECT') THEN
+                    IF EXISTS (SELECT FROM ${erased_events_table} AS x
+                                WHERE x.event_id = stored.id) THEN
+                        rewritten := NULL;
+                    END IF;
+                END IF;
                 differs := CASE
                     WHEN stored.aggregate_type <> of_type THEN 'aggregate_type'
                     WHEN stored.aggregate_id <> of_id THEN 'aggregate_id'
                     WHEN stored.event_type <> event_type THEN 'type'
                     WHEN stored.event_revision <> revision THEN 'revision'
-                    WHEN stored.payload::text <> payload::text THEN 'payload'
-                    WHEN stored.metadata::text IS DISTINCT FROM about::text
-                    THEN 'metadata'
+                    WHEN rewritten IS NOT NULL THEN rewritten
                     WHEN times[number] IS NOT NULL
                          AND stored.occurred_at <> happened_at
                     THEN 'occurred_at'
