@@ -31,9 +31,10 @@ static enum status start(struct key_reader *r, const struct topic *topic,
 {
     bool added;
 
+    r->after = r->from;
     for (size_t i = 0; i < r->nkeys; i++)
         map_put(&r->indexes, r->keys[i], (int64_t)i, &added);
-    if (!reads_streams(r) || r->upto <= 0)
+    if (!reads_streams(r) || r->upto <= r->from)
         return STATUS_OK;
     return event_shortlist_of_keys(&r->page.shortlist, topic, r->app->db,
                                    filter, r->keys, r->nkeys, r->upto, diag);
@@ -53,7 +54,7 @@ enum status key_reader_next(struct key_reader *r, bool *more, struct diag *diag)
     r->nunits = 0;
     if (r->after >= r->upto && takes_turns(r) && r->turn + 1 < r->nkeys) {
         r->turn++;
-        r->after = 0;
+        r->after = r->from;
     }
     *more = status == STATUS_OK && r->after < r->upto;
     if (!*more)

@@ -17,7 +17,7 @@ struct key_reader {
     const struct declaration *declaration; /* from declaration_source */
     const struct text *keys;               /* distinct, and at least one */
     size_t nkeys;
-    int64_t upto;
+    int64_t from, upto; /* reads the positions after `from` */
     /* set by key_reader_next; each key's messages arrive in position order */
     struct event_page page;
     /* added by key_reader_keys; `origin` is the index of the unit's key */

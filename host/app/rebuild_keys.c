@@ -356,7 +356,7 @@ static enum status run_transaction(struct repair *r, struct diag *diag)
                                 c->declaration.fingerprint, diag);
     if (status == STATUS_OK)
         status = store(r, diag);
-    if (status == STATUS_OK && !r->order->trial)
+    if (status == STATUS_OK)
         status = db_commit(app->db, NULL, diag);
     db_rollback(app->db);
     return status;

@@ -14,7 +14,6 @@ struct rebuild_keys {
     /* Announces the only key as deleted and then recreated. Otherwise, the
      * topic gets no tombstone for a read model that still exists. */
     bool recreates;
-    bool trial; /* runs the handlers and the writes, and then rolls back */
 };
 
 struct rebuilt {

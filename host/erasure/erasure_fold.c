@@ -1,16 +1,13 @@
 #include "erasure/erasure_fold.h"
 
+#include "app/key_reader.h"
 #include "base/digest.h"
 #include "base/hash.h"
 #include "base/memory.h"
 #include "consumer/core/recorded.h"
-#include "model/handler_unit.h"
 #include "model/sql/handler_sql.h"
 
 #include <inttypes.h>
-
-#define PAGE_MESSAGES 2000
-#define PAGE_BYTES    ((size_t)8 << 20)
 
 enum side { ERASED, ORIGINAL, SIDES };
 
@@ -27,6 +24,7 @@ struct folding {
     struct application *app;
     struct handler handler;
     struct handler_sql *sql;
+    struct text *keys;    /* of the models */
     struct track *tracks; /* SIDES per model; the index is the slot */
     bool *skipped;        /* by model: a message failed on both sides */
     bool paired;          /* both sides run, and every state is encoded */
@@ -40,11 +38,8 @@ struct folding {
     /* the current source and message */
     const struct declaration *declaration;
     struct checkpoints checkpoints;
-    struct event_page page;
     struct recorded undelivered;
     struct skips skips;
-    size_t *targets; /* the models that the message changes */
-    size_t ntargets;
 };
 
 /* --- one state ------------------------------------------------------------ */
@@ -237,98 +232,88 @@ static enum status apply_sides(struct folding *f, size_t model,
     return status == STATUS_FAILED ? STATUS_OK : status;
 }
 
-static void take_key(void *arg, struct text key)
+static bool is_due(const struct folding *f, const struct unit *unit)
 {
-    struct folding *f = arg;
-    int64_t model = map_get(&f->fold->keys, key);
+    const struct message *message = unit->message;
 
-    if (model != MAP_ABSENT)
-        f->targets[f->ntargets++] = (size_t)model;
-}
-
-static bool is_due(const struct folding *f, const struct message *message,
-                   struct text key)
-{
-    int partition = hash_partition(key, f->checkpoints.partitions);
-
-    return (message->position > f->checkpoints.position[partition]) ==
+    return (message->position > f->checkpoints.position[unit->partition]) ==
                f->ahead &&
-           recorded_of(&f->undelivered, message, key, partition) == NULL &&
-           !recorded_in(&f->undelivered, message, partition) &&
-           !skips_hold(&f->skips, message->position, key) &&
+           recorded_of(&f->undelivered, message, unit->key, unit->partition) ==
+               NULL &&
+           !recorded_in(&f->undelivered, message, unit->partition) &&
+           !skips_hold(&f->skips, message->position, unit->key) &&
            !skips_hold(&f->skips, message->position, TEXT_NONE);
 }
 
-static enum status fold_message(struct folding *f,
-                                const struct message *message,
-                                struct diag *diag)
+static enum status fold_page(struct folding *f, struct key_reader *reader,
+                             bool holds, struct diag *diag)
 {
-    struct failure ignored; /* a message without keys was never applied */
+    struct event_page *page = &reader->page;
     enum status status = STATUS_OK;
 
-    f->ntargets = 0;
-    if (handler_unit_keys(&f->handler, f->declaration, message, 1, take_key, f,
-                          &ignored) != STATUS_OK)
-        return STATUS_OK;
-    for (size_t i = 0; status == STATUS_OK && i < f->ntargets; i++)
-        if (is_due(f, message, f->fold->models[f->targets[i]].key))
-            status = apply_sides(f, f->targets[i], message, diag);
-    return status;
-}
+    f->undelivered.count = 0;
+    if (holds && page->count > 0)
+        status = undelivered_recorded(
+            f->app->db, f->app->catalog, f->fold->consumer_id,
+            f->declaration->source, page->messages[0].position - 1,
+            page->through, &page->arena, &f->undelivered.rows,
+            &f->undelivered.count, diag);
+    for (size_t i = 0; status == STATUS_OK && i < page->count; i++) {
+        const size_t before = reader->nunits;
+        struct failure ignored;
 
-/* Folds the messages of one key, or with TEXT_NONE those of all keys. */
-static enum status fold_range(struct folding *f, struct text key,
-                              struct event_range range, bool holds,
-                              struct diag *diag)
-{
-    const struct declaration *d = f->declaration;
-    struct application *app = f->app;
-    struct event_filter filter = declaration_filter(d);
-    enum status status = STATUS_OK;
-
-    filter.key = key;
-    event_page_forget(&f->page);
-    for (; status == STATUS_OK && range.after < range.upto;
-         range.after = f->page.through) {
-        status = event_page_read(topics_find(&app->topics, d->source), app->db,
-                                 &filter, &range, &f->page, diag);
-        f->undelivered.count = 0;
-        if (status == STATUS_OK && holds && f->page.count > 0)
-            status = undelivered_recorded(
-                app->db, app->catalog, f->fold->consumer_id, d->source,
-                range.after, f->page.through, &f->page.arena,
-                &f->undelivered.rows, &f->undelivered.count, diag);
-        for (size_t i = 0; status == STATUS_OK && i < f->page.count; i++)
-            status = fold_message(f, &f->page.messages[i], diag);
-        if (status == STATUS_OK)
-            status = erasure_work_check_stop(f->fold->work, diag);
+        /* A message whose key function fails was never applied. */
+        if (key_reader_keys(reader, &page->messages[i], &ignored, diag) !=
+            STATUS_OK)
+            reader->nunits = before;
     }
-    return status;
+    for (size_t i = 0; status == STATUS_OK && i < reader->nunits; i++)
+        if (is_due(f, &reader->units[i]))
+            status = apply_sides(f, reader->units[i].origin,
+                                 reader->units[i].message, diag);
+    return status == STATUS_OK ? erasure_work_check_stop(f->fold->work, diag)
+                               : status;
 }
 
-/* The positions that matter to the models from `first` to before `end`. */
-static struct event_range range_of(const struct folding *f, size_t first,
-                                   size_t end)
+/* Limits the reader to the positions that matter to the models. */
+static void set_range(const struct folding *f, struct key_reader *reader)
 {
     const struct erasure_topic *topic = erasure_work_topic(
         f->fold->work, f->declaration->source);
-    struct event_range range = {0, 0, PAGE_MESSAGES, PAGE_BYTES};
     int64_t lowest = INT64_MAX;
 
-    for (size_t i = first; i < end; i++) {
+    for (size_t i = 0; i < reader->nkeys; i++) {
         int64_t at = f->checkpoints.position[hash_partition(
-            f->fold->models[i].key, f->checkpoints.partitions)];
+            reader->keys[i], f->checkpoints.partitions)];
 
         lowest = at < lowest ? at : lowest;
-        range.upto = at > range.upto ? at : range.upto;
+        reader->upto = at > reader->upto ? at : reader->upto;
     }
     if (f->ahead) {
-        range.after = lowest > 0 ? lowest : 0;
-        range.upto = topic->count > 0
-                         ? topic->changes[topic->count - 1].before.position
-                         : 0;
+        reader->from = lowest > 0 ? lowest : 0;
+        reader->upto = topic->count > 0
+                           ? topic->changes[topic->count - 1].before.position
+                           : 0;
     }
-    return range;
+}
+
+static enum status fold_source(struct folding *f, bool holds, struct diag *diag)
+{
+    struct key_reader reader = {.app = f->app,
+                                .declaration = f->declaration,
+                                .keys = f->keys,
+                                .nkeys = f->fold->count};
+    bool more = true;
+    enum status status = STATUS_OK;
+
+    set_range(f, &reader);
+    while (status == STATUS_OK && more) {
+        status = key_reader_next(&reader, &more, diag);
+        if (status == STATUS_OK && more)
+            status = fold_page(f, &reader, holds, diag);
+    }
+    key_reader_free(&reader);
+    return status;
 }
 
 static enum status fold_sources(struct folding *f, struct diag *diag)
@@ -340,7 +325,6 @@ static enum status fold_sources(struct folding *f, struct diag *diag)
     for (size_t s = 0; status == STATUS_OK && s < fold->declaration->nsources;
          s++) {
         const struct declaration *d = declaration_source(fold->declaration, s);
-        const size_t step = d->own_key ? fold->count : 1;
         struct checkpoint_lock lock = {.epoch = 0};
 
         f->declaration = d;
@@ -350,10 +334,8 @@ static enum status fold_sources(struct folding *f, struct diag *diag)
         if (status == STATUS_OK && lock.skipped)
             status = skips_read(app->db, app->catalog, fold->consumer_id,
                                 d->source, 0, INT64_MAX, &f->skips, diag);
-        for (size_t i = 0; status == STATUS_OK && i < fold->count; i += step)
-            status = fold_range(f, d->own_key ? TEXT_NONE : fold->models[i].key,
-                                range_of(f, i, i + step), lock.undelivered,
-                                diag);
+        if (status == STATUS_OK)
+            status = fold_source(f, lock.undelivered, diag);
     }
     return status;
 }
@@ -433,11 +415,13 @@ enum status erasure_fold_run(struct erasure_fold *fold, struct diag *diag)
         .handler = script_handler(app->script),
         .sql = handler_sql_new(app->db),
         .skipped = arena_alloc_zero(arena, fold->count),
-        .targets = arena_alloc(arena, fold->count * sizeof(size_t)),
+        .keys = arena_alloc(arena, fold->count * sizeof(struct text)),
         .paired = fold->records.count > 0,
     };
     enum status status;
 
+    for (size_t i = 0; i < fold->count; i++)
+        f.keys[i] = fold->models[i].key;
     checkpoints_init(&f.checkpoints, app->settings->partitions);
     handler_sql_batch_begin(f.sql, false);
     index_records(&f);
@@ -448,7 +432,6 @@ enum status erasure_fold_run(struct erasure_fold *fold, struct diag *diag)
     }
     checkpoints_free(&f.checkpoints);
     skips_free(&f.skips);
-    event_page_free(&f.page);
     map_free(&f.states);
     buffer_free(&f.json);
     arena_free(&f.scratch);
