@@ -293,6 +293,29 @@ static enum status report_first(struct handler_code *code,
                : status;
 }
 
+/* subject.Forgotten lacks most members that moontide.by and by_first name. It
+ * then concerns no state, but a consumer without states must still receive it.
+ * Returns false for other messages and for other key functions. */
+static bool report_forgotten(const struct handler_code *code,
+                             const struct handler_job *job)
+{
+    const struct declaration *d = job->call->declaration;
+    const struct message *message = job->call->message;
+    struct text field, value;
+
+    if (!text_equal(message->type, TEXT_LITERAL(MESSAGE_FORGOTTEN)) ||
+        message->key.data == NULL)
+        return false;
+    field = d->first_field != NULL ? text_of(d->first_field)
+                                   : code->set->code[d->index].key_field;
+    if (field.data == NULL || text_equal(field, TEXT_LITERAL("tag")))
+        return false;
+    if (json_find_scalar(message->payload, field, &value) ||
+        (d->kind != DECLARATION_PROJECTION && d->kind != DECLARATION_SAGA))
+        job->emit(job->arg, message->key);
+    return true;
+}
+
 enum status handler_keys_report(void *self, const struct handler_call *call,
                                 handler_key_fn emit, void *arg,
                                 struct failure *failure)
@@ -307,6 +330,8 @@ enum status handler_keys_report(void *self, const struct handler_call *call,
     };
     struct text key = call->message->key;
 
+    if (d->own_key && report_forgotten(code, &job))
+        return STATUS_OK;
     if (d->first_field != NULL)
         return report_first(code, &job);
     if (call->message->flaw.data != NULL ||
