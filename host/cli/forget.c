@@ -49,9 +49,11 @@ static const char *conclusion(const struct erasure_report *report)
         return "nothing was changed; remove the obstacles, or use --force";
     if (report->dry_run)
         return "dry run: nothing was changed";
-    if (report->remaining.count + report->obstacles.count > 0)
+    if (report->partial)
         return "copies remain; when their causes have ended, run `moontide "
                "forget --resume`";
+    if (report->remaining.count > 0)
+        return "copies may remain in the places that were not reached";
     return report->erased.count > 0 ? "no copy is known to remain"
                                     : "nothing was left to erase";
 }

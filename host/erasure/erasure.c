@@ -164,7 +164,9 @@ static enum status conclude(struct run *r, struct erasure_work *work,
     struct erasure_request request = work->request;
     const bool is_new = r->turn == 0 &&
                         (request.erased_at == 0 || work->fresh > 0);
-    enum status status = is_new ? erasure_announce(work, diag) : STATUS_OK;
+    enum status status = is_new || work->announces
+                             ? erasure_announce(work, diag)
+                             : STATUS_OK;
 
     if (r->order->requested_at > request.requested_at)
         request.requested_at = r->order->requested_at;
@@ -226,9 +228,11 @@ static enum status erase(struct run *r, bool *keep, struct diag *diag)
     r->erasing = work.fresh > 0 || (r->turn > 0 && work.changed);
     if (status == STATUS_OK && (r->turn == 0 || r->erasing)) {
         status = erase_rest(&work, diag);
+        report->partial = work.partial;
         report->refused = report->obstacles.count > 0 && !r->order->force &&
                           r->turn == 0 && !r->resumes;
-        if (r->order->dry_run && (work.request.erased_at == 0 || r->erasing))
+        if (r->order->dry_run &&
+            (work.request.erased_at == 0 || r->erasing || work.announces))
             (void)erasure_announce_list(&work);
         *keep = !report->refused && !r->order->dry_run;
         if (status == STATUS_OK && *keep)

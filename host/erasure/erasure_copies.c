@@ -1,6 +1,7 @@
 #include "erasure/erasure_copies.h"
 
 #include "base/digest.h"
+#include "erasure/erasure_origins.h"
 #include "schema/rights.h"
 #include "sql_statements.h"
 
@@ -21,6 +22,9 @@ enum treatment {
     DOCUMENT, /* JSON; redacted in a finished row that belongs to the subject */
 };
 
+/* How the links of a row show that it stems from the subject's events. */
+enum owner { NO_OWNER, OF_MESSAGE, OF_SAGA };
+
 /* The statement of a place gives: id, name, whether the row is finished, the
  * links, and the columns. Links are ids that show whose row it is. */
 struct place {
@@ -29,6 +33,7 @@ struct place {
     enum sql_statement statement;
     const char *key; /* the primary key; NULL: "id" */
     size_t nlinks;
+    enum owner owner;   /* unless NO_OWNER, ?3 lists the ids of the origins */
     bool shows_link;    /* operators know the row by its first link */
     const char *reason; /* why a row that is not finished stays */
     struct {
@@ -40,6 +45,8 @@ struct place {
 #define ACTIVE_SAGA    "the saga is still active"
 #define UNSENT         "the message has not been sent"
 #define UNFINISHED_JOB "the job is not finished"
+#define DERIVED \
+    "it stems from the subject's events, and may hold derived data"
 
 /* clang-format off */
 static const struct place PLACES[] = {
@@ -50,33 +57,35 @@ static const struct place PLACES[] = {
     {"command-results", TABLE_COMMAND_RESULTS, SQL_ERASURE_IN_RESULTS,
      .columns = {{"outcome", OUTCOME}}},
     {"sagas", TABLE_SAGA_INSTANCES, SQL_ERASURE_IN_SAGAS, .nlinks = 1,
-     .shows_link = true, .reason = ACTIVE_SAGA,
+     .owner = OF_SAGA, .shows_link = true, .reason = ACTIVE_SAGA,
      .columns = {{"state_json", DOCUMENT}, {"saga_id", KEY}}},
     {"associations", TABLE_SAGA_ASSOCIATIONS, SQL_ERASURE_IN_ASSOCIATIONS,
      .nlinks = 1, .shows_link = true, .columns = {{"value", KEY}}},
     {"saga-steps", TABLE_SAGA_STEPS, SQL_ERASURE_IN_STEPS, .nlinks = 1,
-     .shows_link = true, .reason = "the step awaits a reply",
+     .owner = OF_SAGA, .shows_link = true,
+     .reason = "the step awaits a reply",
      .columns = {{"message_json", KEEP}, {"failure_reason", MESSAGE}}},
     {"deadlines", TABLE_SAGA_DEADLINES, SQL_ERASURE_IN_DEADLINES, .nlinks = 1,
-     .shows_link = true, .reason = ACTIVE_SAGA,
+     .owner = OF_SAGA, .shows_link = true, .reason = ACTIVE_SAGA,
      .columns = {{"payload_json", KEEP}, {"metadata_json", KEEP},
                  {"failure_reason", KEEP}}},
     {"outbox", TABLE_OUTBOX, SQL_ERASURE_IN_OUTBOX, .nlinks = 3,
-     .reason = UNSENT,
+     .owner = OF_MESSAGE, .reason = UNSENT,
      .columns = {{"payload", DOCUMENT}, {"metadata", DOCUMENT},
                  {"last_error", MESSAGE}, {"ordering_key", KEY}}},
     {"delayed-messages", TABLE_OUTBOX_DELAYS, SQL_ERASURE_IN_DELAYS,
-     .reason = UNSENT,
+     .nlinks = 2, .owner = OF_MESSAGE, .reason = UNSENT,
      .columns = {{"payload", KEEP}, {"metadata", KEEP}, {"ordering_key", KEY}}},
     {"inbox-letters", TABLE_INBOX_LETTERS, SQL_ERASURE_IN_INBOX_LETTERS,
      .columns = {{"reason", MESSAGE}}},
     {"inbox-letters", TABLE_INBOX_PARTS, SQL_ERASURE_IN_INBOX_PARTS,
      .reason = "the refused message has not been retried or deleted",
      .columns = {{"content", KEEP}}},
-    {"jobs", TABLE_JOBS, SQL_ERASURE_IN_JOBS, .reason = UNFINISHED_JOB,
+    {"jobs", TABLE_JOBS, SQL_ERASURE_IN_JOBS, .nlinks = 1,
+     .owner = OF_MESSAGE, .reason = UNFINISHED_JOB,
      .columns = {{"last_error", MESSAGE}, {"ordering_key", KEY}}},
     {"jobs", TABLE_JOB_DETAILS, SQL_ERASURE_IN_JOB_DETAILS, .key = "job_id",
-     .reason = UNFINISHED_JOB,
+     .nlinks = 1, .owner = OF_MESSAGE, .reason = UNFINISHED_JOB,
      .columns = {{"gave_up", MESSAGE}, {"errors", MESSAGE},
                  {"unique_text", KEY}}},
     {"job-requests", TABLE_JOB_REQUESTS, SQL_ERASURE_IN_JOB_REQUESTS,
@@ -111,6 +120,7 @@ struct copy {
 /* One table of a place. */
 struct search {
     struct erasure_work *work;
+    const struct erasure_origins *origins;
     const struct place *place;
     const char *table;
     struct copy *rows;
@@ -138,7 +148,8 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Reads the rows that hold one of `values` or have one of `ids`. */
+/* Reads the rows that hold one of `values`, have one of `ids`, or stem from
+ * an origin. */
 static enum status read_rows(struct search *s, struct db_value values,
                              struct db_value ids, struct diag *diag)
 {
@@ -148,23 +159,31 @@ static enum status read_rows(struct search *s, struct db_value values,
                                                      s->table)
                                   : *catalog_sql(work->app->catalog,
                                                  s->place->statement);
+    const struct erasure_ids *origins = s->place->owner == OF_SAGA
+                                            ? &s->origins->sagas
+                                            : &s->origins->messages;
+    const bool owned = s->place->owner != NO_OWNER;
+    const struct db_value params[] = {values, ids,
+                                      db_texts(origins->items, origins->count)};
     bool exists = true;
     enum status status = STATUS_OK;
 
-    if (values.as.texts.count + ids.as.texts.count == 0)
+    if (values.as.texts.count + ids.as.texts.count == 0 &&
+        (!owned || origins->count == 0))
         return STATUS_OK;
     if (s->place->table >= TABLE_FIRST_OPTIONAL)
         status = erasure_work_has_table(work, s->table, &exists, diag);
     if (status != STATUS_OK || !exists)
         return status;
-    return db_rows_each(work->app->db, &sql, (struct db_value[]){values, ids},
-                        2, take_row, s, diag);
+    return db_rows_each(work->app->db, &sql, params, owned ? 3 : 2, take_row, s,
+                        diag);
 }
 
-static enum status each_table(struct erasure_work *work,
+static enum status each_table(const struct erasure_origins *origins,
                               enum status (*fn)(struct search *, struct diag *),
                               struct diag *diag)
 {
+    struct erasure_work *work = origins->work;
     const struct names *names = &work->app->settings->names;
     enum status status = STATUS_OK;
 
@@ -173,6 +192,7 @@ static enum status each_table(struct erasure_work *work,
              i++) {
             enum table_id like;
             struct search s = {.work = work,
+                               .origins = origins,
                                .place = &PLACES[p],
                                .table = names_table(names, i, &like)};
 
@@ -213,22 +233,6 @@ static void remember(struct search *s, const struct copy *copy,
     }
 }
 
-/* Returns the rest of the next line that starts with these words, or NULL. */
-static const char *next_line(const char **lines, const char *words)
-{
-    const size_t len = strlen(words);
-
-    while (*lines != NULL && **lines != '\0') {
-        const char *line = *lines;
-
-        *lines += strcspn(line, "\n");
-        *lines += **lines != '\0';
-        if (strncmp(line, words, len) == 0 && line[len] == ' ')
-            return line + len + 1;
-    }
-    return NULL;
-}
-
 static void recall_value(struct erasure_work *work, const char *line,
                          struct text text)
 {
@@ -255,7 +259,7 @@ static enum status recall_table(struct search *s, struct diag *diag)
     size_t count = 0;
     enum status status;
 
-    while ((line = next_line(&lines, s->place->word)) != NULL) {
+    while ((line = erasure_work_next_line(&lines, s->place->word)) != NULL) {
         ids = arena_grow(&work->arena, ids, count, sizeof(*ids));
         ids[count++] = (struct text){line, strcspn(line, " \n")};
     }
@@ -264,7 +268,7 @@ static enum status recall_table(struct search *s, struct diag *diag)
         buffer_clear(&words);
         buffer_printf(&words, "%s %s", s->place->word, s->rows[r].id.data);
         lines = work->request.copies.data;
-        while ((line = next_line(&lines, words.data)) != NULL)
+        while ((line = erasure_work_next_line(&lines, words.data)) != NULL)
             for (size_t i = 0; i < COLUMNS_MAX; i++)
                 recall_value(work, line, s->rows[r].columns[i]);
     }
@@ -274,10 +278,35 @@ static enum status recall_table(struct search *s, struct diag *diag)
 
 enum status erasure_copies_recall(struct erasure_work *work, struct diag *diag)
 {
-    return each_table(work, recall_table, diag);
+    return each_table(&(struct erasure_origins){.work = work}, recall_table,
+                      diag);
 }
 
 /* --- redacting ------------------------------------------------------------ */
+
+static enum erasure_origin origin_of(const struct search *s,
+                                     const struct copy *copy)
+{
+    enum erasure_origin origin = ORIGIN_NONE;
+
+    if (s->place->owner == OF_SAGA)
+        return erasure_origins_of(s->origins, copy->name, copy->links[0]);
+    for (size_t i = 0; s->place->owner == OF_MESSAGE && origin == ORIGIN_NONE &&
+                       i < s->place->nlinks;
+         i++)
+        origin = erasure_origins_of(s->origins, TEXT_NONE, copy->links[i]);
+    return origin;
+}
+
+/* A finished job or step without an error holds no data. */
+static bool may_hold_data(const struct place *place, const struct copy *copy)
+{
+    bool holds = !copy->finished;
+
+    for (size_t i = 0; i < COLUMNS_MAX; i++)
+        holds |= place->columns[i].treatment != KEY && copy->columns[i].len > 0;
+    return holds;
+}
 
 /* A value such as a city also occurs in the rows of other people. */
 static bool is_linked(const struct erasure_work *work, const struct copy *copy)
@@ -304,7 +333,8 @@ static const char *reason_to_keep(const struct search *s,
         return "the value is a key, which stays until its row is deleted";
     if (treatment == KEEP || !copy->finished)
         return s->place->reason;
-    if (treatment == DOCUMENT && !is_linked(s->work, copy))
+    if (treatment == DOCUMENT && !is_linked(s->work, copy) &&
+        origin_of(s, copy) == ORIGIN_NONE)
         return "it holds an erased value, but does not name the subject";
     if (treatment != MESSAGE &&
         json_check(redacted, NULL, &ignored) != STATUS_OK)
@@ -321,6 +351,7 @@ static enum status redact_row(struct search *s, const struct copy *copy,
                                   .table = s->table,
                                   .name = copy->name.data,
                                   .count = 1};
+    const enum erasure_origin origin = origin_of(s, copy);
     struct uuid id = {{0}};
     bool written = false;
     enum status status = STATUS_OK;
@@ -348,13 +379,17 @@ static enum status redact_row(struct search *s, const struct copy *copy,
     }
     erasure_work_erased(work, place->word, s->table, entry.name, written);
     if (entry.reason != NULL) {
-        erasure_report_add(work->report, &work->report->remaining, &entry,
-                           place->shows_link ? erased_values_redact(
-                                                   work->values, copy->links[0])
-                                             : copy->id);
         work->partial = true;
         s->remembered++;
+    } else if (origin != ORIGIN_NONE && may_hold_data(place, copy)) {
+        entry.reason = DERIVED;
     }
+    if (entry.reason != NULL)
+        erasure_report_add(
+            work->report, &work->report->remaining, &entry,
+            place->shows_link && origin != ORIGIN_SECRET
+                ? erased_values_redact(work->values, copy->links[0])
+                : copy->id);
     return status;
 }
 
@@ -388,8 +423,13 @@ static enum status redact_rejections(struct erasure_work *work,
 
 enum status erasure_copies_redact(struct erasure_work *work, struct diag *diag)
 {
-    enum status status = work->takes_new ? redact_rejections(work, diag)
-                                         : STATUS_OK;
+    struct erasure_origins origins = {.work = work};
+    enum status status = erasure_origins_find(&origins, diag);
 
-    return status == STATUS_OK ? each_table(work, redact_table, diag) : status;
+    if (status == STATUS_OK && work->takes_new)
+        status = redact_rejections(work, diag);
+    if (status == STATUS_OK)
+        status = each_table(&origins, redact_table, diag);
+    erasure_origins_free(&origins);
+    return status;
 }

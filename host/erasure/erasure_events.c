@@ -7,6 +7,8 @@
 #include "sql_statements.h"
 #include "topic/erased_events.h"
 
+#include <stdlib.h>
+
 #define PAGE_EVENTS 1000
 
 /* Events that may be the subject's. */
@@ -93,6 +95,9 @@ static enum status take(struct candidates *c, size_t index,
     if (!*taken)
         return STATUS_OK;
     work->report->events++;
+    work->event_ids = arena_grow(&work->arena, work->event_ids,
+                                 work->nevent_ids, sizeof(*work->event_ids));
+    work->event_ids[work->nevent_ids++] = c->ids[index];
     add_link(work, c->ids[index]);
     add_link(work, event->key);
     if (c->known[index] || !erasure_work_differs(change))
@@ -251,28 +256,51 @@ static enum status take_unfinished(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
+/* Converts the subject to the field's type. Returns false if the column must be
+ * compared as text instead, which no index can serve. */
+static bool convert_subject(const struct declaration_field *field,
+                            struct text subject, struct db_value *value)
+{
+    struct uuid id;
+    char *end;
+    const int64_t number = strtoll(subject.data, &end, 10);
+
+    *value = db_text_value(subject);
+    if (field->type == FIELD_UUID && uuid_parse(subject, &id))
+        *value = db_uuid(id);
+    else if (field->type == FIELD_INTEGER && *end == '\0')
+        *value = db_integer(number);
+    else
+        return field->type == FIELD_TEXT || field->type == FIELD_ENUM;
+    return true;
+}
+
 static enum status find_typed(struct erasure_work *work,
                               const struct typed_env *env,
                               struct typed_search *s, struct diag *diag)
 {
     const struct typed_layout *layout = s->type->layout;
-    const struct db_value subject = db_text_value(work->subject->value);
+    const struct typed_node *member = layout->fields;
+    struct db_value subject;
     struct buffer source = BUFFER_EMPTY;
     struct db_sql sql;
     enum status status;
 
+    while (!text_equal(text_of(member->field->name), s->type->personal->member))
+        member++; /* the declaration has checked that the field exists */
     buffer_append_string(&source, "(SELECT event_id, ");
-    for (size_t i = 0; i < layout->nfields; i++)
-        if (text_equal(text_of(layout->fields[i].field->name),
-                       s->type->personal->member))
-            db_print_name(
-                env->db, layout->tables->columns[layout->fields[i].column].name,
-                &source);
+    db_print_name(env->db, layout->tables->columns[member->column].name,
+                  &source);
     buffer_append_string(&source, " AS ordering_key FROM ");
     db_print_name(env->db, typed_store_shape(env, layout->tables).name,
                   &source);
     buffer_append_char(&source, ')');
-    sql = erasure_work_sql(work, SQL_ERASURE_TYPED, source.data);
+    sql = erasure_work_sql(
+        work,
+        convert_subject(member->field, work->subject->value, &subject)
+            ? SQL_ERASURE_TYPED_EQUAL
+            : SQL_ERASURE_TYPED,
+        source.data);
     buffer_free(&source);
     status = db_rows_each(env->db, &sql, &subject, 1, take_typed_id, s, diag);
     return status == STATUS_OK

@@ -1,37 +1,14 @@
 #include "erasure/erasure_projections.h"
 
 #include "consumer/store/checkpoint.h"
-#include "consumer/store/shadow.h"
 #include "db/shape.h"
 #include "erasure/erasure_models.h"
+#include "erasure/erasure_sql.h"
 #include "model/handler_unit.h"
-#include "script/call/sql_text.h"
 #include "sql_statements.h"
-#include "topic/event_page.h"
-#include "topic/event_stream.h"
 #include "topic/topic_mark.h"
 
 #define PLACE "read-models"
-
-static bool reads(const struct declaration *d, const struct message *message)
-{
-    bool listed = d->naggregates == 0 || message->aggregate_type.data == NULL;
-
-    for (size_t i = 0; !listed && i < d->naggregates; i++)
-        listed = text_equal(d->aggregates[i], message->aggregate_type);
-    return listed && declaration_reads(d, message->type);
-}
-
-static void add_remaining(struct erasure_work *work, const char *place,
-                          const char *table, const char *name,
-                          const char *reason)
-{
-    const struct erasure_entry entry = {
-        .place = place, .table = table, .name = name, .reason = reason};
-
-    erasure_report_add(work->report, &work->report->remaining, &entry,
-                       TEXT_NONE);
-}
 
 /* --- finding the keys ----------------------------------------------------- */
 
@@ -65,34 +42,6 @@ static struct text keys_of(struct key_search *search,
     return arena_copy(&work->arena, buffer_text(&search->keys));
 }
 
-/* Gives the message the links that a page read would give it. */
-static enum status link_message(struct erasure_work *work,
-                                const struct declaration *d,
-                                struct message *message, struct diag *diag)
-{
-    const struct event_filter filter = declaration_filter(d);
-    struct first_event *first = arena_alloc(&work->arena, sizeof(*first));
-    struct message *read = NULL;
-    size_t count = 0;
-    enum status status = STATUS_OK;
-
-    if (filter.previous) { /* the next message retracts this state */
-        read = arena_alloc(&work->arena, sizeof(*read));
-        *read = *message;
-        message->previous = read;
-    }
-    if (filter.firsts && message->aggregate_type.data != NULL)
-        status = event_stream_read(
-            work->app->store, work->app->db, message->aggregate_type,
-            message->aggregate_id, 0, 1, &work->arena, &read, &count, diag);
-    if (status == STATUS_OK && count > 0) {
-        *first = (struct first_event){read->type, read->payload,
-                                      read->revision};
-        message->first = first;
-    }
-    return status;
-}
-
 static enum status find_keys(struct key_search *search,
                              const struct declaration *d, struct diag *diag)
 {
@@ -104,11 +53,11 @@ static enum status find_keys(struct key_search *search,
         struct text before;
         enum status status;
 
-        if (!reads(d, &change.before))
+        if (!erasure_work_reads(d, &change.before))
             continue;
-        status = link_message(work, d, &change.before, diag);
+        status = erasure_work_link(work, d, &change.before, diag);
         if (status == STATUS_OK)
-            status = link_message(work, d, &change.after, diag);
+            status = erasure_work_link(work, d, &change.after, diag);
         if (status != STATUS_OK)
             return status;
         before = keys_of(search, d, &change.before);
@@ -168,30 +117,6 @@ static bool may_miss_keys(struct erasure_work *work,
     return false;
 }
 
-static enum status check_shadow(struct erasure_work *work,
-                                const struct declaration *d, struct diag *diag)
-{
-    struct application *app = work->app;
-    struct shadow shadow = {.db = app->db,
-                            .catalog = app->catalog,
-                            .names = &app->settings->names,
-                            .projection = d->name};
-    enum status status = shadow_read(&shadow, diag);
-
-    if (status == STATUS_OK && shadow.phase >= SHADOW_KEPT) {
-        add_remaining(work, "kept-tables", shadow.table, d->name,
-                      "the previous version is kept for a rollback; drop it "
-                      "with `moontide rebuild --finish`");
-        work->partial = true;
-    } else if (status == STATUS_OK && shadow.phase != SHADOW_NONE) {
-        status = diag_set(diag, STATUS_REFUSED,
-                          "a side-by-side rebuild is running; wait for its "
-                          "switch, or cancel it");
-    }
-    shadow_free(&shadow);
-    return status;
-}
-
 static enum status check_source(struct erasure_fold *fold, const char *source,
                                 struct diag *diag)
 {
@@ -227,7 +152,7 @@ static enum status check(struct erasure_fold *fold,
                          struct diag *diag)
 {
     const struct declaration *d = fold->declaration;
-    enum status status = check_shadow(fold->work, d, diag);
+    enum status status = erasure_work_check_shadow(fold->work, d, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -336,19 +261,6 @@ static enum status update_keyed(struct erasure_work *work,
 
 /* --- all projections ------------------------------------------------------ */
 
-static bool is_affected(struct erasure_work *work, const struct declaration *d)
-{
-    for (size_t s = 0; s < d->nsources; s++) {
-        const struct erasure_topic *topic = erasure_work_topic(work,
-                                                               d->sources[s]);
-
-        for (size_t i = 0; i < topic->count; i++)
-            if (reads(declaration_source(d, s), &topic->changes[i].before))
-                return true;
-    }
-    return false;
-}
-
 /* Reports a projection whose personal events are not in this database, because
  * they belong to another program or retention has deleted them. */
 static enum status report_lost_events(struct erasure_work *work,
@@ -366,59 +278,32 @@ static enum status report_lost_events(struct erasure_work *work,
         status = topic_mark_read(&app->topics, app->db, app->catalog, d->source,
                                  &mark, diag);
     if (mark.start > 0)
-        add_remaining(work, PLACE, d->table, d->name,
-                      "it may hold data of captured events that retention has "
-                      "deleted");
+        erasure_work_remaining(
+            work, PLACE, d->table, d->name,
+            "it may hold data of captured events that retention has "
+            "deleted");
     if (personal && topic_table_source(d->source) != NULL)
-        add_remaining(work, PLACE, d->table, d->name,
-                      "it reads another program's table; erase the subject "
-                      "there, and rebuild the projection");
+        erasure_work_remaining(
+            work, PLACE, d->table, d->name,
+            "it reads another program's table; erase the subject "
+            "there, and rebuild the projection");
     return status;
-}
-
-/* A shadow receives subject.Forgotten too, but a kept version does not. */
-static enum status report_versions(struct erasure_work *work,
-                                   const struct declaration *d,
-                                   struct diag *diag)
-{
-    enum status status = check_shadow(work, d, diag);
-
-    return status == STATUS_REFUSED ? STATUS_OK : status;
-}
-
-/* Reports a SQL projection that will not hear of the erasure, once for each
- * table that it declares. */
-static void report_unhandled(struct erasure_work *work,
-                             const struct declaration *d)
-{
-    struct text rest = d->tables_sql, table = TEXT_NONE;
-    bool more = rest.len > 0 && sql_text_next_table(&rest, &table);
-
-    do {
-        add_remaining(work, "sql-projections",
-                      more ? arena_string(&work->arena, table) : NULL, d->name,
-                      "it has no handler for " MESSAGE_FORGOTTEN
-                      "; rebuild it");
-        more = more && sql_text_next_table(&rest, &table);
-    } while (more);
 }
 
 static enum status update(struct erasure_work *work,
                           const struct declaration *d, struct diag *diag)
 {
+    const bool keyed = d->kind == DECLARATION_PROJECTION;
+    const bool cleans = !keyed &&
+                        declaration_reads(d, TEXT_LITERAL(MESSAGE_FORGOTTEN));
     enum status status = STATUS_OK;
 
-    if (d->kind == DECLARATION_SQL_PROJECTION &&
-        declaration_reads(d, TEXT_LITERAL(MESSAGE_FORGOTTEN)))
-        return is_affected(work, d) ? report_versions(work, d, diag)
-                                    : STATUS_OK;
-    for (size_t s = 0; status == STATUS_OK && s < d->nsources; s++)
+    for (size_t s = 0; status == STATUS_OK && !cleans && s < d->nsources; s++)
         status = report_lost_events(work, declaration_source(d, s), diag);
-    if (status == STATUS_OK && d->kind == DECLARATION_PROJECTION)
-        return update_keyed(work, d, diag);
-    if (status == STATUS_OK && is_affected(work, d))
-        report_unhandled(work, d);
-    return status;
+    if (status != STATUS_OK)
+        return status;
+    return keyed ? update_keyed(work, d, diag)
+                 : erasure_sql_check(work, d, diag);
 }
 
 static bool is_ready(const struct declaration *list, size_t count,

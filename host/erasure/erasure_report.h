@@ -30,6 +30,7 @@ struct erasure_report {
     struct arena *arena;
     bool dry_run;
     bool refused;   /* obstacles prevented every change */
+    bool partial;   /* a later run may reach more */
     int64_t events; /* the subject's events that have personal members */
     struct erasure_entries erased, remaining, obstacles;
     struct erasure_entries notified; /* the handlers of subject.Forgotten */

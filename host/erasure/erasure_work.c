@@ -1,6 +1,9 @@
 #include "erasure/erasure_work.h"
 
+#include "consumer/store/shadow.h"
 #include "db/shape.h"
+#include "topic/event_page.h"
+#include "topic/event_stream.h"
 
 void erasure_work_free(struct erasure_work *work)
 {
@@ -53,6 +56,69 @@ const struct erasure_change *erasure_work_at(const struct erasure_topic *topic,
     return NULL;
 }
 
+bool erasure_work_reads(const struct declaration *d,
+                        const struct message *message)
+{
+    bool listed = d->naggregates == 0 || message->aggregate_type.data == NULL;
+
+    for (size_t i = 0; !listed && i < d->naggregates; i++)
+        listed = text_equal(d->aggregates[i], message->aggregate_type);
+    return listed && declaration_reads(d, message->type);
+}
+
+enum status erasure_work_link(struct erasure_work *work,
+                              const struct declaration *d,
+                              struct message *message, struct diag *diag)
+{
+    const struct event_filter filter = declaration_filter(d);
+    struct first_event *first = arena_alloc(&work->arena, sizeof(*first));
+    struct message *read = NULL;
+    size_t count = 0;
+    enum status status = STATUS_OK;
+
+    if (filter.previous) { /* the next message retracts this state */
+        read = arena_alloc(&work->arena, sizeof(*read));
+        *read = *message;
+        message->previous = read;
+    }
+    if (filter.firsts && message->aggregate_type.data != NULL)
+        status = event_stream_read(
+            work->app->store, work->app->db, message->aggregate_type,
+            message->aggregate_id, 0, 1, &work->arena, &read, &count, diag);
+    if (status == STATUS_OK && count > 0) {
+        *first = (struct first_event){read->type, read->payload,
+                                      read->revision};
+        message->first = first;
+    }
+    return status;
+}
+
+const char *erasure_work_next_line(const char **lines, const char *words)
+{
+    const size_t len = strlen(words);
+
+    while (*lines != NULL && **lines != '\0') {
+        const char *line = *lines;
+
+        *lines += strcspn(line, "\n");
+        *lines += **lines != '\0';
+        if (strncmp(line, words, len) == 0 && line[len] == ' ')
+            return line + len + 1;
+    }
+    return NULL;
+}
+
+void erasure_work_remaining(struct erasure_work *work, const char *place,
+                            const char *table, const char *name,
+                            const char *reason)
+{
+    const struct erasure_entry entry = {
+        .place = place, .table = table, .name = name, .reason = reason};
+
+    erasure_report_add(work->report, &work->report->remaining, &entry,
+                       TEXT_NONE);
+}
+
 void erasure_work_erased(struct erasure_work *work, const char *place,
                          const char *table, const char *name, int64_t count)
 {
@@ -81,6 +147,32 @@ void erasure_work_obstacle(struct erasure_work *work, const char *place,
                        TEXT_NONE);
     buffer_free(&reason);
     work->partial = true;
+}
+
+enum status erasure_work_check_shadow(struct erasure_work *work,
+                                      const struct declaration *d,
+                                      struct diag *diag)
+{
+    struct application *app = work->app;
+    struct shadow shadow = {.db = app->db,
+                            .catalog = app->catalog,
+                            .names = &app->settings->names,
+                            .projection = d->name};
+    enum status status = shadow_read(&shadow, diag);
+
+    if (status == STATUS_OK && shadow.phase >= SHADOW_KEPT) {
+        erasure_work_remaining(
+            work, "kept-tables", shadow.table, d->name,
+            "the previous version is kept for a rollback; drop it "
+            "with `moontide rebuild --finish`");
+        work->partial = true;
+    } else if (status == STATUS_OK && shadow.phase != SHADOW_NONE) {
+        status = diag_set(diag, STATUS_REFUSED,
+                          "a side-by-side rebuild is running; wait for its "
+                          "switch, or cancel it");
+    }
+    shadow_free(&shadow);
+    return status;
 }
 
 enum status erasure_work_check_stop(const struct erasure_work *work,

@@ -40,7 +40,10 @@ struct erasure_work {
     size_t ntypes;
     struct erasure_topic *topics;
     struct map links; /* the ids, keys and streams of the subject's events */
-    struct map unstarted; /* affected projections that were not subscribed */
+    struct map unstarted;   /* affected projections that were not subscribed */
+    struct text *event_ids; /* of the subject's events, including typed ones */
+    size_t nevent_ids;
+    bool announces;       /* a new handler has missed subject.Forgotten */
     int64_t fresh;        /* events that no earlier run covered */
     bool changed;         /* a row was written */
     bool partial;         /* a later run may reach more */
@@ -73,6 +76,23 @@ void erasure_work_add(struct erasure_work *work, struct erasure_topic *topic,
 const struct erasure_change *erasure_work_at(const struct erasure_topic *topic,
                                              int64_t position);
 
+/** Whether the message passes the declaration's filter. */
+bool erasure_work_reads(const struct declaration *d,
+                        const struct message *message);
+/** Gives the message the links that a page read would give it. */
+enum status erasure_work_link(struct erasure_work *work,
+                              const struct declaration *d,
+                              struct message *message,
+                              struct diag *diag) MUST_CHECK;
+
+/** Returns the rest of the next line of request.copies that starts with these
+ * words, or NULL. */
+const char *erasure_work_next_line(const char **lines, const char *words);
+
+/** Reports a table whose copies cannot be counted. */
+void erasure_work_remaining(struct erasure_work *work, const char *place,
+                            const char *table, const char *name,
+                            const char *reason);
 /** Reports rows that were changed. */
 void erasure_work_erased(struct erasure_work *work, const char *place,
                          const char *table, const char *name, int64_t count);
@@ -80,6 +100,11 @@ void erasure_work_erased(struct erasure_work *work, const char *place,
 void erasure_work_obstacle(struct erasure_work *work, const char *place,
                            const char *name, const char *format, ...)
     PRINTF_LIKE(4, 5);
+
+/** Reports a projection's kept table. REFUSED during a side-by-side rebuild. */
+enum status erasure_work_check_shadow(struct erasure_work *work,
+                                      const struct declaration *d,
+                                      struct diag *diag) MUST_CHECK;
 
 /** STOPPED if a stop was requested. */
 enum status erasure_work_check_stop(const struct erasure_work *work,

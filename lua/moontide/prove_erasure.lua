@@ -27,7 +27,7 @@ return function(host, name)
   if #subjects == 0 then return end
   for _, subject in ipairs(subjects) do
     for _, obstacle in ipairs(host:forget(subject, { force = true }).obstacles) do
-      if obstacle.name == name or obstacle.place == "events" then
+      if (obstacle.name == name and obstacle.place ~= "sql-projections") or obstacle.place == "events" then
         error(("projection '%s': a subject cannot be forgotten: %s"):format(name, obstacle.reason), 0)
       end
     end

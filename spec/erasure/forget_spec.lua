@@ -85,7 +85,7 @@ dialect.each(function(database)
     host:emit("Called", call, { id = "00000000-0000-7000-8000-000000000001" })
 
     local report = host:forget "C-1"
-    assert.same({ "deadlines welcome 1", "outbox mail 1", "sagas welcome 1", "typed-events Called 1" },
+    assert.same({ "deadlines welcome 1", "jobs caller 1", "outbox mail 1", "sagas welcome 1", "typed-events Called 1" },
       summary(report.remaining))
     assert.same({ "saga welcome -" }, summary(report.notified))
     assert.same({ "outbox", "saga_deadlines", "saga_instances", "typed_called_numbers" }, holders(rig, "Ann"))
@@ -95,7 +95,8 @@ dialect.each(function(database)
     rig:relay()
     report = host:forget "C-1"
     assert.same({ "outbox mail 1", "sagas welcome 1", "typed-events Called 1" }, summary(report.erased))
-    assert.is_true(report.complete)
+    assert.same({ "outbox mail 1", "sagas welcome 1" }, summary(report.remaining))
+    assert.equal("done", rig:value "SELECT state AS value FROM MOONTIDE_ERASURES")
     host:emit("Called", call, { id = "00000000-0000-7000-8000-000000000001" })
     assert.same({}, holders(rig, "Ann"))
     assert.same({ { phone = "", tries = 2 } }, host:call("jobs.events", { type = "Called" }).events[1].payload.numbers)
@@ -171,11 +172,10 @@ dialect.each(function(database)
       add(moontide.projection "filtered" { aggregates = { "spec.thing" }, on = { ["subject.Forgotten"] = count } })
       add(moontide.projection "captured" { source = "event-capture", key = moontide.by "customer",
         on = { ["subject.Forgotten"] = function(_, event) return event.payload end } })
-      add(moontide.sql_projection "silent" { on = { Named = function() end } })
     ]]
     rig:append("C-1", "Named", { customer = "C-1", name = "Ann", shop = "S" })
     rig:run()
-    assert.same({ "sql-projections silent -" }, summary(host:forget("C-1").remaining))
+    assert.is_true(host:forget("C-1").complete)
     host:run()
     assert.same({ count = 1 }, host:read("any", "C-1"))
     assert.same({ count = 1 }, host:read("any-keyed", "S"))
@@ -217,8 +217,8 @@ dialect.each(function(database)
       return rig:value "SELECT phase AS value FROM MOONTIDE_REBUILDS" == "KEPT"
     end, 30, "the switch")
     local report = host:forget "C-1"
-    assert.same({ "associations finder 1", "inbox-letters replies 1", "job-requests Call 1", "kept-tables people -" },
-      summary(report.remaining))
+    assert.same({ "associations finder 1", "inbox-letters replies 1", "job-requests Call 1", "kept-tables people -",
+      "sagas finder 1" }, summary(report.remaining))
     assert.same({ "inbox-letters replies 1" }, { summary(report.erased)[2] })
     assert.same(report.remaining, host:forget("C-1").remaining)
   end)
@@ -281,7 +281,7 @@ dialect.each(function(database)
     host:forget "C-1"
     rig:run()
     rig:relay()
-    assert.is_true(host:forget("C-1").complete)
+    assert.same({ "outbox mail 1", "sagas welcome 1" }, summary(host:forget("C-1").remaining))
     assert.same({}, holders(rig, "Ann"))
     assert.equal(1, rig.app:count "welcomes")
     assert.equal(moontide.json.decode(rig:value "SELECT payload AS value FROM things").name, "(erased)")

@@ -29,7 +29,9 @@ describe("a school", function()
     host:decide("join", { course = "C-1", student = "S-1" })
     host:run()
     host:relay()
-    assert.is_true(host:forget("student=S-1").complete)
+    local remaining = host:forget("student=S-1").remaining
+    -- The sent message is redacted, but Moontide cannot know what else the listener put into it.
+    assert.same({ 1, "outbox" }, { #remaining, remaining[1].place })
     host:run()
     host:relay()
     assert.same({ ["S-1"] = "(erased)" }, host:read("rosters", "C-1"))

@@ -41,7 +41,7 @@ async function forget() {
     if (!repeated) return;
     const report = await request({ subject, confirm: repeated });
     refreshScreen();
-    await inform(report.complete ? "The subject is forgotten" : "Copies remain", describe(report));
+    await inform(report.complete ? "The subject is forgotten" : "Copies may remain", describe(report));
   } catch (error) {
     await inform("Erasure failed", h("p", {}, messageOf(error)));
   }
