@@ -45,8 +45,7 @@ struct place {
 #define ACTIVE_SAGA    "the saga is still active"
 #define UNSENT         "the message has not been sent"
 #define UNFINISHED_JOB "the job is not finished"
-#define DERIVED \
-    "it stems from the subject's events, and may hold derived data"
+#define DERIVED        "it stems from the subject's events, and may hold derived data"
 
 /* clang-format off */
 static const struct place PLACES[] = {

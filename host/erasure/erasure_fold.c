@@ -380,6 +380,26 @@ static enum status conclude(struct folding *f, size_t index, struct diag *diag)
     return STATUS_OK;
 }
 
+/* Compaction may have deleted the messages that created a row, if the messages
+ * that supersede them are still ahead. The row then takes its state from those,
+ * instead of getting a tombstone. Compaction waits for a reader that retracts.
+ */
+static void keep_compacted(struct folding *f, size_t index)
+{
+    const struct declaration *d = f->fold->declaration;
+    struct erasure_model *model = &f->fold->models[index];
+    const size_t slot = SIDES * index + ERASED;
+    struct failure ignored;
+    bool compacts = false;
+
+    for (size_t s = 0; s < d->nsources && !d->retracts; s++)
+        compacts |= read_model_topic_projection(d->sources[s]) != NULL;
+    if (compacts && model->stored.data != NULL && model->state.data == NULL &&
+        f->tracks[slot].present &&
+        encode(f, slot, model->fields, &f->fold->work->arena, &ignored))
+        model->state = model->last = last_state(f, index);
+}
+
 static enum status run_once(struct folding *f, struct diag *diag)
 {
     const size_t count = f->fold->count;
@@ -398,6 +418,8 @@ static enum status run_once(struct folding *f, struct diag *diag)
         if (!can_store(f, SIDES * i + ERASED, &f->failure) &&
             can_store(f, SIDES * i + ORIGINAL, &ignored))
             status = cannot_store(f, diag);
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        keep_compacted(f, i);
     for (size_t i = 0; i < SIDES * count; i++)
         buffer_free(&f->tracks[i].json);
     mem_free(f->tracks);

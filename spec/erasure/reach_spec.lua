@@ -83,6 +83,21 @@ dialect.each(function(database)
     assert.same({}, rig.host:dead_letters())
   end)
 
+  it("keeps the read model of a lagging reader whose message was compacted #slow", function()
+    rig = erasure.start(database, [[add(moontide.projection "mirror" { source = "read-model:people", topic = true,
+      on = { ["read-model.Changed"] = function(_, event) return { name = event.payload.name } end } })]])
+    name(rig, "C-1", "Ann")
+    rig:run()
+    rig.host:pause "mirror"
+    name(rig, "C-1", "Ann Lee")
+    rig:run()
+    rig.app.db:execute "DELETE FROM READ_MODEL_CAPTURE_RECORDS WHERE topic_position = 1 AND topic = 'people'"
+    rig.host:forget "C-1"
+    assert.same({ name = "(erased)" }, rig.host:read("mirror", "C-1"))
+    assert.same({}, rig.host:query "SELECT id FROM READ_MODEL_CAPTURE_RECORDS WHERE deleted")
+    assert.same({}, holders(rig, "Ann"))
+  end)
+
   it("finds typed events by a subject of any type #slow", function()
     rig = erasure.start(database, [[
       for kind, field in pairs { uuid = t.uuid(), integer = t.integer(), date = t.date() } do
