@@ -17,24 +17,35 @@ struct syntax {
     bool hash_comment;      /* # to the end of the line */
     bool dashes_need_space; /* `--` is a comment only before white space */
     bool e_string;          /* escapes in E'...' */
+    struct table_words tables;
 };
+
+#define MYSQL_TABLE_WORDS                                                      \
+    {                                                                          \
+        .modifiers = "lateral ignore low_priority high_priority delayed ",     \
+        .delete_modifiers = "quick "                                           \
+    }
 
 static const struct syntax syntaxes[] = {
     {.dialect = "sqlite",
+     .tables = {.after_in = true},
      .style = STYLE_QUESTION_NUMBER,
      .backtick = true,
      .bracket = true},
     {.dialect = "postgres",
+     .tables = {.modifiers = "only lateral "},
      .style = STYLE_DOLLAR_NUMBER,
      .dollar_quote = true,
      .nested_comment = true,
      .e_string = true},
     {.dialect = "mysql",
+     .tables = MYSQL_TABLE_WORDS,
      .style = STYLE_QUESTION,
      .backtick = true,
      .hash_comment = true,
      .dashes_need_space = true}, /* NO_BACKSLASH_ESCAPES: mysql_connect.c */
     {.dialect = "mysql8",
+     .tables = MYSQL_TABLE_WORDS,
      .style = STYLE_QUESTION,
      .backtick = true,
      .hash_comment = true,
@@ -328,4 +339,11 @@ void placeholder_tokens(struct text sql, const char *dialect,
         buffer_append_text(out, token);
         buffer_append_char(out, '\0');
     }
+}
+
+struct table_words placeholder_table_words(const char *dialect)
+{
+    const struct syntax *syntax = syntax_of(dialect);
+
+    return syntax != NULL ? syntax->tables : (struct table_words){0};
 }

@@ -30,4 +30,14 @@ void placeholder_tokens(struct text sql, const char *dialect,
 bool placeholder_next_token(struct text *rest, const char *dialect,
                             struct text *token);
 
+/** What a dialect allows in front of a table's name. In a list of words, each
+ * word ends with a space; NULL is an empty list. */
+struct table_words {
+    const char *modifiers;
+    const char *delete_modifiers; /* only in a DELETE */
+    bool after_in;                /* IN accepts a table or a view */
+};
+
+struct table_words placeholder_table_words(const char *dialect);
+
 #endif

@@ -40,7 +40,7 @@ static bool is(const struct statement *s, size_t i, const char *words)
 {
     struct text t = token(s, i);
 
-    for (size_t len; *words != '\0'; words += len + 1) {
+    for (size_t len; words != NULL && *words != '\0'; words += len + 1) {
         len = strcspn(words, " ");
         if (len == t.len && strncasecmp(words, t.data, len) == 0)
             return true;
@@ -243,8 +243,7 @@ static enum status take_name(const struct sql_redirect *r, struct statement *s,
         return refuse_qualifier(s, i - 2, i, diag);
     if (own && (stands_for_table(s, i, c) || is_type(s, i, c)))
         return mark(s, i, diag);
-    /* SQLite accepts a table or a view after IN. */
-    if (is(s, i - 1, "in ") && strcmp(r->dialect, "sqlite") == 0)
+    if (is(s, i - 1, "in ") && placeholder_table_words(r->dialect).after_in)
         return take_table(r, s, &i, false, diag);
     if ((is(s, i - 1, "constraint ") &&
          !is(s, i, "primary unique foreign check ")) ||
@@ -282,13 +281,12 @@ static bool begins_write(const struct statement *s, size_t i)
 static bool is_modifier(const struct sql_redirect *r, const struct statement *s,
                         size_t i)
 {
-    if (is(s, i, "table into or ") || is(s, i - 1, "or "))
-        return true;
-    if (strcmp(r->dialect, "postgres") == 0)
-        return is(s, i, "only lateral ");
-    return strcmp(r->dialect, "mysql") == 0 &&
-           (is(s, i, "lateral ignore low_priority high_priority delayed ") ||
-            (is(s, i, "quick ") && is(s, i - 1, "delete low_priority ")));
+    const struct table_words words = placeholder_table_words(r->dialect);
+
+    return is(s, i, "table into or ") || is(s, i - 1, "or ") ||
+           is(s, i, words.modifiers) ||
+           (is(s, i, words.delete_modifiers) &&
+            is(s, i - 1, "delete low_priority "));
 }
 
 /* Whether the word ends a list of tables. A word that can also be a name, or a
