@@ -17,14 +17,19 @@ static bool is_json_start(char c)
     return c == '"' || c == '{';
 }
 
+/* Such characters are usually left by an editor, and not part of the key. */
+static bool has_unseen_characters(struct text key)
+{
+    for (size_t i = 0; i < key.len; i++)
+        if ((unsigned char)key.data[i] < ' ')
+            return true;
+    return key.data[0] == ' ' || key.data[key.len - 1] == ' ';
+}
+
 void key_list_write(struct buffer *out, struct text key)
 {
-    bool quoted = key.len == 0 || is_json_start(key.data[0]) ||
-                  starts_with_mark(key);
-
-    for (size_t i = 0; i < key.len; i++)
-        quoted |= (unsigned char)key.data[i] < ' ';
-    if (quoted)
+    if (key.len == 0 || is_json_start(key.data[0]) || starts_with_mark(key) ||
+        has_unseen_characters(key))
         json_write_string(out, key);
     else
         buffer_append_text(out, key);
@@ -37,6 +42,11 @@ static enum status take_line(struct text line, key_list_fn fn, void *arg,
     struct buffer key = BUFFER_EMPTY;
     enum status status;
 
+    if (!is_json_start(line.data[0]) && has_unseen_characters(line))
+        return diag_set(diag, STATUS_USAGE,
+                        "the key has a control character, or a space at its "
+                        "start or end; remove it, or write the key as a JSON "
+                        "string");
     if (!is_json_start(line.data[0]))
         return fn(arg, line, diag);
     if (line.data[0] == '{')

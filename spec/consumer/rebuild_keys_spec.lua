@@ -117,6 +117,8 @@ dialect.each(function(database)
       assert.matches("was given no keys: nothing changed", piped(0, "\n").out)
       assert.is_false(rig.host:rebuild("sums", { keys = {} }).changed)
       assert.matches("standard input: line 2: .*JSON string", piped(64, 'A\n"B\n').err)
+      assert.matches("line 2: .*a space at its start or end", piped(64, "A\nB \n").err)
+      assert.matches("line 1: .*control character", piped(64, "A\rB\r").err)
       assert.matches("without %-%-json", piped(64, rig.app:expect(2, "--json", "diff", "sums").out).err)
       assert.matches("key 2 is too long", piped(64, "A\n" .. ("x"):rep(256)).err)
       assert.matches("cannot be combined",
