@@ -6,6 +6,7 @@ local process = require "spec.support.process"
 local TOKENS = [[admin = { token = "s3cret-all", tokens = {
   no_read = { token = "s3cret-no-read", scopes = { "write", "operate" } },
   no_write = { token = "s3cret-no-write", scopes = { "read", "operate" } },
+  no_forget = { token = "s3cret-no-forget", scopes = { "read", "write", "operate" } },
   no_operate = { token = "s3cret-no-operate", scopes = { "read", "write" } } } }]]
 
 describe("the HTTP server", function()
