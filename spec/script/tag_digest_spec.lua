@@ -21,7 +21,7 @@ describe("the tags of an upcast event #slow", function()
   local app
 
   before_each(function()
-    app = application.new { database = require("spec.support.dialect").list()[1] }
+    app = application.new { database = require("spec.support.dialect").sqlite() }
     app:write("old.json", OLD)
     app:ok("append", "old.json")
   end)

@@ -69,37 +69,39 @@ BEGIN
 
     -- Strings, booleans and plain integers are hashed here. Any other value,
     -- and JSON that the server cannot take apart, is left to the scripts.
-    -- OFFSET 0 keeps the planner from parsing a document once per use.
+    -- A rule is parsed once per revision, and has no `name` if it lacks that
+    -- revision. OFFSET 0 keeps the planner from parsing a payload once per use.
+    WITH members AS MATERIALIZED (
+        SELECT k.type, k.revision, r.tag_name, r.pending_tag, m.name
+          FROM (SELECT DISTINCT type, coalesce(revision, 0) AS revision
+                  FROM unnest(types, revisions) AS e (type, revision)) AS k
+          JOIN ${tag_rules_table} AS r ON r.event_type = k.type COLLATE "C",
+               LATERAL (SELECT r.paths::json -> k.revision::text) AS p (list),
+               json_array_elements_text(CASE WHEN json_typeof(p.list) = 'array'
+                   THEN p.list ELSE '[null]' END) AS m (name))
     SELECT array_agg(t.tag ORDER BY t.tag), array_agg(t.place ORDER BY t.tag)
       INTO tags, places
       FROM (SELECT DISTINCT positions[e.n] AS place,
                    CASE WHEN json_typeof(v.value) IN ('string', 'boolean')
                           OR v.value::text ~ '^(0|-?[1-9][0-9]{0,17})$'
-                        THEN left(encode(sha256(convert_to(secret || r.tag_name
+                        THEN left(encode(sha256(convert_to(secret || m.tag_name
                              || '=' || (v.value #>> '{}'), 'UTF8')), 'hex'), 32)
-                        ELSE r.pending_tag END COLLATE "C" AS tag
+                        ELSE m.pending_tag END COLLATE "C" AS tag
               FROM unnest(types, revisions, payloads)
                    WITH ORDINALITY AS e (type, revision, payload, n)
-              JOIN ${tag_rules_table} AS r ON r.event_type = e.type COLLATE "C"
+              JOIN members AS m
+                ON m.type = e.type AND m.revision = coalesce(e.revision, 0)
              CROSS JOIN LATERAL (
-                   SELECT CASE WHEN strpos(e.payload::text, chr(92) || 'u0000') = 0
-                          THEN r.paths::json -> coalesce(e.revision, 0)::text END
-                   OFFSET 0) AS p (members)
+                   SELECT CASE WHEN m.name IS NULL
+                            OR strpos(e.payload::text, chr(92) || 'u0000') > 0
+                          THEN '{}' ELSE e.payload -> m.name END
+                   OFFSET 0) AS f (value)
              CROSS JOIN LATERAL (
-                   SELECT '{}'::json
-                    WHERE json_typeof(p.members) IS DISTINCT FROM 'array'
+                   SELECT f.value WHERE json_typeof(f.value) <> 'array'
                     UNION ALL
-                   SELECT i.value
-                     FROM json_array_elements_text(
-                              CASE WHEN json_typeof(p.members) = 'array'
-                              THEN p.members END) AS m (name),
-                          LATERAL (SELECT e.payload -> m.name OFFSET 0)
-                              AS f (value),
-                          json_array_elements(
-                              CASE WHEN json_typeof(f.value) = 'array'
-                              THEN f.value ELSE json_build_array(f.value)
-                              END) AS i (value)
-                    WHERE json_typeof(i.value) <> 'null') AS v (value)) AS t;
+                   SELECT json_array_elements(f.value)
+                    WHERE json_typeof(f.value) = 'array') AS v (value)
+             WHERE json_typeof(v.value) <> 'null') AS t;
     IF tags IS NULL THEN
         RETURN;
     END IF;
