@@ -206,7 +206,7 @@ def kill_campaign(host, chunks, chance):
         kind = number % KINDS
         before = host.progress()
         writer_life = (chance.uniform(0.0, LONGEST_LIFE / 2)
-                       if chance.random() < 1 / 2 else None)
+                       if not counts["writers"] or chance.random() < 1 / 2 else None)
         runner = host.start("run") if kind != BEHIND else None
         writer = host.start("append", "--batch", "100", chunk)
         if writer_life is not None:
