@@ -166,7 +166,7 @@ static bool has_digest(const char *stored, const struct schedule_declaration *s)
 static bool has_yielded(const struct schedule_row *row,
                         const struct schedule_declaration *s)
 {
-    return row->former[0] == YIELDED[0] &&
+    return s != NULL && row->former[0] == YIELDED[0] &&
            strncmp(row->former + 1, s->digest, DIGEST_LEN) == 0;
 }
 

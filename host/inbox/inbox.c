@@ -248,6 +248,7 @@ static bool accepts_other(const struct storing *s, bool borrow)
               : &item.event.key) = item.attributes.id;
     }
     batch.items = &item;
+    batch.taken = 1;
     batch.retried = NULL;
     trial.batch = &batch;
     trial.trial = true;

@@ -127,7 +127,7 @@ static enum status find_units(struct attempt *a, const struct consumer *c,
         a->count = 0;
         take_key(a, a->unit.key);
     }
-    for (size_t i = 0; i < a->count; i++)
+    for (size_t i = 0; a->unit.key.data != NULL && i < a->count; i++)
         if (text_equal(a->units[i].key, a->unit.key)) {
             a->units += i;
             a->count = 1;

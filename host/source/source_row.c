@@ -57,8 +57,10 @@ static void add_flaw(struct message *m, struct arena *arena, const char *what,
 /* Returns why the text cannot be a key or type, or NULL. */
 static const char *name_problem(struct text name)
 {
+    if (name.data == NULL)
+        return "is NULL";
     if (name.len == 0)
-        return name.data == NULL ? "is NULL" : "is empty";
+        return "is empty";
     if (!text_utf8_valid(name) || memchr(name.data, '\0', name.len) != NULL)
         return "is not valid text";
     if (name.len > MESSAGE_KEY_MAX && text_utf8_length(name) > MESSAGE_KEY_MAX)

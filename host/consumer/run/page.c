@@ -131,15 +131,14 @@ static enum status apply_units(struct consumer *c, const struct poll *poll,
 }
 
 /* Applies the page inside an open transaction, without committing. `locked` is
- * NULL on the pipelined path. */
+ * false on the pipelined path. */
 static enum status page_run(struct consumer *c, const struct poll *poll,
-                            const struct checkpoint_lock *locked,
-                            struct transaction_pass *pass, int64_t *through,
-                            struct diag *diag)
+                            bool locked, struct transaction_pass *pass,
+                            int64_t *through, struct diag *diag)
 {
     const struct checkpoint_lock assumed = {.epoch = c->row.epoch,
                                             .undelivered = c->retries.any};
-    const struct checkpoint_lock *lock = locked != NULL ? locked : &assumed;
+    const struct checkpoint_lock *lock = locked ? &pass->lock : &assumed;
     const struct consumer_env *env = c->env;
     struct recorded recorded = {.count = 0};
     struct page_end end = {0};
@@ -150,7 +149,7 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
         status = skips_read(env->db, env->catalog, c->row.id, c->source,
                             poll->after, c->page.through, &c->batch.skips,
                             diag);
-    if (status == STATUS_OK && locked != NULL && lock->undelivered)
+    if (status == STATUS_OK && locked && lock->undelivered)
         status = recorded_read(c, poll, recovery_reads_to(c), &recorded, diag);
     if (status == STATUS_OK && recovery_is_of(c, poll))
         status = recovery_undo_count(c, recorded.rows, &recorded.count, diag);
@@ -160,7 +159,7 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
         c->batch.met_recorded = recorded_end_page(c, poll, &recorded);
     if (status == STATUS_OK)
         status = page_units(c, poll, lock, &recorded, through, diag);
-    if (status == STATUS_OK && locked == NULL)
+    if (status == STATUS_OK && !locked)
         status = pending_commit_advance(c, *through, diag);
     end = (struct page_end){c->batch.nunits, c->batch.nentries,
                             c->batch.nskipping};
@@ -170,13 +169,13 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
         return status;
     if (c->batch.nunits < end.units) {
         /* On the pipelined path, the queued checkpoint is now too high. */
-        pass->repeat = locked == NULL;
+        pass->repeat = !locked;
         if (pass->repeat)
             return STATUS_OK;
         end_early(c, &end, through);
     }
 
-    if (locked != NULL)
+    if (locked)
         status = checkpoint_still(env->db, env->catalog, c->row.id,
                                   c->row.epoch, c->topic_on, diag);
     if (status == STATUS_OK)
@@ -190,7 +189,7 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
                                      diag);
     if (status == STATUS_OK && lock->skipped)
         status = forget_skips(c, poll, *through, diag);
-    if (status == STATUS_OK && locked != NULL)
+    if (status == STATUS_OK && locked)
         status = checkpoint_advance(env->db, env->catalog, c->row.id, c->source,
                                     poll->partitions, poll->npartitions,
                                     *through, diag);
@@ -265,7 +264,7 @@ static enum status page_apply_pipelined(struct consumer *c,
     status = db_begin(db, diag);
     if (status != STATUS_OK)
         return status;
-    status = page_run(c, poll, NULL, pass, &through, diag);
+    status = page_run(c, poll, false, pass, &through, diag);
     before = pending_commit_wait(c->env->pending_commit, again, &settled);
     if (before != STATUS_OK) {
         *diag = settled;
@@ -304,7 +303,7 @@ static enum status run_locked(struct consumer *c, void *arg,
     enum status status;
 
     page->through = c->page.through;
-    status = page_run(c, page->poll, &pass->lock, pass, &page->through, diag);
+    status = page_run(c, page->poll, true, pass, &page->through, diag);
     pass->count = c->page.count;
     if (status == STATUS_OK && !pass->repeat)
         poll_announce(c, page->poll, page->through);

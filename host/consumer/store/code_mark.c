@@ -103,8 +103,8 @@ enum status code_mark_deploy(struct db *db, const struct catalog *catalog,
                              const struct fingerprint *declared,
                              struct diag *diag)
 {
-    const struct db_value id = db_string(row->id);
     const char *last = strrchr(row->fingerprint, ',');
+    const struct db_value id = db_string(row->id);
     enum fingerprint_verdict verdict =
         fingerprint_compare(registry_fingerprint(row), declared).verdict;
     bool marked = code_mark_is_set(registry_fingerprint(row)), found;

@@ -159,6 +159,8 @@ bool fingerprint_was_replaced(struct text stored)
 void fingerprint_version(const struct fingerprint *fingerprint,
                          char out[DIGEST_LEN + 1])
 {
+    const char *key = fingerprint->part[FINGERPRINT_KEY];
+    const size_t key_len = strnlen(key, FINGERPRINT_VERSION_KEY);
     char code[DIGEST_LEN + 1];
     struct digest digest;
 
@@ -166,9 +168,7 @@ void fingerprint_version(const struct fingerprint *fingerprint,
     for (int p = 0; p < FINGERPRINT_CODE; p++)
         digest_text(&digest, text_of(fingerprint->part[p]));
     digest_end(&digest, out);
-    memcpy(
-        out, fingerprint->part[FINGERPRINT_KEY],
-        strnlen(fingerprint->part[FINGERPRINT_KEY], FINGERPRINT_VERSION_KEY));
+    memcpy(out, key, key_len);
     digest_begin(&digest);
     digest_text(&digest, text_of(fingerprint->part[FINGERPRINT_CODE]));
     digest_end(&digest, code);
