@@ -53,9 +53,14 @@ dialect.each(function(database)
         end
         delete "until=1h"
         assert.equal(5, get("limit=1").total)
+        -- Workers handle the keys in any order, so the deleted row may be anywhere in the list.
+        local deleted, after_cursor = ids(get "text=Key-3", {})[1], {}
+        for i = 3, 5 do
+          if all[i] ~= deleted then after_cursor[#after_cursor + 1] = all[i] end
+        end
         delete "text=Key-3"
         assert.same({ 4, 0 }, { get("limit=1").total, get("text=Key-3").total })
-        assert.equal(all[5], ids(get("cursor=" .. first), {})[#get("cursor=" .. first)[list.member]])
+        assert.same(after_cursor, ids(get("cursor=" .. first), {}))
       end)
     end
 
