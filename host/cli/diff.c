@@ -5,18 +5,6 @@
 
 #include <inttypes.h>
 
-#define VALUE_CHARS 200
-
-static void append_value(struct buffer *out, struct text json)
-{
-    size_t len = text_utf8_prefix_chars(json, VALUE_CHARS);
-
-    output_safe(out, json.data != NULL ? (struct text){json.data, len}
-                                       : TEXT_LITERAL("(absent)"));
-    if (len < json.len)
-        buffer_append_string(out, "... (see --json)");
-}
-
 static void append_line(struct buffer *out, const struct diff_line *line,
                         bool starts_row)
 {
@@ -32,10 +20,10 @@ static void append_line(struct buffer *out, const struct diff_line *line,
     if (changed) {
         output_safe(out, line->path);
         buffer_append_string(out, ": ");
-        append_value(out, line->stored);
+        output_value(out, line->stored);
         buffer_append_string(out, " -> ");
     }
-    append_value(out, changed || added ? line->computed : line->stored);
+    output_value(out, changed || added ? line->computed : line->stored);
     buffer_append_char(out, '\n');
 }
 

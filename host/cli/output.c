@@ -5,7 +5,8 @@
 
 #include <inttypes.h>
 
-#define GAP "  " /* between columns */
+#define GAP         "  " /* between columns */
+#define VALUE_CHARS 200
 
 /* Length in bytes of the valid UTF-8 character at `data`. */
 static size_t character_length(const char *data)
@@ -214,6 +215,16 @@ void output_table_free(struct output_table *table)
     mem_free(table->cells);
     mem_free(table->right);
     *table = (struct output_table){.ncolumns = 0};
+}
+
+void output_value(struct buffer *out, struct text json)
+{
+    size_t len = text_utf8_prefix_chars(json, VALUE_CHARS);
+
+    output_safe(out, json.data != NULL ? (struct text){json.data, len}
+                                       : TEXT_LITERAL("(absent)"));
+    if (len < json.len)
+        buffer_append_string(out, "... (see --json)");
 }
 
 void output_field(FILE *out, int width, const char *name, struct text value)

@@ -45,6 +45,10 @@ void output_table_free(struct output_table *table);
  */
 void output_safe(struct buffer *out, struct text text);
 
+/** Appends a JSON value of a comparison, escaped and visibly shortened, or
+ * "(absent)" if json.data is NULL. */
+void output_value(struct buffer *out, struct text json);
+
 #define OUTPUT_FIELD_WIDTH 14 /* fits names of up to 13 characters */
 
 /** Prints one field of a record: its name in `width` columns and its escaped

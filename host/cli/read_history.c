@@ -8,8 +8,6 @@
 #include <inttypes.h>
 
 /* Longer values are shortened in text output. */
-#define VALUE_CHARS 200
-
 /* The options that are arguments of the operations, under the same names. */
 static const char *const arguments[] = {"at",      "after", "last",
                                         "partial", "limit", NULL};
@@ -22,16 +20,6 @@ bool read_history_wanted(const struct cli *cli)
         wanted |= strcmp(arguments[i], "limit") != 0 &&
                   cli_given(cli, arguments[i]);
     return wanted;
-}
-
-static void append_value(struct buffer *out, struct text json)
-{
-    size_t len = text_utf8_prefix_chars(json, VALUE_CHARS);
-
-    output_safe(out, json.data != NULL ? (struct text){json.data, len}
-                                       : TEXT_LITERAL("(absent)"));
-    if (len < json.len)
-        buffer_append_string(out, "... (see --json)");
 }
 
 static void append_entry(struct buffer *out, const struct history_entry *entry)
@@ -57,9 +45,9 @@ static void append_entry(struct buffer *out, const struct history_entry *entry)
         output_safe(out, change->path.len > 0 ? change->path
                                               : TEXT_LITERAL("(whole state)"));
         buffer_append_string(out, ": ");
-        append_value(out, change->before);
+        output_value(out, change->before);
         buffer_append_string(out, " -> ");
-        append_value(out, change->after);
+        output_value(out, change->after);
     }
     buffer_append_char(out, '\n');
 }
