@@ -40,7 +40,7 @@ struct event_filter declaration_filter(const struct declaration *d)
 enum error_policy declaration_error_policy(const struct declaration *d,
                                            enum error_policy wanted)
 {
-    if (d->retracts && declaration_is_projection(d) && wanted != ON_ERROR_HALT)
+    if (d->applies_all && wanted != ON_ERROR_HALT)
         return ON_ERROR_DEAD_LETTER_KEY;
     return wanted;
 }

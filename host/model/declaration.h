@@ -127,6 +127,7 @@ struct declaration {
     bool own_key;            /* a key function replaces the message's key */
     const char *first_field; /* the member of moontide.by_first, or NULL */
     bool retracts;           /* handles READ_MODEL_RETRACTED */
+    bool applies_all;        /* undoes states, so it must skip no message */
     bool beside_personal;    /* some event type declares personal members */
     /* Failure policy; the configuration supplies the settings that the
      * declaration omits. */
@@ -215,8 +216,8 @@ static inline bool declaration_must_name(const struct declaration *d,
            text_equal(type, TEXT_LITERAL(MESSAGE_FORGOTTEN));
 }
 
-/** The policy that applies if `wanted` is chosen. A projection that retracts
- * states must apply every message in order, so its failures block their key. */
+/** The policy that applies if `wanted` is chosen. With `applies_all`, a failure
+ * must block its key. */
 enum error_policy
 declaration_error_policy(const struct declaration *declaration,
                          enum error_policy wanted);

@@ -87,13 +87,13 @@ static void add_declarations(struct op_call *call, const struct script *script)
     const char **types = arena_alloc_zero(&call->arena, size);
     const char *const **sources = arena_alloc_zero(&call->arena, size);
     const struct fingerprint **prints = arena_alloc_zero(&call->arena, size);
-    bool *retracts = arena_alloc_zero(&call->arena, count + 1);
+    bool *applies_all = arena_alloc_zero(&call->arena, count + 1);
 
     for (size_t i = 0; i < count; i++) {
         names[i] = list[i].name;
         types[i] = declaration_consumer_type(&list[i]);
         sources[i] = list[i].sources;
-        retracts[i] = list[i].retracts;
+        applies_all[i] = list[i].applies_all;
         if (declaration_is_projection(&list[i]))
             prints[i] = &list[i].fingerprint;
     }
@@ -101,7 +101,7 @@ static void add_declarations(struct op_call *call, const struct script *script)
     call->env.types = types;
     call->env.sources = sources;
     call->env.fingerprints = prints;
-    call->env.retracts = retracts;
+    call->env.applies_all = applies_all;
 }
 
 enum status op_run(struct op_call *call, const struct op_context *context,

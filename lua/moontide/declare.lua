@@ -100,10 +100,9 @@ local function take_on_error(d, on_error)
   if on_error == nil or type(on_error) == "function" then
     return on_error
   end
-  if d.retracts and (d.kind == "projection" or d.kind == "sql_projection")
-    and (on_error == "skip" or on_error == "dead_letter") then
-    fail(d, 'on_error is "%s", but a projection that handles read-model.Retracted must apply every message in order; '
-      .. 'use "dead_letter_key" or "halt"', on_error)
+  if d.applies_all and (on_error == "skip" or on_error == "dead_letter") then
+    fail(d, 'on_error is "%s", but a %s that handles read-model.Retracted must apply every message in order; '
+      .. 'use "dead_letter_key" or "halt"', on_error, d.kind)
   end
   for _, word in ipairs(ON_ERROR) do
     if on_error == word then return on_error end
@@ -307,6 +306,7 @@ local function build_consumer(d, spec)
   elseif d.kind == "saga" then
     d.starts_now = spec.start ~= nil and check_start(d, spec.start)
     saga.build(d, spec)
+    sources.check_saga(d)
     for _, association in ipairs(d.associations) do association.field = key_fields[association.value] end
   else
     d.fields = {}
@@ -520,6 +520,7 @@ function declare.finish(inspect)
   saga_steps.check_all(ordered)
   sources.check_all(consumers, consumers.sources)
   table.sort(event_types, by_name)
+  sources.digest_keys(consumers, inspect)
   tags.check_all(ordered, inspect)
   decision.check_all(ordered)
   personal.check_all(consumers, event_types, aggregates)

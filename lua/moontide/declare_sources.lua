@@ -3,14 +3,15 @@ local _, native = ...
 if type(native) ~= "table" then
   native = require "moontide.core"
 end
+local digest = require "moontide.declare_digest"
 local take = require "moontide.declare_take"
 
 local fail, describe, contains = take.fail, take.describe, take.contains
 
 local TOPICS = { "event-store", "event-capture" }
 local READ_MODEL = "read-model:"
-local RETRACTED = "read-model.Retracted"
-local READ_MODEL_TYPES = { "read-model.Changed", "read-model.Deleted", RETRACTED }
+local CHANGED, RETRACTED = "read-model.Changed", "read-model.Retracted"
+local READ_MODEL_TYPES = { CHANGED, "read-model.Deleted", RETRACTED }
 
 local sources = {}
 
@@ -85,13 +86,18 @@ function sources.build_first(d, field)
   end
 end
 
---- Read model topics have only three message types. Sets `retracts` if the consumer asks for former states.
+--- Read model topics have only three message types. Sets `retracts` if the consumer asks for former states, and
+--- `applies_all` if it keeps a state from which it undoes them.
 ---@param d table
 function sources.check_types(d)
   for _, source in ipairs(d.sources) do
     if projection_of(source) and contains(d.types, RETRACTED) then d.retracts = true end
   end
-  if d.retracts and d.kind == "route" then
+  if d.kind == "saga" then
+    d.applies_all = d.retracts and (d.handlers[CHANGED] or d.handlers["*"]) ~= nil
+  elseif d.kind == "projection" or d.kind == "sql_projection" then
+    d.applies_all = d.retracts
+  elseif d.retracts and d.kind == "route" then
     fail(d, 'types: a route forwards only stored messages; handle "%s" in a listener and use ctx:publish', RETRACTED)
   end
   for _, source in ipairs(d.sources) do
@@ -102,6 +108,26 @@ function sources.check_types(d)
       fail(d, 'on: the topic "%s" has no messages of type %s%s; they are "%s", "%s" and "%s"', d.source,
         describe(word), hint(word, READ_MODEL_TYPES), unpack(READ_MODEL_TYPES))
     end
+  end
+end
+
+--- Refuses the options with which a saga would miss a state and still receive its retraction.
+---@param d table
+function sources.check_saga(d)
+  if not d.applies_all then return end
+  local fix = d.starts_now and 'use start = "beginning"'
+    or d.unknown == "dead_letter" and 'use unknown = "ignore"'
+    or not d.starts[CHANGED] and ('add "%s" to starts'):format(CHANGED)
+  if fix then fail(d, "would receive %s for states that it never saw; %s", RETRACTED, fix) end
+end
+
+--- A retraction must go to the keys that its state went to, so the fingerprint of such a projection's key also covers
+--- the functions and values that its key function reads.
+---@param consumers table[]
+---@param inspect moontide.Inspect
+function sources.digest_keys(consumers, inspect)
+  for _, d in ipairs(consumers) do
+    if d.applies_all and d.kind ~= "saga" and d.key and not d.key_field then d.key_digest = digest(inspect, d.key) end
   end
 end
 

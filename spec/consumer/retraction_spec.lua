@@ -28,6 +28,16 @@ return { tickets, moontide.projection "workload" { source = "read-model:tickets"
   on = { ["read-model.Changed"] = add(1), ["read-model.Retracted"] = add(-1) } } }]]):format(bug or "false")
 end
 
+local function without_retraction(script)
+  return (script:gsub(', %["read%-model.Retracted"%] = add%(%-1%)', ""))
+end
+
+-- The text of the key function is the same for every `member`.
+local function keyed_by(member, bug)
+  return ("local names = { key = %q }\nlocal function key_of(state) return state[names.key] end\n"):format(member)
+    .. workload(bug):gsub('moontide.by "agent"', "function(event) return key_of(event.payload) end")
+end
+
 dialect.each(function(database)
   describe("read-model.Retracted", function()
     local rig
@@ -155,7 +165,7 @@ dialect.each(function(database)
 
     it("deletes a dead letter once the projection no longer retracts #slow", function()
       fail_on_second_state 'on_error = "dead_letter_key",'
-      rig:script((workload():gsub(', %["read%-model.Retracted"%] = add%(%-1%)', "")))
+      rig:script(without_retraction(workload()))
       rig.app:ok("dead-letters", "delete", tostring(rig:undelivered()[1].position))
       assert.equal(1, #rig:undelivered())
     end)
@@ -171,6 +181,77 @@ dialect.each(function(database)
         assert_repaired()
       end)
     end
+
+    for _, case in ipairs {
+      { "a new handler", without_retraction(keyed_by "agent"), keyed_by "agent", "gained or lost", { y = 2 } },
+      { "a removed handler", workload(), without_retraction(workload()), "gained or lost", { x = 1, y = 2 } },
+      { "a new key", workload(), workload():gsub('by "agent"', 'by "n"'), "a changed key", { ["2"] = 2 } },
+      { "a change in what the key function reads", keyed_by "agent", keyed_by "n", "a changed key", { ["2"] = 2 } },
+    } do
+      local change, before, after, refusal, totals = unpack(case)
+
+      it(("needs a rebuild after %s%s"):format(change, change == "a new handler" and slow or " #slow"), function()
+        start(before)
+        set("1", "x", 1)
+        rig:run()
+        rig:script(after)
+        assert.error_matches(function() rig.host:reload { accept = true } end, refusal)
+        rig:reopen()
+        assert.equal("HALTED DECLARATION_CHANGED", rig:state "workload")
+        assert.error_matches(function() rig.host:resume("workload", { accept = true }) end, refusal)
+        local status = rig.app:shell [["$MOONTIDE" status]].out
+        assert.matches("moontide rebuild workload", status)
+        assert.not_matches("--accept", status, 1, true)
+        rig.host:rebuild "workload"
+        set("1", "y", 2)
+        rig:run()
+        assert.same(totals, rig:totals "workload")
+      end)
+    end
+
+    it("halts instead of accepting a new key for a projection that a message has halted #slow", function()
+      fail_on_second_state 'on_error = "halt",'
+      rig:script((workload():gsub('by "agent"', 'by "n"')))
+      rig.host:reload { accept = true }
+      assert.equal("HALTED DECLARATION_CHANGED", rig:state "workload")
+    end)
+
+    it("accepts other changes, and code that the key function does not read #slow", function()
+      start(keyed_by "agent")
+      set("1", "x", 1)
+      rig:run()
+      rig:script((keyed_by("agent", "nil"):gsub('key = "agent"', '%0, unused = 1')
+        :gsub('source = "read%-model:tickets"', 'source = { "read-model:tickets", "event-capture" }')))
+      rig.host:reload { accept = true }
+      set("1", "y", 2)
+      rig:run()
+      assert.same({ y = 2 }, rig:totals "workload")
+    end)
+
+    it("lets a saga that undoes states skip no message" .. slow, function()
+      local function desk(bug)
+        return SOURCE .. ([[
+          local function add(sign)
+            return function(saga, event)
+              if %s then error "not yet" end
+              saga.state.n = (saga.state.n or 0) + sign * event.payload.n
+            end
+          end
+          return { tickets, moontide.saga "desk" { source = "read-model:tickets", id = moontide.by "agent",
+            starts = { "read-model.Changed" }, retry = { attempts = 1 },
+            on = { ["read-model.Changed"] = add(1), ["read-model.Retracted"] = add(-1) } } }]]):format(bug)
+      end
+      start(desk "sign > 0 and event.payload.n == 2", { on_error = "skip" })
+      for n = 1, 3 do set("1", "x", n) end
+      rig:run()
+      assert.same({ "2 x DEAD_LETTER_KEY", "3 x DEAD_LETTER_KEY" }, rig:waiting())
+      assert.error_matches(function() rig.host:delete { all = true } end, "saga 'desk' .* would leave its states wrong")
+      rig:script(desk "false")
+      rig:reopen()
+      rig.host:retry { consumer = "desk", all = true }
+      rig:run()
+      assert.same({ n = 3 }, moontide.json.decode(rig:value "SELECT state_json AS value FROM SAGA_INSTANCES"))
+    end)
 
     it("tells listeners and sagas whether the read model leaves the key" .. slow, function()
       start(SOURCE .. [[
@@ -297,6 +378,25 @@ describe("read-model.Retracted in the testing kit", function()
         end, "must apply every message in order")
       end
     end
+  end)
+
+  it("is refused for a saga that could miss a state that it would undo", function()
+    local function nothing() end
+    local function desk(options, changed)
+      options.source, options.id = "read-model:tickets", moontide.by "agent"
+      options.starts = options.starts or { changed or "read-model.Retracted" }
+      options.on = { ["read-model.Retracted"] = nothing, [changed or "read-model.Deleted"] = nothing }
+      return moontide.saga "desk" (options)
+    end
+    for fix, options in pairs {
+      ['use "dead_letter_key"'] = { on_error = "skip" },
+      ['use start = "beginning"'] = { start = "now" },
+      ['use unknown = "ignore"'] = { unknown = "dead_letter" },
+      ['add "read-model.Changed" to starts'] = { starts = { "read-model.Retracted" } },
+    } do
+      assert.error_matches(function() desk(options, "read-model.Changed") end, fix, 1, true)
+    end
+    assert.is_true(desk { start = "now", on_error = "skip" }.starts_now)
   end)
 
   it("is refused for a route", function()

@@ -65,7 +65,7 @@ enum status declared_check(struct consumer *c, bool starting,
         return STATUS_OK;
     if (outcome->change.verdict == FINGERPRINT_CHANGED &&
         c->declaration.takes_over && !c->declaration.rebuild_on_change &&
-        !halted) {
+        !halted && outcome->change.needs_rebuild == NULL) {
         outcome->kind = DECLARED_ACCEPTED;
         return registry_fingerprint_accept(env->db, env->catalog, &c->row,
                                            c->declaration.fingerprint, diag);
@@ -156,6 +156,7 @@ void declared_log(const struct consumer *c,
     const struct log_about about = {.consumer = c->name.name,
                                     .topic = c->source};
     struct buffer what = BUFFER_EMPTY;
+    struct diag refusal;
 
     buffer_append_string(&what, "");
     fingerprint_describe(&outcome->change, &what);
@@ -163,11 +164,17 @@ void declared_log(const struct consumer *c,
     case DECLARED_NOTHING:
         break;
     case DECLARED_HALTED:
-        log_write(c->env->log, LOG_ERROR, &about,
-                  "halted with DECLARATION_CHANGED: %s changed since its read "
-                  "models were derived; `moontide rebuild %s` rebuilds them, "
-                  "`moontide resume %s --accept` keeps them and continues",
-                  what.data, c->name.name, c->name.name);
+        if (fingerprint_check_accept(&outcome->change, c->name.name,
+                                     &refusal) != STATUS_OK)
+            log_write(c->env->log, LOG_ERROR, &about,
+                      "halted with DECLARATION_CHANGED: %s", refusal.message);
+        else
+            log_write(
+                c->env->log, LOG_ERROR, &about,
+                "halted with DECLARATION_CHANGED: %s changed since its read "
+                "models were derived; `moontide rebuild %s` rebuilds them, "
+                "`moontide resume %s --accept` keeps them and continues",
+                what.data, c->name.name, c->name.name);
         break;
     case DECLARED_RELEASED:
         log_write(c->env->log, LOG_INFO, &about,

@@ -91,28 +91,30 @@ static enum status delete_positions(const struct operate_env *env,
     return status;
 }
 
-/* Whether the scripts declare the projection without retractions. Its hold on
- * compaction may remain from an earlier declaration. */
+/* Whether the scripts let the consumer skip messages. Its hold on compaction
+ * may remain from an earlier declaration. */
 static bool is_declared_plain(const struct operate_env *env,
                               const struct letter *letter)
 {
     for (size_t i = 0; env->declared != NULL && env->declared[i] != NULL; i++)
         if (strcmp(env->types[i], letter->consumer_type) == 0 &&
             strcmp(env->declared[i], letter->consumer) == 0)
-            return !env->retracts[i];
+            return !env->applies_all[i];
     return false;
 }
 
-/* After a skip, a projection would retract a state that it never added, and
- * keep the state before that one forever. */
+/* After a skip, a projection or saga would retract a state that it never added,
+ * and keep the state before that one forever. */
 static enum status check_skippable(const struct operate_env *env,
                                    const struct letter *letter,
                                    struct diag *diag)
 {
+    const bool is_saga = strcmp(letter->consumer_type, CONSUMER_TYPE_SAGA) == 0;
     bool retracts = false;
     enum status status;
 
-    if (strcmp(letter->consumer_type, CONSUMER_TYPE_PROJECTION) != 0 ||
+    if ((!is_saga &&
+         strcmp(letter->consumer_type, CONSUMER_TYPE_PROJECTION) != 0) ||
         read_model_topic_projection(letter->source) == NULL ||
         is_declared_plain(env, letter))
         return STATUS_OK;
@@ -121,12 +123,14 @@ static enum status check_skippable(const struct operate_env *env,
     if (status != STATUS_OK || !retracts)
         return status;
     return diag_set(diag, STATUS_REFUSED,
-                    "projection '%s' handles " READ_MODEL_RETRACTED
-                    ", so skipping a message would leave its read models "
+                    "%s '%s' handles " READ_MODEL_RETRACTED
+                    ", so skipping a message would leave its %s "
                     "wrong; make its handlers accept or ignore the state, then "
                     "run `moontide dead-letters retry --consumer %s` or, if it "
                     "is halted, `moontide resume %s`",
-                    letter->consumer, letter->consumer, letter->consumer);
+                    letter->consumer_type, letter->consumer,
+                    is_saga ? "states" : "read models", letter->consumer,
+                    letter->consumer);
 }
 
 enum status dead_letters_skip(const struct operate_env *env,

@@ -20,7 +20,7 @@ enum status dead_letters_retry(const struct operate_env *env,
  * Deletes the rows and records skips for their keys. With `every_key`, it skips
  * the messages for all keys and also deletes their rows for other keys. All
  * dead letters must belong to one consumer and topic. *deleted is the number of
- * deleted rows. REFUSED for a projection that retracts states of that topic.
+ * deleted rows. REFUSED for a consumer that must apply every message.
  */
 enum status dead_letters_skip(const struct operate_env *env,
                               const struct letters *letters, bool every_key,

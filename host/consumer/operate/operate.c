@@ -254,6 +254,7 @@ static enum status accept_declaration(struct operation *op,
 {
     const char *const *topics = NULL;
     const struct fingerprint *fingerprint = declared_now(op, &topics);
+    struct fingerprint_change change;
     enum status status;
 
     if (fingerprint == NULL)
@@ -264,8 +265,11 @@ static enum status accept_declaration(struct operation *op,
             op->env->declared == NULL ? "cannot be compared: the scripts do "
                                         "not load (`moontide check` shows why)"
                                       : "is not declared by the scripts");
-    status = table_readers_check_accept(op->env, op->row.id, op->name, topics,
-                                        diag);
+    change = fingerprint_compare(registry_fingerprint(&op->row), fingerprint);
+    status = fingerprint_check_accept(&change, op->name, diag);
+    if (status == STATUS_OK)
+        status = table_readers_check_accept(op->env, op->row.id, op->name,
+                                            topics, diag);
     if (status != STATUS_OK)
         return status;
     result->declaration_accepted = true;

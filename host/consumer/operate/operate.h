@@ -37,8 +37,8 @@ struct operate_env {
     const char *const *const *sources; /* NULL-terminated lists */
     /** The fingerprint of each consumer; NULL if it has none. */
     const struct fingerprint *const *fingerprints;
-    /** Whether each consumer handles read-model.Retracted. */
-    const bool *retracts;
+    /** Whether each consumer undoes states, and so must skip no message. */
+    const bool *applies_all;
 };
 
 /** The changes made by an action. Free it with operate_result_free. */

@@ -1,10 +1,13 @@
 #include "consumer/store/fingerprint.h"
 
+#include "topic/message.h"
+
 #include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 
 #define REVISION_BASE 36
+#define RETRACTING    ".r" /* follows the digest of the sources */
 
 static const char *const part_words[] = {
     [FINGERPRINT_SOURCES] = "sources",
@@ -50,6 +53,17 @@ void fingerprint_set_code(struct fingerprint *fingerprint, int64_t revision,
 static long long revision_of(const struct fingerprint *fingerprint)
 {
     return strtoll(fingerprint->part[FINGERPRINT_CODE], NULL, REVISION_BASE);
+}
+
+void fingerprint_mark_retracting(struct fingerprint *fingerprint)
+{
+    memcpy(fingerprint->part[FINGERPRINT_SOURCES] + DIGEST_LEN, RETRACTING,
+           sizeof(RETRACTING));
+}
+
+static bool retracts(const struct fingerprint *fingerprint)
+{
+    return strstr(fingerprint->part[FINGERPRINT_SOURCES], RETRACTING) != NULL;
 }
 
 /* --- the column's text
@@ -226,6 +240,12 @@ fingerprint_compare(struct text stored, const struct fingerprint *declared)
         change.verdict = FINGERPRINT_CHANGED;
         change.reverted = good && has_before &&
                           same(&before, declared, FINGERPRINT_CODE);
+        if (good && retracts(&current) != retracts(declared))
+            change.needs_rebuild =
+                "has gained or lost its handler for " READ_MODEL_RETRACTED;
+        else if (good && retracts(declared) && change.part[FINGERPRINT_KEY])
+            change.needs_rebuild = "handles " READ_MODEL_RETRACTED
+                                   " and has a changed key";
     } else if (change.part[FINGERPRINT_CODE]) {
         change.verdict = revision_of(declared) > revision_of(&current)
                              ? FINGERPRINT_REBUILD_DUE
@@ -251,4 +271,16 @@ void fingerprint_describe(const struct fingerprint_change *change,
         any = true;
         left--;
     }
+}
+
+enum status fingerprint_check_accept(const struct fingerprint_change *change,
+                                     const char *name, struct diag *diag)
+{
+    if (change->needs_rebuild == NULL)
+        return STATUS_OK;
+    return diag_set(diag, STATUS_REFUSED,
+                    "projection '%s' %s, so keeping its read models would "
+                    "give wrong totals; restore the previous declaration, or "
+                    "run `moontide rebuild %s`",
+                    name, change->needs_rebuild, name);
 }

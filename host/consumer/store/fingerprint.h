@@ -12,6 +12,7 @@
 
 #include "base/buffer.h"
 #include "base/digest.h"
+#include "base/status.h"
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -50,6 +51,8 @@ struct fingerprint_change {
     /* With CHANGED: the declaration equals the one from before the last
      * rebuild. */
     bool reverted;
+    /* With CHANGED: why the read models cannot be kept, or NULL if they can. */
+    const char *needs_rebuild;
 };
 
 /** "sources", "key", "shape", "code". */
@@ -58,6 +61,9 @@ const char *fingerprint_part_word(enum fingerprint_part part);
 /** Sets the code part. `digest` comes from base/digest.h. */
 void fingerprint_set_code(struct fingerprint *fingerprint, int64_t revision,
                           const char *digest);
+
+/** Marks the sources part of a projection that handles retractions. */
+void fingerprint_mark_retracting(struct fingerprint *fingerprint);
 
 /** Compares `declared` with the stored text, whose .data is NULL for SQL NULL.
  * If the stored text is not a valid fingerprint, all parts are reported as
@@ -93,6 +99,12 @@ bool fingerprint_equal(const struct fingerprint *a,
  * (fields, tables)". Appends nothing if there are none. */
 void fingerprint_describe(const struct fingerprint_change *change,
                           struct buffer *out);
+
+/** REFUSED if the projection `name` cannot keep its read models after the
+ * change. */
+enum status fingerprint_check_accept(const struct fingerprint_change *change,
+                                     const char *name,
+                                     struct diag *diag) MUST_CHECK;
 
 #define FINGERPRINT_VERSION_KEY    5
 #define FINGERPRINT_VERSION_PREFIX (DIGEST_LEN / 2)

@@ -10,9 +10,11 @@ static void what_to_do(const struct status_consumer *consumer,
                       consumer->name);
     else
         buffer_append_string(sentence, "add a reset function to rebuild them");
-    buffer_printf(sentence,
-                  ", `moontide resume %s --accept` keeps them and continues",
-                  consumer->name);
+    if (consumer->change.needs_rebuild == NULL)
+        buffer_printf(
+            sentence,
+            ", `moontide resume %s --accept` keeps them and continues",
+            consumer->name);
 }
 
 /* CREATE TABLE IF NOT EXISTS silently keeps an outdated table. */

@@ -80,6 +80,8 @@ static enum status find_halting(struct application *app,
         defers = side_by_side_defers(&shadow, &list[i]);
         shadow_free(&shadow);
         if (status == STATUS_OK && !defers)
+            status = fingerprint_check_accept(&change, list[i].name, diag);
+        if (status == STATUS_OK && !defers)
             status = check_renamed_source(app, script, row.id, list[i].name,
                                           diag);
         if (!defers && halting->count++ == 0) {

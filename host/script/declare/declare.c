@@ -166,6 +166,7 @@ static void take_fingerprint(const struct declare_build *b,
         .file = declare_text(b, "returned_by").data,
         .key_field = b->code->key_field.data,
         .key = b->code->key,
+        .key_digest = declare_text(b, "key_digest"),
         .raw_tables = raw_tables,
     };
 
@@ -213,6 +214,7 @@ static void take_common(struct declare_build *b, size_t index)
     d->source = declare_text(b, "source").data;
     d->types = declare_texts(b, "types", &d->ntypes);
     d->retracts = declare_boolean(b, b->at, "retracts");
+    d->applies_all = declare_boolean(b, b->at, "applies_all");
     d->beside_personal = declare_boolean(b, b->at, "beside_personal");
     declare_stored_types(b);
     take_handlers(b);

@@ -60,6 +60,8 @@ void fingerprint_compute_sources(struct declaration *declaration)
     add_sorted(&digest, declaration->aggregates, declaration->naggregates);
     add_sorted(&digest, declaration->stored, declaration->nstored);
     end_part(&digest, declaration, FINGERPRINT_SOURCES);
+    if (declaration->retracts && declaration_is_projection(declaration))
+        fingerprint_mark_retracting(&declaration->fingerprint);
 }
 
 /* --- the key function's own text
@@ -207,6 +209,8 @@ static void compute_key(lua_State *L, struct declaration *declaration,
     if (declaration->first_field != NULL) {
         digest_text(&digest, TEXT_LITERAL("by_first"));
         digest_text(&digest, text_of(declaration->first_field));
+    } else if (code->key_digest.data != NULL) {
+        digest_text(&digest, code->key_digest);
     } else if (code->key != LUA_NOREF && code->key_field == NULL) {
         add_function(L, &digest, code->key);
     }

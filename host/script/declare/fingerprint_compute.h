@@ -13,6 +13,7 @@ struct fingerprint_code {
     const char *file;       /* chunk name of the declaring file */
     const char *key_field;  /* the field of moontide.by, or NULL */
     int key;                /* reference of the key function, or LUA_NOREF */
+    struct text key_digest; /* of all that the key function reads, or none */
     struct text raw_tables; /* the DDL file before conversion, if it differs */
 };
 
