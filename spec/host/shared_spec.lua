@@ -117,10 +117,12 @@ dialect.each(function(database)
       start()
       append("k1", '{"fail":"p1"}')
       append "k1"
+      await { "p2" } -- the halt also stops the worker that owns k1
       append("k2", '{"fail":"p2"}')
       await { "p3", "grouped" }
       await({ "p1" }, appended - 2)
       wait(function() return app.db:value "SELECT state FROM CONSUMERS WHERE consumer_name = 'p2'" == "HALTED" end)
+      wait(function() return tonumber(failures()) >= 2 end)
       assert.equal(appended - 1, total "p2")
       assert.equal("2", failures())
     end)
