@@ -72,6 +72,15 @@ dialect.each(function(database)
       app.db:execute "UPDATE READ_MODEL_TOPICS SET switched_off_at = switched_on_at"
     end
 
+    -- Keeps the messages after a position, or none. SQLite would delete them all while this spec is delayed.
+    local function keep_after(position)
+      if database.name ~= "sqlite" then return end
+      app.db:execute "DROP TRIGGER IF EXISTS keep"
+      if not position then return end
+      app.db:execute(app.db:trigger { name = "keep", on = "READ_MODEL_CAPTURE_RECORDS", at = "BEFORE DELETE",
+        only = "OLD.topic_position > " .. position, body = "SELECT RAISE(IGNORE)" }[1])
+    end
+
     it("are deleted alongside other work, however the host is stopped meanwhile", function()
       start()
       add { "A", "B" }
@@ -79,6 +88,7 @@ dialect.each(function(database)
       assert.matches(NOTE, table.concat(app:json("status").notes, "\n"))
       app:write("handlers/spec.lua", BOTH)
 
+      keep_after(LEFT / 3)
       local host = app:start("run", "--workers", "0")
       process.wait_until(function() return count "totals" == 2 end, LONG, evidence(host))
       assert.is_true(is_off())
@@ -88,12 +98,14 @@ dialect.each(function(database)
       local stopped = left()
       assert.is_true(is_off() and stopped > 0, "it was done before it was stopped")
 
+      keep_after(2 * LEFT / 3)
       host = app:start("run", "--workers", "1") -- continues where the other host stopped
       process.wait_until(function() return left() < stopped end, LONG, evidence(host))
       host:signal_all "KILL"
       host:wait(LONG)
       assert.is_true(is_off() and left() > 0, "it was done before it was killed")
 
+      keep_after(nil)
       app:ok("run", "--until-idle")
       assert.equal(0, left())
       assert.no.matches(NOTE, app:ok "status")
@@ -105,9 +117,11 @@ dialect.each(function(database)
       start()
       add { "A", "B" }
       app:write("handlers/spec.lua", SAYS_ON)
+      keep_after(LEFT / 3)
       local host = app:start("run", "--workers", "0")
       process.wait_until(function() return count "totals" == 2 end, LONG, evidence(host))
       assert.is_true(is_off())
+      keep_after(nil)
       process.wait_until(function()
         return count("READ_MODEL_TOPICS", "filled_at IS NOT NULL AND switched_off_at IS NULL") == 1
       end, LONG, evidence(host))
