@@ -66,12 +66,12 @@ dialect.each(function(database)
     end)
 
     it("shows one with its payload", function()
-      start { ["O-1"] = '"within":"2031-01-31T12:00:00Z","more":{"a":[1,null]}' }
+      start { ["O-1"] = '"within":"2131-01-31T12:00:00Z","more":{"a":[1,null]}' }
       local out = app:ok("deadlines", "show", "order", "O-1", "payment")
       assert.matches('payload +{"a":%[1,null%]}', out)
-      assert.matches("due at +2031%-01%-31T12:00:00.000000Z, in ", out)
+      assert.matches("due at +2131%-01%-31T12:00:00.000000Z, in ", out)
       local one = app:json("deadlines", "show", "order", "O-1", "payment").deadlines[1]
-      assert.equal("2031-01-31T12:00:00.000000Z", one.due_at)
+      assert.equal("2131-01-31T12:00:00.000000Z", one.due_at)
       assert.equal(one.due_at, one.next_retry_at)
       assert.equal("O-1", one.metadata.saga_id)
       assert.same({ "O-1 payment" }, listed(one.id))

@@ -141,9 +141,9 @@ dialect.each(function(database)
 
     it("can be due at an absolute time", function()
       start()
-      place("A", { within = "2031-01-31T12:00:00Z" })
+      place("A", { within = "2131-01-31T12:00:00Z" })
       rig:run()
-      assert.match("^2031%-01%-31.12:00:00", rig:query("SELECT * FROM SAGA_DEADLINES")[1].due_at)
+      assert.match("^2131%-01%-31.12:00:00", rig:query("SELECT * FROM SAGA_DEADLINES")[1].due_at)
       assert.same({ "A payment PENDING 0" }, rows())
       place("B", { within = "2001-01-31T12:00:00Z" }) -- a past time is due at once
       rig:run()
