@@ -51,11 +51,12 @@ describe("a host", function()
 
   it("counts the effects of each handler, except those of failed calls", function()
     local counts = process.wait_until(function()
-      local found = {}
+      local found, total = {}, 0
       for _, c in ipairs(api:get("/v1/connections").json.connections) do
         found[("%s %s %s"):format(c.consumer, c.kind, c.target)] = c.count
+        total = total + c.count
       end
-      return found["sender publisher mail"] == 2 and found["commander aggregate counter"] == 2 and found
+      return total >= 10 and found -- the counters are raised and read one by one
     end, 30, "the effects")
     assert.same({ ["sender event Noted"] = 2, ["inner publisher notes"] = 2, ["sender topic event-capture"] = 2,
       ["sender publisher mail"] = 2, ["commander aggregate counter"] = 2 }, counts)

@@ -49,9 +49,13 @@ dialect.only("sqlite", function(database)
     local bodies = { ["events.emit"] = { type = "Noted", payload = { n = 1 } },
       ["events.append"] = { aggregate_type = "order", aggregate_id = "B", type = "Placed", payload = 1 } }
     local required = { position = 1, listener = "notes", publisher = "mail", inbox = "hooks" }
+    -- Operations change each other's results, and the order of pairs differs between runs.
+    local patterns = {}
+    for pattern in pairs(document.paths) do patterns[#patterns + 1] = pattern end
+    table.sort(patterns)
     for _, method in ipairs { "get", "post" } do
-      for pattern, methods in pairs(document.paths) do
-        local operation = methods[method]
+      for _, pattern in ipairs(patterns) do
+        local operation = document.paths[pattern][method]
         local content = operation and operation.responses["200"].content
         if content and not next(content) then wrong[#wrong + 1] = operation.operationId .. " has no result" end
         if content and content["application/json"] then

@@ -95,8 +95,9 @@ dialect.each(function(database)
       assert.equal("409 dead-letter", type_of(api:get(read .. later)))
       assert.equal("Dora", api:get(read .. later .. "&past_dead_letters=true").json.state.name)
       assert.equal("409 dead-letter", type_of(api:get(read .. dead .. "&past_dead_letters=true")))
-      assert.equal(409, api:get("/v1/projections/names/wait?position=" .. later).code)
-      assert.equal(200, api:get("/v1/projections/names/wait?past_dead_letters=true&position=" .. later).code)
+      local wait = "/v1/projections/names/wait?timeout=60s&position="
+      assert.equal(409, api:get(wait .. later).code)
+      assert.equal(200, api:get(wait .. later .. "&past_dead_letters=true").code)
     end)
 
     it("reads the operators of other languages, or refuses them", function()

@@ -17,7 +17,7 @@ dialect.only("postgres", function(database)
       app:add { { "A", 3 } }
       local host = app:start "run"
       process.wait_until(function() return host:err():find "rows after a gap wait for the open transaction" end, 30)
-      assert.same({ A = "1" }, app:seen())
+      app:await("A", "1")
       local topic = app:topic()
       assert.same({ "holders", 1, 3 }, { topic.rule, topic.mark, topic["end"] })
       assert.matches("process " .. writer.said():match "session (%d+)", topic.held)

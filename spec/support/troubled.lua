@@ -6,6 +6,9 @@ local process = require "spec.support.process"
 
 local troubled = {}
 
+-- The takeover of a delayed worker's leases would add recovery markers to the dead letters.
+local LEASE = 'lease = { duration = "1m", heartbeat = "200ms", rebalance = "200ms" }'
+
 local HANDLERS = [[
 local moontide = require "moontide"
 local t = moontide.types
@@ -35,7 +38,7 @@ return {
 --- Returns the application and its API. The host has recorded the dead letters and failed the jobs.
 function troubled.serve(database)
   local app = application.new { database = database, handlers = { ["spec.lua"] = HANDLERS },
-    config = 'secrets = { hooks = "a-secret-for-hooks" }' }
+    config = 'secrets = { hooks = "a-secret-for-hooks" }, ' .. LEASE }
   local api = http.serve(app)
   for i = 1, 5 do
     local key = "Key-" .. i
