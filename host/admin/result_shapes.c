@@ -73,7 +73,8 @@ const struct admin_shape admin_named_shapes[] = {
         "name": "string", "due_at": "time|null", "status": "string",
         "attempts": "integer", "next_retry_at": "time|null",
         "failure_reason": "string|null", "partition": "integer",
-        "instance_id?": "string", "payload?": "any", "metadata?": "any"}),
+        "instance_id?": "string", "payload?": "any", "metadata?": "any",
+        "stack_trace?": "string|null"}),
     SHAPE("DeadlinePage", {
         "deadlines": ["Deadline"], "total": "integer",
         "cursor": "string|null"}),
@@ -100,7 +101,7 @@ const struct admin_shape admin_named_shapes[] = {
         "failed_at": "time|null", "retried_at": "time|null",
         "occurred_at?": "time|null", "metadata?": "any", "payload?": "any",
         "payload_error?": "string|null", "priority": "integer",
-        "unique": "string|null",
+        "unique": "string|null", "stack_trace?": "string|null",
         "errors?": [{"attempt": "integer", "at": "time", "error": "string"}]}),
     SHAPE("JobPage", {
         "jobs": ["Job"], "more": "boolean", "total?": "integer",
@@ -315,7 +316,7 @@ const struct admin_shape admin_result_shapes[] = {
         "more": "boolean", "total?": "integer", "cursor": "string|null"}),
     SHAPE("inbox.show", {
         "id": "string", "inbox": "string", "reason": "string",
-        "size": "integer", "received_at": "time",
+        "size": "integer", "received_at": "time", "stack_trace": "string|null",
         "position?": "string|null", "position_base64?": "string",
         "key?": "string|null", "key_base64?": "string",
         "body?": "string|null", "body_base64?": "string",

@@ -14,9 +14,9 @@
 
 static enum status call_map(void *self, const char *inbox,
                             const struct inbox_input *input, struct buffer *out,
-                            struct diag *diag)
+                            char trace[FAILURE_TRACE_SIZE], struct diag *diag)
 {
-    return script_inbox_map(self, inbox, input, out, diag);
+    return script_inbox_map(self, inbox, input, out, trace, diag);
 }
 
 static enum status call_check(void *self, struct append_event *event,
@@ -42,6 +42,7 @@ struct inbox_env inboxes_env(struct application *app)
         .telemetry = app->telemetry,
         .code = {call_map, call_check, app->script},
         .sources = &app->inbox_sources,
+        .keeps_traces = &app->has_failure_traces,
     };
 }
 

@@ -27,6 +27,7 @@ struct typed_env typed_events_env(struct application *app,
         .clock = &app->clock,
         .notify = app->settings->notify,
         .has_details = &app->has_job_details,
+        .keeps_traces = &app->has_failure_traces,
         .arena = arena,
     };
 }

@@ -87,20 +87,6 @@ static void print_message(struct cli *cli, const struct message *m)
     buffer_free(&line);
 }
 
-static void print_trace(struct cli *cli, const char *trace)
-{
-    const char *name = "stack trace";
-
-    while (trace != NULL && *trace != '\0') {
-        size_t len = strcspn(trace, "\n");
-
-        output_field(cli->out, OUTPUT_FIELD_WIDTH, name,
-                     (struct text){trace, len});
-        trace += len + (trace[len] != '\0');
-        name = "";
-    }
-}
-
 static void print_letter(struct cli *cli, const struct letter *l)
 {
     struct buffer line = BUFFER_EMPTY;
@@ -126,7 +112,7 @@ static void print_letter(struct cli *cli, const struct letter *l)
         l->reason != NULL
             ? text_of(l->reason)
             : TEXT_LITERAL("none: it is waiting for an earlier message"));
-    print_trace(cli, l->trace);
+    output_field_trace(cli->out, OUTPUT_FIELD_WIDTH, l->trace);
     output_field_time(cli->out, OUTPUT_FIELD_WIDTH, "recorded at",
                       l->recorded_at);
     output_field(cli->out, OUTPUT_FIELD_WIDTH, "row", text_of(l->rows[0].id));

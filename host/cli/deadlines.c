@@ -97,6 +97,7 @@ static void print_one(struct cli *cli, const struct deadline_listed *item,
     if (d->next_at != 0 && d->next_at != d->due_at)
         print_time(cli, "next retry", d->next_at, now);
     output_field(cli->out, OUTPUT_FIELD_WIDTH, "error", d->reason);
+    output_field_trace(cli->out, OUTPUT_FIELD_WIDTH, item->trace);
     output_field(cli->out, OUTPUT_FIELD_WIDTH, "payload", d->payload);
     output_field(cli->out, OUTPUT_FIELD_WIDTH, "metadata", d->message.metadata);
     buffer_clear(&line);

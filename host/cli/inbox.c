@@ -46,6 +46,7 @@ static void print_letter(FILE *out, const struct inbox_letter *letter,
     output_field(out, width, "inbox", text_of(letter->inbox));
     output_field_time(out, width, "received at", letter->received_at);
     output_field(out, width, "reason", text_of(letter->reason));
+    output_field_trace(out, width, letter->trace);
     output_field(out, width, "position", message->position);
     output_field(out, width, "key", message->key);
     for (size_t i = 0; i < message->header_count; i++) {

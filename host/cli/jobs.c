@@ -160,6 +160,7 @@ static void print_job(FILE *out, const struct op_job_list *list)
     snprintf(text, sizeof(text), "%d", job->attempts);
     print_field(out, "attempts", text);
     print_field(out, "last error", job->error);
+    output_field_trace(out, FIELD_WIDTH, job->trace);
     print_errors(out, job->errors);
     print_time(out, job->status == JOB_SCHEDULED ? "due at" : "created at",
                job->created_at);

@@ -257,6 +257,19 @@ void output_field_time(FILE *out, int width, const char *name, int64_t time_us)
     output_field(out, width, name, text_of(text));
 }
 
+void output_field_trace(FILE *out, int width, const char *trace)
+{
+    const char *name = "stack trace";
+
+    while (trace != NULL && *trace != '\0') {
+        size_t len = strcspn(trace, "\n");
+
+        output_field(out, width, name, (struct text){trace, len});
+        trace += len + (trace[len] != '\0');
+        name = "";
+    }
+}
+
 void output_grouped(struct buffer *out, int64_t value)
 {
     char digits[24];

@@ -57,6 +57,8 @@ void output_field(FILE *out, int width, const char *name, struct text value);
 void output_field_id(FILE *out, int width, const char *name,
                      const struct uuid *id);
 void output_field_time(FILE *out, int width, const char *name, int64_t time_us);
+/** Prints one frame per line, or nothing for NULL. */
+void output_field_trace(FILE *out, int width, const char *trace);
 
 /** Columns that `text` takes on a terminal (characters; wide ones count two,
  * combining ones none). */

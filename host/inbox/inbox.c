@@ -297,6 +297,7 @@ static enum status store_or_isolate(struct storing *s, struct diag *diag)
         item->by_database = true;
     }
     item->reason = ascii_reason(batch->arena, item->reason);
+    item->trace = NULL; /* a file name may have caused the refusal too */
     return attempt(s, diag);
 }
 

@@ -6,6 +6,7 @@
 
 #include "base/log.h"
 #include "connector/connector.h"
+#include "consumer/store/failure.h"
 #include "model/inbox_declaration.h"
 #include "outbox/hlc.h"
 #include "telemetry/telemetry.h"
@@ -14,10 +15,10 @@
 /** The user's code. Any failure refuses the message. */
 struct inbox_code {
     /** Appends the result of `map` as a JSON object, or nothing to ignore the
-     * message. */
+     * message. Fills `trace` if it fails. */
     enum status (*map)(void *self, const char *inbox,
                        const struct inbox_input *input, struct buffer *out,
-                       struct diag *diag);
+                       char trace[FAILURE_TRACE_SIZE], struct diag *diag);
     /** Checks the event against the declared types and aggregates. */
     enum status (*check)(void *self, struct append_event *event,
                          struct diag *diag);
@@ -37,7 +38,8 @@ struct inbox_env {
     const struct log *log;
     struct telemetry telemetry;
     struct inbox_code code;
-    int64_t *sources; /* cached result of inbox_source_usable */
+    int64_t *sources;         /* cached result of inbox_source_usable */
+    const bool *keeps_traces; /* see consumer/store/failure_trace.h */
 };
 
 enum inbox_outcome {
@@ -57,6 +59,7 @@ struct inbox_item {
     const struct wire_message *message;
     enum inbox_outcome outcome;
     const char *reason; /* REFUSED only */
+    const char *trace;  /* NULL unless `map` failed */
     bool by_database;   /* the reason quotes the database */
     /* set unless the outcome is REFUSED or IGNORED */
     struct uuid id; /* id of the message's row in INBOX */

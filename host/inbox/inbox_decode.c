@@ -74,11 +74,14 @@ static enum status apply_map(struct decoding *d, struct diag *diag)
     struct json_members members;
     struct json_value value;
     struct text name;
+    char trace[FAILURE_TRACE_SIZE];
     enum status status = code->map(code->self, d->inbox->name, &d->input,
-                                   &d->out, diag);
+                                   &d->out, trace, diag);
 
-    if (status != STATUS_OK)
+    if (status != STATUS_OK) {
+        d->item->trace = arena_string(d->arena, text_of(trace));
         return diag_wrap(diag, "map failed");
+    }
     if (d->out.len == 0) {
         d->item->outcome = INBOX_IGNORED;
         return STATUS_OK;

@@ -1,5 +1,6 @@
 #include "inbox/inbox_letter.h"
 
+#include "consumer/store/failure_trace.h"
 #include "inbox/inbox_decode.h"
 #include "sql_statements.h"
 
@@ -101,6 +102,11 @@ static enum status keep(const struct inbox_env *env,
         env->db, catalog_sql(env->catalog, SQL_INBOX_LETTER_WRITE), params, 6,
         DB_ANY_ROWS, -1, diag);
 
+    if (status == STATUS_OK && *env->keeps_traces)
+        status = failure_trace_write_rows(
+            env->db, env->names, TRACE_OF_INBOX_LETTER,
+            &(struct failed_row){parts.digest, item->reason, item->trace}, 1,
+            batch->arena, diag);
     if (status != STATUS_OK)
         return status;
     *table = (struct db_table){env->names->table[TABLE_INBOX_PARTS], COLUMNS,

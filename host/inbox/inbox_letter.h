@@ -11,7 +11,8 @@
 struct inbox_letter {
     struct uuid id, arrival;
     const char *inbox, *reason;
-    int64_t size; /* size of the body in bytes */
+    const char *trace; /* set by the operation inbox.show; may be NULL */
+    int64_t size;      /* size of the body in bytes */
     int64_t received_at;
 };
 

@@ -61,6 +61,8 @@ static void fail(const struct pass *p, struct task *task)
     task->permanent = p->failure.permanent;
     task->snooze_us = p->failure.snooze_us;
     task->job.error = arena_string(p->batch->env->arena, buffer_text(&error));
+    task->job.trace = arena_string(p->batch->env->arena,
+                                   text_of(p->failure.trace));
     buffer_free(&error);
 }
 

@@ -2,6 +2,7 @@
 
 #include "base/map.h"
 #include "base/memory.h"
+#include "consumer/store/failure_trace.h"
 #include "job/job_batch.h"
 #include "job/job_claim.h"
 #include "job/job_failing.h"
@@ -206,6 +207,27 @@ static struct job next_row(struct job_lane *lane, const struct task *task,
     return job;
 }
 
+/* A failure of on_failed is only appended to the job's error, so the job keeps
+ * the trace of its handler. */
+static enum status write_traces(struct job_lane *lane, struct diag *diag)
+{
+    struct failed_row *rows = NULL;
+    size_t count = 0;
+
+    for (size_t i = 0; i < lane->count; i++) {
+        const struct task *task = &lane->tasks[i];
+
+        if (task->state != TASK_FAILED || task->snooze_us > 0 ||
+            task->job.gave_up != NULL)
+            continue;
+        rows = arena_grow(&lane->arena, rows, count, sizeof(*rows));
+        rows[count++] = (struct failed_row){task->job.id, task->job.error,
+                                            task->job.trace};
+    }
+    return failure_trace_write_rows(lane->env.db, lane->env.names, TRACE_OF_JOB,
+                                    rows, count, &lane->arena, diag);
+}
+
 /* Records failures, returns the jobs that did not start to the queue, and
  * renews the leases of the remaining jobs. */
 static enum status settle(struct job_lane *lane, struct job_progress *progress,
@@ -234,6 +256,8 @@ static enum status settle(struct job_lane *lane, struct job_progress *progress,
     if (status == STATUS_OK)
         status = job_claim_write(&lane->env, lane->declaration,
                                  JOB_UPDATE_IF_OWNED, &rows, diag);
+    if (status == STATUS_OK && *lane->env.keeps_traces)
+        status = write_traces(lane, diag);
     if (status == STATUS_OK)
         status = job_throttle_save(&lane->throttle, &lane->env,
                                    lane->declaration->name, diag);

@@ -1,6 +1,7 @@
 #include "ops/op_deadlines.h"
 
 #include "ops/op_list.h"
+#include "ops/op_traces.h"
 
 #include <inttypes.h>
 
@@ -102,6 +103,24 @@ static enum status check_delete(struct op_call *call, struct diag *diag)
     return check_selection(call, diag);
 }
 
+enum status op_deadlines_add_traces(struct op_call *call,
+                                    struct deadline_list *list,
+                                    struct diag *diag)
+{
+    struct failed_row *rows = arena_alloc(&call->arena,
+                                          list->count * sizeof(*rows) + 1);
+    enum status status;
+
+    for (size_t i = 0; i < list->count; i++)
+        rows[i] = (struct failed_row){
+            .id = list->items[i].deadline.id,
+            .reason = list->items[i].deadline.reason.data};
+    status = op_traces_read(call, TRACE_OF_DEADLINE, rows, list->count, diag);
+    for (size_t i = 0; i < list->count; i++)
+        list->items[i].trace = rows[i].trace;
+    return status;
+}
+
 static enum status list(struct op_call *call, bool whole, struct diag *diag)
 {
     struct op_deadline_list *result = op_data(call, sizeof(*result));
@@ -120,6 +139,8 @@ static enum status list(struct op_call *call, bool whole, struct diag *diag)
         status = operate_deadlines_list(&call->env, &filter,
                                         (size_t)op_integer(call, "limit"),
                                         &call->arena, page, diag);
+    if (status == STATUS_OK && whole)
+        status = op_deadlines_add_traces(call, page, diag);
     if (status != STATUS_OK)
         return status;
     operate_deadlines_json(&call->json, page, whole);

@@ -21,4 +21,9 @@ struct op_deadline_list {
     int64_t now; /* current time on the deadline clock */
 };
 
+/** Sets the `trace` of each listed deadline that has one. */
+enum status op_deadlines_add_traces(struct op_call *call,
+                                    struct deadline_list *list,
+                                    struct diag *diag) MUST_CHECK;
+
 #endif

@@ -6,6 +6,7 @@
 #include "base/json_member.h"
 #include "inbox/inbox_source.h"
 #include "ops/op_list.h"
+#include "ops/op_traces.h"
 #include "schema/schema.h"
 
 #include <inttypes.h>
@@ -143,6 +144,17 @@ static void write_bytes(struct op_call *call, bool first, const char *key,
                                         bytes.len, variant));
 }
 
+static enum status add_trace(struct op_call *call, struct inbox_letter *letter,
+                             struct diag *diag)
+{
+    struct failed_row row = {.id = letter->id, .reason = letter->reason};
+    enum status status = op_traces_read(call, TRACE_OF_INBOX_LETTER, &row, 1,
+                                        diag);
+
+    letter->trace = row.trace;
+    return status;
+}
+
 static enum status run_show(struct op_call *call, struct diag *diag)
 {
     struct walk w;
@@ -152,9 +164,13 @@ static enum status run_show(struct op_call *call, struct diag *diag)
     if (status == STATUS_OK)
         status = inbox_letter_read(&w.env, w.result->letters.items, w.arena,
                                    message, diag);
+    if (status == STATUS_OK)
+        status = add_trace(call, w.result->letters.items, diag);
     if (status != STATUS_OK)
         return status;
     write_letter(&call->json, w.result->letters.items);
+    json_member_string(&call->json, &(bool){false}, "stack_trace",
+                       w.result->letters.items->trace);
     write_bytes(call, false, "position", message->position);
     write_bytes(call, false, "key", message->key);
     write_bytes(call, false, "body", message->body);
@@ -281,7 +297,14 @@ static enum status change(struct op_call *call,
 
 static enum status run_retry(struct op_call *call, struct diag *diag)
 {
-    return change(call, retry_page, diag);
+    struct application *app = call->context.app;
+    enum status status = STATUS_OK;
+
+    /* A subcommand has not prepared the tables of the scripts. */
+    if (!app->has_failure_traces)
+        status = optional_tables_try(app, TABLE_BIT(TABLE_FAILURE_TRACES),
+                                     &app->has_failure_traces, diag);
+    return status == STATUS_OK ? change(call, retry_page, diag) : status;
 }
 
 static enum status run_delete(struct op_call *call, struct diag *diag)

@@ -10,6 +10,7 @@
 #include "model/typed/typed_history.h"
 #include "model/typed/typed_schema.h"
 #include "ops/op_list.h"
+#include "ops/op_traces.h"
 
 #include <inttypes.h>
 
@@ -163,6 +164,7 @@ static void write_job(const struct op_job_list *list, size_t i,
         json_member_document(out, &first, "metadata", event->metadata);
         json_member_raw(out, &first, "payload", event->payload);
         json_member_string(out, &first, "payload_error", list->events[i].error);
+        json_member_string(out, &first, "stack_trace", job->trace);
         write_errors(job->errors, out);
     }
     buffer_append_char(out, '}');
@@ -185,6 +187,22 @@ static enum status add_events(const struct typed_env *env,
     return status == STATUS_PERMANENT ? STATUS_OK : status;
 }
 
+static enum status add_traces(struct op_call *call, struct jobs *jobs,
+                              struct diag *diag)
+{
+    struct failed_row *rows = arena_alloc(&call->arena,
+                                          jobs->count * sizeof(*rows) + 1);
+    enum status status;
+
+    for (size_t i = 0; i < jobs->count; i++)
+        rows[i] = (struct failed_row){.id = jobs->items[i].id,
+                                      .reason = jobs->items[i].error};
+    status = op_traces_read(call, TRACE_OF_JOB, rows, jobs->count, diag);
+    for (size_t i = 0; i < jobs->count; i++)
+        jobs->items[i].trace = rows[i].trace;
+    return status;
+}
+
 static enum status list_jobs(struct op_call *call, struct job_filter filter,
                              size_t limit, bool payloads, struct diag *diag)
 {
@@ -205,6 +223,8 @@ static enum status list_jobs(struct op_call *call, struct job_filter filter,
         status = job_detail_load(&env, &list->jobs, diag);
     if (status == STATUS_OK && payloads)
         status = job_detail_load_errors(&env, &list->jobs, diag);
+    if (status == STATUS_OK && payloads)
+        status = add_traces(call, &list->jobs, diag);
     if (status == STATUS_OK && payloads)
         status = add_events(&env, list, diag);
     if (status != STATUS_OK)

@@ -3,6 +3,7 @@
 #include "app/optional_tables.h"
 #include "base/json.h"
 #include "base/json_member.h"
+#include "ops/op_deadlines.h"
 #include "ops/op_list.h"
 
 #include <inttypes.h>
@@ -225,6 +226,8 @@ static enum status run_show(struct op_call *call, struct diag *diag)
     if (status == STATUS_OK)
         status = operate_deadlines_list(env, &filter, DEADLINES_SHOWN,
                                         &call->arena, &shown->deadlines, diag);
+    if (status == STATUS_OK)
+        status = op_deadlines_add_traces(call, &shown->deadlines, diag);
     if (status == STATUS_OK)
         status = saga_step_operate_read(env, &subject, &call->arena,
                                         &shown->steps, diag);

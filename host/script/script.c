@@ -502,10 +502,11 @@ const struct inbox_declarations *script_inboxes(const struct script *script)
 
 enum status script_inbox_map(struct script *script, const char *inbox,
                              const struct inbox_input *input,
-                             struct buffer *out, struct diag *diag)
+                             struct buffer *out, char trace[FAILURE_TRACE_SIZE],
+                             struct diag *diag)
 {
     handler_call_recover(script->code);
-    return inbox_call_map(script->code, inbox, input, out, diag);
+    return inbox_call_map(script->code, inbox, input, out, trace, diag);
 }
 
 enum status script_inbox_check(struct script *script,

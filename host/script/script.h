@@ -115,7 +115,8 @@ const struct inbox_declarations *script_inboxes(const struct script *script);
 /** Calls the `map` of an inbox; see script/call/inbox_call.h. */
 enum status script_inbox_map(struct script *script, const char *inbox,
                              const struct inbox_input *input,
-                             struct buffer *out, struct diag *diag) MUST_CHECK;
+                             struct buffer *out, char trace[FAILURE_TRACE_SIZE],
+                             struct diag *diag) MUST_CHECK;
 
 /** Like script_check_events, for one event. If the event's aggregate is
  * declared, it must also have an `apply` for the type. */

@@ -170,7 +170,8 @@ end
 function Host:jobs(filter)
   local found = at_spec(stored.call, self, "jobs.list", merge({ payloads = true, limit = stored.ALL }, filter or {}))
   return stored.pick(found and found.jobs or {}, [[id listener type event_id key status attempts last_error created_at
-    last_attempt_at next_attempt_at completed_at failed_at retried_at priority unique errors payload metadata]])
+    last_attempt_at next_attempt_at completed_at failed_at retried_at priority unique errors stack_trace payload
+    metadata]])
 end
 
 --- The schedules, each with its next `count` due times.

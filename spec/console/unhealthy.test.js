@@ -48,6 +48,11 @@ await scenario("the unhealthy demo is usable on every screen", async ({ page, fo
   await follow(region(page, "Observed connections"), "listener audit");
   await see(region(page, "Connections"), "topic event-capture");
 
+  await open("deadlines?status=DEAD_LETTER");
+  await press(page, "remind");
+  await see(region(page, "Stack trace"), "unhealthy.lua:");
+  await press(page, "Close");
+
   for (const [colorScheme, width] of [["light", 1360], ["dark", 390]]) {
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize({ width, height: 800 });

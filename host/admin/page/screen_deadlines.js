@@ -1,10 +1,21 @@
-import { action } from "./actions.js";
+import { action, details } from "./actions.js";
 import { get } from "./api.js";
-import { errorText } from "./code.js";
+import { errorText, failingLine, json, stackTrace } from "./code.js";
 import { filters, PERIOD } from "./filters.js";
 import { time } from "./format.js";
 import { pagedList } from "./list.js";
-import { badge, empty, heading, link, namesOf } from "./widgets.js";
+import { badge, empty, heading, link, namesOf, notice, panel } from "./widgets.js";
+
+/** @param {string} id */
+async function inspect(id) {
+  const { deadlines: [deadline] } = await get("deadlines/show", { id });
+  return [
+    deadline.failure_reason && notice("bad", deadline.failure_reason),
+    await failingLine(deadline.failure_reason),
+    deadline.stack_trace && stackTrace(deadline.stack_trace),
+    panel("Payload", json(deadline.payload)), panel("Metadata", json(deadline.metadata)),
+  ];
+}
 
 /** @type {import("./list.js").List<Api.Deadline>} */
 export const deadlineList = {
@@ -13,7 +24,7 @@ export const deadlineList = {
   read: (args) => get("deadlines", args).then((page) => ({ ...page, rows: page.deadlines })),
   key: (d) => d.id,
   cells: {
-    Deadline: (d) => d.name,
+    Deadline: (d) => details(d.name, () => inspect(d.id)),
     Saga: (d) => link(d.saga_id, "sagas", { type: d.saga_type, id: d.saga_id }),
     Type: (d) => d.saga_type,
     Status: (d) => badge(d.status),

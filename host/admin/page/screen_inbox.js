@@ -1,6 +1,6 @@
 import { action, details } from "./actions.js";
 import { get } from "./api.js";
-import { errorText, json } from "./code.js";
+import { errorText, json, stackTrace } from "./code.js";
 import { h } from "./dom.js";
 import { filters, PERIOD } from "./filters.js";
 import { count, plural, time } from "./format.js";
@@ -14,6 +14,7 @@ async function inspect(id) {
     notice("bad", letter.reason),
     buttons(action("Retry", "inbox/retry", { id }),
       action("Delete", "inbox/delete", { id }, "This message will never become an event.")),
+    letter.stack_trace && stackTrace(letter.stack_trace),
     panel(letter.body_base64 ? "Body in Base64" : "Body", h("pre", { class: "json" }, letter.body ?? letter.body_base64)),
     panel("Headers", json(letter.headers)),
   ];

@@ -1,6 +1,6 @@
 import { action, details } from "./actions.js";
 import { get } from "./api.js";
-import { errorText, failingLine, json } from "./code.js";
+import { errorText, failingLine, json, stackTrace } from "./code.js";
 import { filters, PERIOD } from "./filters.js";
 import { count, time } from "./format.js";
 import { pagedList } from "./list.js";
@@ -30,6 +30,7 @@ async function inspect(id) {
       Attempt: (e) => e.attempt, Time: (e) => time(e.at), Error: (e) => errorText(e.error),
     })) : null,
     await failingLine(job.last_error),
+    job.stack_trace && stackTrace(job.stack_trace),
     panel("Payload", json(job.payload)), panel("Metadata", json(job.metadata)),
   ];
 }

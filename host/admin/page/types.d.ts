@@ -102,6 +102,7 @@ declare namespace Api {
     id: string; listener: string; type: string; event_id: string; key: string | null; status: string; attempts: number;
     last_error: string | null; created_at: string; last_attempt_at: string | null; next_attempt_at: string | null;
     priority: number; unique: string | null; errors?: { attempt: number; at: string; error: string }[];
+    stack_trace?: string | null;
   }
   interface Results {
     "status": Status;
@@ -118,6 +119,7 @@ declare namespace Api {
       grouped: number; total: number;
     };
     "deadlines": Page & { deadlines: Deadline[] };
+    "deadlines/show": { deadlines: (Deadline & { payload: unknown; metadata: unknown; stack_trace: string | null })[] };
     "events/search": { events: Event[]; next: number; more: boolean };
     "sagas": Page & { sagas: Saga[] };
     "sagas/{type}/{id}": Saga & { data: unknown; steps: Step[]; deadlines: Deadline[];
@@ -128,7 +130,7 @@ declare namespace Api {
     "outbox": Page & { messages: Outgoing[] };
     "outbox/show": { messages: Outgoing[] };
     "inbox": Page & { dead_letters: Incoming[] };
-    "inbox/show": Incoming & { body?: string; body_base64?: string; headers: unknown };
+    "inbox/show": Incoming & { body?: string; body_base64?: string; headers: unknown; stack_trace: string | null };
     "jobs": Page & { jobs: Job[] };
     "jobs/show": { jobs: (Job & { payload: unknown; metadata: unknown; payload_error: string | null })[] };
     "job-requests": { requests: JobRequest[] };

@@ -80,6 +80,7 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
         return STATUS_OK;
     list->items = arena_grow(l->arena, list->items, list->count, sizeof(*item));
     item = &list->items[list->count++];
+    item->trace = NULL;
     d = &item->deadline;
     if (!uuid_parse(db_get_text(row, 0), &d->id) ||
         !uuid_parse(db_get_text(row, 1), &d->instance))
@@ -237,6 +238,7 @@ static void write_item(struct buffer *out, const struct deadline_listed *item,
     json_member_text(out, &first, "failure_reason", d->reason);
     json_member_int64(out, &first, "partition", d->partition);
     if (whole) {
+        json_member_string(out, &first, "stack_trace", item->trace);
         json_member_id(out, &first, "instance_id", &d->instance);
         json_member_document(out, &first, "payload", d->payload);
         json_member_document(out, &first, "metadata", d->message.metadata);

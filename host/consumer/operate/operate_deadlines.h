@@ -34,6 +34,7 @@ struct deadline_listed {
     struct deadline deadline; /* `message` has the metadata only */
     struct text type;
     enum deadline_status status;
+    const char *trace; /* set by op_deadlines_add_traces; may be NULL */
 };
 
 struct deadline_list {
@@ -76,8 +77,8 @@ enum status operate_deadlines_change(const struct operate_env *env,
                                      struct deadline_changed *changed,
                                      struct diag *diag) MUST_CHECK;
 
-/** Appends {"deadlines": [...], "total": n}. `whole` adds payload and
- * metadata. */
+/** Appends {"deadlines": [...], "total": n}. `whole` adds payload, metadata
+ * and stack trace. */
 void operate_deadlines_json(struct buffer *out,
                             const struct deadline_list *list, bool whole);
 

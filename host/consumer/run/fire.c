@@ -10,6 +10,7 @@
 #include "consumer/core/observe.h"
 #include "consumer/run/fire_schedule.h"
 #include "consumer/store/deadline.h"
+#include "consumer/store/failure_trace.h"
 #include "sql_statements.h"
 
 #include <limits.h>
@@ -237,6 +238,21 @@ static void rows_to_units(struct consumer *c, struct batch *batch)
     }
 }
 
+static enum status write_traces(struct consumer *c,
+                                const struct deadline_failed *failed,
+                                size_t count, struct diag *diag)
+{
+    struct failed_row *rows = arena_alloc(&c->arena, count * sizeof(*rows));
+
+    for (size_t i = 0; i < count; i++)
+        rows[i] = (struct failed_row){failed[i].deadline->id,
+                                      failed[i].failure->reason,
+                                      failed[i].failure->trace};
+    return failure_trace_write_rows(c->env->db, c->env->names,
+                                    TRACE_OF_DEADLINE, rows, count, &c->arena,
+                                    diag);
+}
+
 /* Queues the updates of failed deadlines. Runs before the applier's writes,
  * because a later deadline of the batch may have moved or cancelled a failed
  * deadline. */
@@ -246,6 +262,7 @@ static enum status record_failed(struct consumer *c, void *arg,
     struct batch *batch = arg;
     struct deadline_failed *failed;
     size_t count = 0;
+    enum status status;
 
     /* Deadlines that were cut from a long batch stay due. */
     if (c->batch.nunits > 0 &&
@@ -259,8 +276,11 @@ static enum status record_failed(struct consumer *c, void *arg,
         if (batch->fails[i])
             failed[count++] = batch->failed[i];
     batch->recorded = true;
-    return deadline_fail(c->env->db, c->env->names, failed, count, &c->arena,
-                         diag);
+    status = deadline_fail(c->env->db, c->env->names, failed, count, &c->arena,
+                           diag);
+    if (status == STATUS_OK && count > 0 && c->env->keeps_traces)
+        status = write_traces(c, failed, count, diag);
+    return status;
 }
 
 static enum status run_units(struct consumer *c, struct batch *batch,

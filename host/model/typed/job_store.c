@@ -26,6 +26,7 @@ void job_keep(struct job *job, struct arena *arena)
     job->type = arena_string(arena, text_of(job->type));
     job->key = arena_string(arena, text_of(job->key));
     job->error = arena_string(arena, text_of(job->error));
+    job->trace = arena_string(arena, text_of(job->trace));
     job->unique = arena_string(arena, text_of(job->unique));
     job->gave_up = arena_string(arena, text_of(job->gave_up));
     job->errors = arena_string(arena, text_of(job->errors));

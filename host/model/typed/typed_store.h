@@ -23,6 +23,7 @@ struct typed_env {
     bool notify;
     /* Whether the tables of job_detail.h and job_unique.h can be used. */
     const bool *has_details;
+    const bool *keeps_traces; /* see consumer/store/failure_trace.h */
     struct arena *arena;
 };
 

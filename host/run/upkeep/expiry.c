@@ -1,7 +1,6 @@
 #include "run/upkeep/expiry.h"
 
 #include "app/optional_tables.h"
-#include "consumer/store/failure_trace.h"
 #include "model/aggregate/command_results.h"
 
 #include <stddef.h>
@@ -46,21 +45,34 @@ bool expiry_is_due(const struct expiry *expiry, int64_t now, bool busy)
 static enum status sweep_traces(struct expiry *expiry, struct application *app,
                                 int64_t now, struct diag *diag)
 {
-    bool usable = app->has_failure_traces || expiry->sweep_after > 0;
+    struct trace_sweep *sweep = &expiry->sweep;
+    bool usable = app->has_failure_traces || expiry->sweeps;
     enum status status = STATUS_OK;
 
-    if (expiry->polled && now < expiry->sweep_at && expiry->sweep_after == 0)
+    if (expiry->polled && now < expiry->sweep_at && !expiry->sweeps)
         return STATUS_OK;
     /* A supervisor has not prepared the tables of the scripts. */
     if (!usable)
         status = optional_tables_try(app, TABLE_BIT(TABLE_FAILURE_TRACES),
                                      &usable, diag);
-    if (status == STATUS_OK && usable)
-        status = failure_trace_sweep(app->db, app->catalog,
-                                     &expiry->sweep_after, BATCH, diag);
-    if (status == STATUS_OK)
-        expiry->sweep_at = now + SWEEP_PAUSE_US;
-    return status;
+    if (!expiry->sweeps)
+        *sweep = (struct trace_sweep){.owner = TRACE_OF_MESSAGE};
+    while (status == STATUS_OK && usable && sweep->owner < TRACE_OWNERS) {
+        enum trace_owner owner = sweep->owner;
+
+        if (optional_tables_can_read(app, failure_trace_owner_table(owner)))
+            status = failure_trace_sweep(app->db, app->catalog, sweep, BATCH,
+                                         diag);
+        else
+            *sweep = (struct trace_sweep){.owner = owner + 1};
+        if (sweep->owner == owner)
+            break;
+    }
+    if (status != STATUS_OK)
+        return status;
+    expiry->sweeps = usable && sweep->owner < TRACE_OWNERS;
+    expiry->sweep_at = now + SWEEP_PAUSE_US;
+    return STATUS_OK;
 }
 
 enum status expiry_step(struct expiry *expiry, struct application *app,
@@ -89,7 +101,7 @@ enum status expiry_step(struct expiry *expiry, struct application *app,
     status = sweep_traces(expiry, app, now, diag);
     if (status != STATUS_OK)
         return status;
-    more |= expiry->sweep_after > 0;
+    more |= expiry->sweeps;
     expiry->polled = true;
     expiry->more = more;
     if (!more)

@@ -8,14 +8,16 @@
 #define HOST_RUN_UPKEEP_EXPIRY_H
 
 #include "app/application.h"
+#include "consumer/store/failure_trace.h"
 
 /** Zero-initialize. */
 struct expiry {
     bool polled; /* has run at least once */
     bool more;   /* more than one batch was due for deletion */
     int64_t polled_at;
-    int64_t sweep_at;    /* when the stack traces are checked next */
-    int64_t sweep_after; /* the position that a running check has reached */
+    int64_t sweep_at; /* when the stack traces are checked next */
+    bool sweeps;      /* a check is running */
+    struct trace_sweep sweep;
 };
 
 /**

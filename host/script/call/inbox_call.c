@@ -149,18 +149,17 @@ static int enter_map(lua_State *L)
 }
 
 static enum status run(struct handler_code *code, lua_CFunction entry,
-                       void *arg, struct diag *diag)
+                       void *arg, struct lua_failure *failure,
+                       struct diag *diag)
 {
-    struct lua_failure failure;
-
-    if (lua_call_run(code->state, entry, arg, &failure) != LUA_CALL_OK)
-        return diag_set(diag, STATUS_INVALID, "%s", failure.message);
+    if (lua_call_run(code->state, entry, arg, failure) != LUA_CALL_OK)
+        return diag_set(diag, STATUS_INVALID, "%s", failure->message);
     return STATUS_OK;
 }
 
 enum status inbox_call_map(struct handler_code *code, const char *inbox,
                            const struct inbox_input *input, struct buffer *out,
-                           struct diag *diag)
+                           char trace[FAILURE_TRACE_SIZE], struct diag *diag)
 {
     struct mapping mapping = {
         .inbox = inbox_declaration_find(&code->set->inboxes, inbox),
@@ -168,10 +167,13 @@ enum status inbox_call_map(struct handler_code *code, const char *inbox,
         .payload_limit = code->payload,
         .out = out,
     };
+    struct lua_failure failure;
     enum status status;
 
     script_state_seed(code->state, hash_fnv1a64(input->message->body));
-    status = run(code, enter_map, &mapping, diag);
+    status = run(code, enter_map, &mapping, &failure, diag);
+    if (status != STATUS_OK)
+        text_clean(text_of(failure.trace), trace, FAILURE_TRACE_SIZE);
     if (status != STATUS_OK && mapping.payload_error.status != STATUS_OK)
         diag_append(diag, "; message.payload is nil: %s",
                     mapping.payload_error.message);
@@ -197,8 +199,9 @@ enum status inbox_call_check(struct handler_code *code,
                              struct diag *diag)
 {
     struct checking checking = {{.code = code}, event};
+    struct lua_failure failure;
 
     if (event->aggregate_type.data == NULL)
         return STATUS_OK;
-    return run(code, enter_check, &checking, diag);
+    return run(code, enter_check, &checking, &failure, diag);
 }

@@ -1,5 +1,6 @@
--- The stack traces of undelivered messages. The key is the unique key of the
--- undelivered row. A trace applies only while the row's reason has this hash.
+-- Stack traces. For an undelivered message, the key is the unique key of its row.
+-- A job has the position -1, a deadline -2 and an inbox letter -3, with the id of
+-- the row as consumer_id. reason_hash covers the reason's class and location.
 CREATE TABLE IF NOT EXISTS ${failure_traces_table} (
     message_position INTEGER NOT NULL,
     consumer_id      TEXT NOT NULL,

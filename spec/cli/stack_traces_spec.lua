@@ -1,0 +1,96 @@
+-- The stack traces of jobs, deadlines and inbox letters. debug_letter_spec.lua has those of messages.
+local dialect = require "spec.support.dialect"
+local kit = require "spec.support.kit"
+local process = require "spec.support.process"
+
+-- The kit adds two lines before these.
+local HANDLERS = [[
+local function check(name) if name then error("unknown: " .. name) end end
+local function job(event) check(event.payload.name) end
+local function late(_, deadline) check(deadline.payload.name) end
+local function map(message) check(message.payload.name) end
+return {
+  moontide.event_type "Said" { store = "typed", fields = { name = t.text() } },
+  moontide.listener "mail" { delivery = "deferred", on = { Said = job }, on_failed = function() error "hook" end },
+  moontide.saga "wait" { id = moontide.by "name", starts = { "Go" }, deadlines = { late = late },
+    on = { Go = function(saga, event) saga:deadline("late", "1h", event.payload) end } },
+  moontide.inbox "in" { from = "redis:in", map = map },
+}
+]]
+local REASON = "handlers/spec.lua:3: unknown: "
+
+local function trace(line) return "handlers/spec.lua:3 in check\nhandlers/spec.lua:" .. line end
+
+dialect.each(function(database)
+  describe("a job, a deadline and an inbox letter", function()
+    local rig
+
+    local function fail(name)
+      rig.host:emit("Said", { name = name })
+      rig:append(name, "Go", { name = name })
+      rig.host:deliver("in", { id = name, type = "T", payload = { name = name } })
+      rig:run()
+      rig.host:advance "2h"
+      rig:run()
+    end
+
+    local function failures(name)
+      local function call(op, args) return rig.host:call(op, args or { text = "unknown: " .. name }) end
+      return call("jobs.show", { id = call("jobs.list").jobs[1].id }).jobs[1], call("deadlines.show").deadlines[1],
+        call("inbox.show", { id = call("inbox.list").dead_letters[1].id })
+    end
+
+    local function traces(name)
+      local job, deadline, letter = failures(name)
+      return { job.stack_trace, deadline.stack_trace, letter.stack_trace }
+    end
+
+    before_each(function() rig = kit.start(database, HANDLERS, { retry = { attempts = 1 } }) end)
+    after_each(function() rig:close() end)
+
+    it("have a stack trace apart from the reason, and it stores nothing of the error's text", function()
+      fail "Ada"
+      fail "Bob"
+      local job, deadline, letter = failures "Ada"
+      assert.matches("^error: " .. REASON .. "Ada; on_failed also failed", job.last_error)
+      assert.equal("error: " .. REASON .. "Ada", deadline.failure_reason)
+      assert.equal("map failed: " .. REASON .. "Ada", letter.reason)
+      assert.same({ trace(4), trace(5), trace(6) }, traces "Ada")
+      assert.equal(trace(4), rig.host:jobs()[1].stack_trace)
+      assert.equal(trace(5), rig.host:call("sagas.show", { type = "wait", id = "Ada" }).deadlines[1].stack_trace)
+      for subcommand, id in pairs { jobs = job.id, deadlines = deadline.id, inbox = letter.id } do
+        assert.matches("stack trace +handlers/spec.lua:3 in check\n +handlers/spec.lua:%d\n",
+          rig.app:ok(subcommand, "show", id))
+      end
+      assert.equal(2, tonumber(rig:value "SELECT count(DISTINCT reason_hash) AS value FROM MOONTIDE_FAILURE_TRACES"))
+    end)
+
+    it("have the trace of the last attempt, until they are deleted #slow", function()
+      fail "Ada"
+      fail "Bob"
+      rig:script((HANDLERS:gsub("local function job", "\n%0")))
+      rig.app:ok("inbox", "retry", "--all")
+      rig:reload()
+      for _, subject in ipairs { "jobs", "deadlines" } do rig.host:call(subject .. ".retry", { all = true }) end
+      rig:run()
+      assert.same({ trace(5), trace(6), trace(7) }, traces "Ada")
+
+      for _, subject in ipairs { "jobs", "deadlines", "inbox" } do
+        rig.host:call(subject .. ".delete", { text = "unknown: Ada" })
+      end
+      rig:script "return moontide.listener 'idle' { start = 'now', on = { No = print } }"
+      rig.app:start("run", "--workers", "1")
+      process.wait_until(function() return rig.app:count "MOONTIDE_FAILURE_TRACES" <= 3 end, 20, "the sweep")
+      assert.same({ trace(5), trace(6), trace(7) }, traces "Bob")
+    end)
+
+    it("are recorded without a trace if the table is missing and may not be created #slow", function()
+      rig:run()
+      rig.app.db:execute "DROP TABLE MOONTIDE_FAILURE_TRACES"
+      rig:reopen { schema = { create = false } }
+      fail "Ada"
+      assert.same({ changed = 0, refused = 1 }, rig.host:call("inbox.retry", { all = true }))
+      for _, failure in ipairs { failures "Ada" } do assert.is_not_string(failure.stack_trace) end
+    end)
+  end)
+end)
