@@ -8,7 +8,7 @@ local fail, describe, sorted_keys = take.fail, take.describe, take.sorted_keys
 
 local decision = { COMMAND = "decide" }
 
-local KEYS = { "query", "initial", "apply", "args", "run" }
+local KEYS = { "query", "optional_tags", "initial", "apply", "args", "run" }
 
 ---@param d table
 ---@param spec table
@@ -21,6 +21,7 @@ function decision.build(d, spec)
   d.snapshot_every, d.snapshot_version = 0, 1
   d.initial = take.a_function(d, spec, "initial")
   d.own_query = take.a_function(d, spec, "query")
+  d.optional_tags = take.list(d, "optional_tags", spec.optional_tags) or {}
   d.handlers, d.types = take.by_type(d, "apply", spec.apply, "an apply")
   d.commands, d.command_args = { decision.COMMAND }, {}
   d.command_functions = { [decision.COMMAND] = take.a_function(d, spec, "run") }
@@ -50,6 +51,18 @@ local function has_all(tags, wanted)
   return true
 end
 
+--- Whether a type in `apply` declares all of the wanted tags.
+---@param d table
+---@param tags_of table<string, table>
+---@param wanted table<string, any>
+---@return boolean
+local function is_applied(d, tags_of, wanted)
+  for event_type in pairs(d.handlers["*"] and tags_of or d.handlers) do
+    if has_all(tags_of[event_type], wanted) then return true end
+  end
+  return false
+end
+
 --- An item that can match no event would let every command pass.
 ---@param d table
 ---@param tags_of table<string, table> the tags of each event type
@@ -69,10 +82,28 @@ local function check_item(d, tags_of, where, item)
       fail(d, '%s: event type "%s" has no apply', where, event_type)
     end
   end
-  for event_type in pairs(d.handlers["*"] and tags_of or d.handlers) do
-    if has_all(tags_of[event_type], item.tags) then return end
+  if not is_applied(d, tags_of, item.tags) then
+    fail(d, "%s: no event type in apply declares the tags %s", where, table.concat(sorted_keys(item.tags), ", "))
   end
-  fail(d, "%s: no event type in apply declares the tags %s", where, table.concat(sorted_keys(item.tags), ", "))
+end
+
+--- Whether the events of a type can match the query, or could with an optional
+--- tag that these arguments leave out.
+---@param d table
+---@param event_type string
+---@param tags table<string, string[]> of that type
+---@param items table[]
+---@return boolean
+local function is_selected(d, event_type, tags, items)
+  for _, item in ipairs(items) do
+    if has_all(tags, item.tags) and (not item.types or take.contains(item.types, event_type)) then return true end
+  end
+  for _, tag in ipairs(d.optional_tags) do
+    local omitted = tags[tag] ~= nil
+    for _, item in ipairs(items) do omitted = omitted and item.tags[tag] == nil end
+    if omitted then return true end
+  end
+  return false
 end
 
 ---@param d table
@@ -87,6 +118,13 @@ local function checked_query(d, tags_of)
       fail(d, "query must return a list of items, like { { tags = { course = args.course } } }")
     end
     for i, item in ipairs(items) do check_item(d, tags_of, "query item " .. i, item) end
+    for _, event_type in ipairs(d.types) do
+      if event_type ~= "*" and not is_selected(d, event_type, tags_of[event_type], items) then
+        fail(d, 'apply["%s"] would never run, because no query item matches the type, which has the tags %s; '
+          .. "correct its tags or the query, or list a tag that only some queries use in optional_tags",
+          event_type, table.concat(sorted_keys(tags_of[event_type]), ", "))
+      end
+    end
     return items
   end
 end
@@ -103,6 +141,11 @@ function decision.check_all(declarations)
         if event_type ~= "*" and not tags_of[event_type] then
           fail(d, 'apply["%s"] would never run, because the type has no tags; declare them, as in '
             .. 'moontide.event_type "%s" { tags = { "member" } }', event_type, event_type)
+        end
+      end
+      for _, tag in ipairs(d.optional_tags) do
+        if not is_applied(d, tags_of, { [tag] = true }) then
+          fail(d, 'optional_tags: no event type in apply declares the tag "%s"', tag)
         end
       end
       d.query = checked_query(d, tags_of)

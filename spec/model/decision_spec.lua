@@ -91,6 +91,31 @@ dialect.each(function(database)
       assert.same({ "accepted", "accepted", "full", "accepted", "busy", "accepted" }, results)
     end)
 
+    it("fails if its query matches no event of an applied type, unless it omits an optional tag", function()
+      rig = kit.start(database, [[local function note(state, event) state[#state + 1] = event.type end
+        return {
+          moontide.event_type "Joined" { tags = { "course", "student" } },
+          moontide.event_type "Opened" { tags = { "course" } },
+          moontide.event_type "Issued" { tags = { "coupon" } },
+          moontide.decision "seen" {
+            query = function(args) return args.query end,
+            optional_tags = { "coupon" },
+            apply = { Joined = note, Opened = note, Issued = note },
+            run = function(state) return moontide.reject("saw " .. table.concat(state, " ")) end,
+          } }]])
+      rig:append_all { { "1", "Opened", { course = "a" } }, { "2", "Issued", { coupon = "x" } } }
+      local course = { tags = { course = "a" } }
+      assert.equal("saw Opened", seen(course))
+      assert.equal("saw Opened Issued", seen(course, { tags = { coupon = "x" } }))
+      for _, item in ipairs {
+        { tags = { student = 1 } }, { tags = { course = "a", student = 1 } },
+        { tags = course.tags, types = { "Joined" } },
+      } do
+        assert.error_matches(function() seen(item) end,
+          'apply["Opened"] would never run, because no query item matches the type, which has the tags course', 1, true)
+      end
+    end)
+
     it("finds old revisions, renamed members and renamed types, written before or after the tag", function()
       rig = kit.start(database, 'return moontide.event_type "Other" {}')
       local function write_old(suffix)

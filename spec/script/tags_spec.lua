@@ -20,11 +20,22 @@ describe("tags and decisions", function()
           upcast = { [0] = { rename = { email = "to" } }, [1] = { remove = { "x" } } }]],
       ['removes the member "email"'] =
         tagged.users 'tags = { "email" }, revision = 1, upcast = { [0] = { remove = { "email" } } }',
+      ['optional_tags: no event type in apply declares the tag "fone"'] =
+        tagged.users():gsub("apply =", 'optional_tags = { "fone" }, %0'),
       ["is already declared"] = tagged.users(nil, 'moontide.aggregate "register" { apply = {} }'),
     } do
       app:write("handlers/spec.lua", tagged.HEAD .. text)
       assert.matches(problem, app:fails(78, "check"), 1, true)
     end
+  end)
+
+  it("fail in testing.given if the query matches no event of an applied type", function()
+    app:write("handlers/users.lua", tagged.HEAD .. tagged.users 'tags = { mail = "email" }')
+    app:write("spec/users_spec.lua", [[
+      it("registers", function()
+        require("moontide.testing").given(dofile("handlers/users.lua")[3]):when { email = "a" }
+      end)]])
+    assert.matches('apply["Registered"] would never run, because no query', app:expect(1, "test").out, 1, true)
   end)
 
   it("are tested without a database, on the given events that match", function()

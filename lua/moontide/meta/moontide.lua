@@ -655,6 +655,7 @@ function moontide.aggregate(name) end
 ---@class moontide.DecisionSpec
 ---@field args? table<string, moontide.Type> checked before `query` runs
 ---@field query fun(args: any): moontide.QueryItem | moontide.QueryItem[] selects the events that match any item
+---@field optional_tags? string[] tags that `query` uses only for some arguments
 ---@field initial? fun(): table the state before the first event; default {}
 ---@field apply table<string, moontide.Apply> events of other types are skipped
 ---@field run moontide.Command
