@@ -187,6 +187,22 @@ dialect.each(function(database)
       assert.same({ "taken", "accepted" }, { register "a", register "A" })
     end)
 
+    it("compares a restored upcast step with the one that filled the index #slow", function()
+      local function users(revision, step)
+        return tagged.users(('tags = { "email" }, revision = %d, upcast = { %s [1] = { remove = { "x" } }, %s }')
+          :format(revision, step or "", revision > 2 and '[2] = { remove = { "y" } }' or ""))
+      end
+      rig = kit.start(database, users(2, '[0] = { rename = { mail = "email" } },'))
+      rig:append("1", "Registered", { mail = "a", alias = "b" }, { revision = 0 })
+      assert.equal("taken", register "a")
+      deploy(users(3))
+      assert.equal(0, rig.host:call("tags.list").rules[1].backfill_to)
+      deploy(users(2, '[0] = { rename = { alias = "email" } },'))
+      assert.error_matches(function() register "b" end, "another definition of the tag")
+      deploy(users(3, '[0] = { rename = { alias = "email" } },'))
+      assert.equal("taken", register "b")
+    end)
+
     it("is refused by scripts that do not know the type of a matching event #slow", function()
       local newer = tagged.users(nil, 'moontide.event_type "Moved" { tags = { "email" } }')
       local UNKNOWN = 'has the tag "email", but these scripts do not declare its type "Moved"'

@@ -230,6 +230,34 @@ struct change {
     int64_t end;
 };
 
+/* Adds the revisions of `declared` to a stored definition that agrees with it.
+ * The index still has the tags of a revision that the scripts have dropped, so
+ * later scripts must be compared with that revision too. */
+static struct text paths_merged(struct text stored, struct text declared,
+                                struct arena *arena)
+{
+    struct json_members added = json_members_of(json_first(declared));
+    struct buffer out = BUFFER_EMPTY;
+    struct text revision, other, merged;
+    struct json_value x, y;
+
+    buffer_append(&out, stored.data, stored.len - 1);
+    while (json_members_next(&added, NULL, &revision, &x)) {
+        struct json_members kept = json_members_of(json_first(stored));
+        bool found = false;
+
+        while (!found && json_members_next(&kept, NULL, &other, &y))
+            found = text_equal(revision, other);
+        if (!found)
+            buffer_printf(&out, ",\"" TEXT_FORMAT "\":" TEXT_FORMAT,
+                          TEXT_ARGS(revision), TEXT_ARGS(x.raw));
+    }
+    buffer_append_char(&out, '}');
+    merged = arena_copy(arena, buffer_text(&out));
+    buffer_free(&out);
+    return merged;
+}
+
 static void plan_rule(struct change *c, const struct event_type *type,
                       const struct event_tag *tag)
 {
@@ -244,10 +272,12 @@ static void plan_rule(struct change *c, const struct event_type *type,
     };
 
     if (stored != NULL && c->how != TAGS_AGAIN) {
-        if (c->how == TAGS_ADD || stored->revision > type->revision ||
-            text_equal(stored->paths, tag->paths))
+        if (c->how == TAGS_ADD || stored->revision > type->revision)
             return;
         if (stored->agrees) {
+            rule.paths = paths_merged(stored->paths, tag->paths, &c->arena);
+            if (text_equal(rule.paths, stored->paths))
+                return;
             rule.indexed_to = stored->indexed_to;
             rule.backfill_to = stored->backfill_to;
         }
