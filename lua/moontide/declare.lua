@@ -478,10 +478,10 @@ local function check_publishers(publishers)
   end
 end
 
---- finish(inspect) -> the consumers in order, the aggregates, the event types and the
+--- finish(inspect, library) -> the consumers in order, the aggregates, the event types and the
 -- publishers, both sorted by name; raises for one that was left out, for two of
 -- one name, and for a publisher that is named and not declared.
-function declare.finish(inspect)
+function declare.finish(inspect, library)
   local names = {}
   for _, d in ipairs(made) do
     if not declared[d] then
@@ -521,7 +521,7 @@ function declare.finish(inspect)
   sources.check_all(consumers, consumers.sources)
   table.sort(event_types, by_name)
   sources.digest_keys(consumers, inspect)
-  tags.check_all(ordered, inspect)
+  tags.check_all(ordered, inspect, library)
   decision.check_all(ordered)
   personal.check_all(consumers, event_types, aggregates)
   table.sort(publishers, by_name)

@@ -1,7 +1,7 @@
 --- The digest of a function and of everything that it can read: other
--- functions, constants, tables, modules and settings. Of a table that is used
--- only as `t.name`, only that member counts, so an unrelated edit of a module
--- keeps the digest.
+-- functions, constants, tables, modules, settings and installed libraries. Of a
+-- table that is used only as `t.name`, only that member counts, so an unrelated
+-- edit of a module keeps the digest.
 local name, native = ...
 if type(native) ~= "table" then
   native = require "moontide.core"
@@ -13,7 +13,8 @@ assert(name)
 
 ---@class moontide.DigestWalk
 ---@field inspect moontide.Inspect
----@field names table<function, string> the functions of the libraries
+---@field library fun(value: any): string? see script/declare/library_digest.h
+---@field names table<function, string> the built-in functions
 ---@field queue any[] the tables and functions, in the order of their first use
 ---@field places table<any, integer> their indexes in `queue`
 ---@field texts string[]
@@ -42,6 +43,7 @@ local function add(walk, value)
     walk.places[value] = #walk.queue
   end
   walk.texts[#walk.texts + 1] = is_object(value) and "#" .. walk.places[value] or text_of(value)
+  if type(value) == "userdata" then walk.texts[#walk.texts + 1] = walk.library(value) end
 end
 
 ---@param walk moontide.DigestWalk
@@ -56,7 +58,8 @@ local function add_table(walk, value)
   for _, entry in ipairs(entries) do
     walk.texts[#walk.texts + 1] = entry.text
     -- Keys that are objects have no stable order, so their members are not followed.
-    if not is_object(entry.key) and is_object(rawget(real, entry.key)) then add(walk, rawget(real, entry.key)) end
+    local member = not is_object(entry.key) and rawget(real, entry.key)
+    if is_object(member) or type(member) == "userdata" and walk.library(member) then add(walk, member) end
   end
   add(walk, meta)
 end
@@ -81,7 +84,8 @@ end
 ---@param value function
 local function add_function(walk, value)
   local code, tokens, upvalues = walk.inspect(value)
-  walk.texts[#walk.texts + 1] = code or walk.names[value] or "library"
+  walk.texts[#walk.texts + 1] = code or walk.library(value) or walk.names[value] or "library"
+  if tokens then walk.texts[#walk.texts + 1] = walk.library(table.concat(tokens, " ")) end
   for at, token in ipairs(tokens or {}) do
     if upvalues[token] ~= nil and tokens[at - 1] ~= "." and tokens[at - 1] ~= ":" then
       add(walk, member_at(walk, upvalues[token], tokens, at))
@@ -89,7 +93,7 @@ local function add_function(walk, value)
   end
 end
 
---- Names the functions of a library, which have no source to digest.
+--- Names the functions of a built-in library, which have no source to digest.
 ---@param walk moontide.DigestWalk
 ---@param library table
 ---@param prefix string
@@ -107,9 +111,11 @@ end
 
 ---@param inspect moontide.Inspect
 ---@param root function
+---@param library? fun(value: any): string? omit it for a fingerprint, in which libraries do not count
 ---@return string
-return function(inspect, root)
-  local walk = { inspect = inspect, names = {}, queue = {}, places = {}, texts = {} }
+return function(inspect, root, library)
+  local walk = { inspect = inspect, library = library or function() end,
+    names = {}, queue = {}, places = {}, texts = {} }
   add_names(walk, select(4, inspect(root)) or {}, "", 1)
   add_names(walk, require "moontide", "moontide", 1)
   add(walk, root)

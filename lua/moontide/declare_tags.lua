@@ -114,7 +114,7 @@ end
 ---@class moontide.TagScope
 ---@field types table<string, table> event types by name
 ---@field handled table<string, boolean> the types that a declaration has a handler for
----@field digest_of fun(step: function): string
+---@field digest_of fun(step: function, d: table): string
 
 --- A text that changes when these upcast steps do.
 ---@param scope moontide.TagScope
@@ -126,7 +126,7 @@ local function steps_text(scope, d, from, to)
   local texts = {}
   for revision = from, to - 1 do
     local step = d.upcast[revision]
-    texts[#texts + 1] = type(step) == "table" and native.json_encode(step) or scope.digest_of(step)
+    texts[#texts + 1] = type(step) == "table" and native.json_encode(step) or scope.digest_of(step, d)
   end
   return table.concat(texts, ",")
 end
@@ -188,10 +188,11 @@ end
 
 ---@param declarations table[] of all kinds
 ---@param inspect moontide.Inspect
-function tags.check_all(declarations, inspect)
+---@param library fun(value: any, file: string): string? see script/declare/library_digest.h
+function tags.check_all(declarations, inspect, library)
   local digests = {}
-  local function digest_of(step)
-    digests[step] = digests[step] or digest(inspect, step)
+  local function digest_of(step, d)
+    digests[step] = digests[step] or digest(inspect, step, function(value) return library(value, d.returned_by) end)
     return digests[step]
   end
   local scope = { types = {}, handled = {}, digest_of = digest_of }

@@ -11,6 +11,7 @@
 #include "script/declare/declare_steps.h"
 #include "script/declare/declare_tables.h"
 #include "script/declare/fingerprint_compute.h"
+#include "script/declare/library_digest.h"
 #include "script/value/native.h"
 #include "script/vm/lua_call.h"
 #include "script/vm/require.h"
@@ -533,7 +534,8 @@ void declare_end(lua_State *L, struct declare_set *set)
     luaL_checkstack(L, 20, NULL);
     push_function(L, "finish");
     lua_pushcfunction(L, fingerprint_compute_inspect);
-    lua_call(L, 1, 5); /* one list per kind */
+    library_digest_push_describer(L);
+    lua_call(L, 2, 5); /* one list per kind */
     take_inboxes(&b, top + 5);
     declare_schedules(&b, top + 3);
     declare_sources(&b, top + 1);
