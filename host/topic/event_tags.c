@@ -160,16 +160,6 @@ enum status event_tags_page(struct event_store *store, struct db *db,
                         rows, diag);
 }
 
-enum status event_tags_all(struct event_store *store, struct db *db,
-                           const struct text *tags, size_t count,
-                           struct tag_rows *rows, struct diag *diag)
-{
-    const struct db_value param = db_texts(tags, count);
-
-    return db_rows_each(db, sql_of(store, SQL_TAG_POSITIONS), &param, 1,
-                        take_row, rows, diag);
-}
-
 enum status event_tags_at(struct event_store *store, struct db *db,
                           const int64_t *positions, size_t count,
                           struct tag_rows *rows, struct diag *diag)
@@ -228,6 +218,21 @@ static int by_position(const void *a, const void *b)
     return (x->position > y->position) - (x->position < y->position);
 }
 
+/* Sorts the events, and removes duplicates. */
+static void sort_events(struct reading *reading)
+{
+    struct message *messages = reading->messages;
+    size_t kept = 1;
+
+    if (reading->count < 2)
+        return;
+    qsort(messages, reading->count, sizeof(*messages), by_position);
+    for (size_t i = 1; i < reading->count; i++)
+        if (messages[i].position != messages[kept - 1].position)
+            messages[kept++] = messages[i];
+    reading->count = kept;
+}
+
 enum status event_tags_events(struct event_store *store, struct db *db,
                               const int64_t *positions, size_t npositions,
                               struct arena *arena, struct message **messages,
@@ -242,10 +247,45 @@ enum status event_tags_events(struct event_store *store, struct db *db,
          t++)
         status = db_rows_each(db, &store->streams[t].at, &param, 1, take_event,
                               &reading, diag);
-    if (reading.count > 1)
-        qsort(reading.messages, reading.count, sizeof(*reading.messages),
-              by_position);
+    sort_events(&reading);
     *messages = reading.messages;
     *count = reading.count;
+    return status;
+}
+
+struct listing {
+    struct tag_rows *rows;
+    struct reading events;
+};
+
+/* The tag and its position are the last columns. An event may precede them. */
+static enum status take_listed(void *arg, struct db_rows *row,
+                               struct diag *diag)
+{
+    struct listing *listing = arg;
+    const size_t tag = db_columns(row) - 2;
+
+    tag_rows_add(listing->rows, db_get_text(row, tag),
+                 db_get_int64(row, tag + 1));
+    return tag > 0 && !db_is_null(row, 0)
+               ? take_event(&listing->events, row, diag)
+               : STATUS_OK;
+}
+
+enum status event_tags_all(struct event_store *store, struct db *db,
+                           const struct text *tags, size_t ntags,
+                           struct tag_rows *rows, struct message **messages,
+                           size_t *count, struct diag *diag)
+{
+    const struct db_value param = db_texts(tags, ntags);
+    struct listing listing = {rows, {.arena = rows->arena}};
+    enum status status = db_rows_each(db, sql_of(store, SQL_TAG_POSITIONS),
+                                      &param, 1, take_listed, &listing, diag);
+
+    if (listing.events.count < rows->count)
+        listing.events = (struct reading){.count = 0};
+    sort_events(&listing.events);
+    *messages = listing.events.messages;
+    *count = listing.events.count;
     return status;
 }

@@ -63,18 +63,23 @@ enum status event_tags_decided(struct event_store *store, struct db *db,
                                const struct text *tags, size_t count,
                                int64_t position, struct diag *diag) MUST_CHECK;
 
-/* These three add rows to `rows`: a page of one tag in position order, all rows
- * of distinct tags, and all rows of distinct positions. */
+/* These two add rows to `rows`: a page of one tag in position order, and all
+ * rows of distinct positions. */
 enum status event_tags_page(struct event_store *store, struct db *db,
                             struct text tag, int64_t after, size_t limit,
                             struct tag_rows *rows,
                             struct diag *diag) MUST_CHECK;
-enum status event_tags_all(struct event_store *store, struct db *db,
-                           const struct text *tags, size_t count,
-                           struct tag_rows *rows, struct diag *diag) MUST_CHECK;
 enum status event_tags_at(struct event_store *store, struct db *db,
                           const int64_t *positions, size_t count,
                           struct tag_rows *rows, struct diag *diag) MUST_CHECK;
+
+/** Fills the empty `rows` with all rows of distinct tags. If the database sends
+ * all of their events along, *messages has them in position order, in the arena
+ * of `rows`. Otherwise it is NULL. */
+enum status event_tags_all(struct event_store *store, struct db *db,
+                           const struct text *tags, size_t ntags,
+                           struct tag_rows *rows, struct message **messages,
+                           size_t *count, struct diag *diag) MUST_CHECK;
 
 /** Stores distinct rows unless they exist (DB_UPSERT), or deletes existing rows
  * (DB_DELETE). Sends the queue. */

@@ -115,13 +115,14 @@ dialect.each(function(database)
     end)
 
     it("makes a writer repeat that drew an earlier position without the locks", function()
-      for i, student in ipairs { 1, 1.5, 3 } do -- the trigger leaves a fraction to the scripts
+      -- Student 99 has a head already, and the trigger leaves a fraction to the scripts.
+      for i, student in ipairs { 99, 11.5, 13 } do
         local old = app.db:hold "BEGIN; CREATE TEMP TABLE drawn AS SELECT nextval('event_store_global_position') AS n;"
         if i == 3 then app.db:hold("BEGIN;" .. append_sql("later", "a", 7)).commit() end
         app:expect(i == 3 and 3 or 0, "decide", "join", joined("a", i)) -- the third is rejected
         old.send(([[INSERT INTO event_store (id, aggregate_id, aggregate_type, sequence_no, event_type, payload,
           partition_key, global_position) SELECT gen_random_uuid(), 'old', 'other', 0, 'Joined', '%s', 0, n
-          FROM drawn;]]):format(joined(i == 2 and "b" or "a", student + 10)))
+          FROM drawn;]]):format(joined(i == 2 and "b" or "a", student)))
         old.commit()
         assert.matches("a decision on the same tag was faster", old.said())
       end

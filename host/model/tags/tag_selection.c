@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#define PAGE_EVENTS 500
+#define PAGE_EVENTS 500 /* also in sql/postgres/statement/tag_positions.sql */
 
 struct texts {
     struct text *items;
@@ -129,26 +129,18 @@ static void take_positions(struct tag_selection *s, struct text digest,
 }
 
 static enum status load(const struct tag_index *index,
-                        const struct tag_rows *rows,
-                        struct tag_selection **selections, size_t count,
-                        struct diag *diag)
+                        const struct tag_rows *rows, struct message **messages,
+                        size_t *count, struct diag *diag)
 {
     int64_t *positions = arena_alloc(rows->arena,
                                      rows->count * sizeof(*positions));
-    struct message *messages;
     size_t n;
-    enum status status;
 
     for (size_t i = 0; i < rows->count; i++)
         positions[i] = rows->items[i].position;
     n = distinct(positions, rows->count, sizeof(*positions), by_number);
-    status = event_tags_events(index->store, index->db, positions, n,
-                               rows->arena, &messages, &n, diag);
-    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
-        selections[i]->loaded = messages;
-        selections[i]->nloaded = n;
-    }
-    return status;
+    return event_tags_events(index->store, index->db, positions, n, rows->arena,
+                             messages, count, diag);
 }
 
 static enum status find(struct opening *o, struct tag_selection **selections,
@@ -157,6 +149,8 @@ static enum status find(struct opening *o, struct tag_selection **selections,
     const struct text *rarest = o->rarest.items;
     struct tag_rows rows = {.arena = o->arena};
     struct texts wanted = {NULL, 0};
+    struct message *loaded;
+    size_t nloaded;
     enum status status;
 
     for (size_t i = 0; i < o->rarest.count; i++)
@@ -164,9 +158,11 @@ static enum status find(struct opening *o, struct tag_selection **selections,
     wanted.count = distinct(wanted.items, wanted.count, sizeof(*wanted.items),
                             by_text);
     status = event_tags_all(o->index->store, o->index->db, wanted.items,
-                            wanted.count, &rows, diag);
+                            wanted.count, &rows, &loaded, &nloaded, diag);
     if (status != STATUS_OK || rows.count == 0)
         return status;
+    if (loaded == NULL && count > 1 && rows.count <= PAGE_EVENTS)
+        status = load(o->index, &rows, &loaded, &nloaded, diag);
     qsort(rows.items, rows.count, sizeof(*rows.items), by_text);
     for (size_t i = 0; i < count; i++) {
         struct tag_selection *s = selections[i];
@@ -175,10 +171,10 @@ static enum status find(struct opening *o, struct tag_selection **selections,
             take_positions(s, *rarest++, &rows);
         s->count = distinct(s->positions, s->count, sizeof(*s->positions),
                             by_number);
+        s->loaded = loaded;
+        s->nloaded = nloaded;
     }
-    return count > 1 && rows.count <= PAGE_EVENTS
-               ? load(o->index, &rows, selections, count, diag)
-               : STATUS_OK;
+    return status;
 }
 
 enum status tag_selections_open(const struct tag_index *index,

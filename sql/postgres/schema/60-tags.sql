@@ -50,10 +50,12 @@ SET jit = off
 SET plan_cache_mode = force_generic_plan
 AS $add$
 DECLARE
-    locks  CONSTANT integer := '${tag_rules_table}'::regclass::oid::integer;
-    secret text;
-    tags   text[];
-    places bigint[];
+    locks   CONSTANT integer := '${tag_rules_table}'::regclass::oid::integer;
+    secret  text;
+    tags    text[];
+    places  bigint[];
+    lowest  bigint;
+    pending boolean;
 BEGIN
     PERFORM pg_advisory_xact_lock_shared(locks, 1);
     -- This fails if the rules have changed since the caller's snapshot.
@@ -70,7 +72,7 @@ BEGIN
     -- Strings, booleans and plain integers are hashed here. Any other value,
     -- and JSON that the server cannot take apart, is left to the scripts.
     -- A rule is parsed once per revision, and has no `name` if it lacks that
-    -- revision. OFFSET 0 keeps the planner from parsing a payload once per use.
+    -- revision. OFFSET 0 keeps the planner from computing a value once per use.
     WITH members AS MATERIALIZED (
         SELECT k.type, k.revision, r.tag_name, r.pending_tag, m.name
           FROM (SELECT DISTINCT type, coalesce(revision, 0) AS revision
@@ -79,9 +81,10 @@ BEGIN
                LATERAL (SELECT r.paths::json -> k.revision::text) AS p (list),
                json_array_elements_text(CASE WHEN json_typeof(p.list) = 'array'
                    THEN p.list ELSE '[null]' END) AS m (name))
-    SELECT array_agg(t.tag ORDER BY t.tag), array_agg(t.place ORDER BY t.tag)
-      INTO tags, places
-      FROM (SELECT DISTINCT positions[e.n] AS place,
+    SELECT array_agg(t.tag), array_agg(t.place), min(t.place),
+           bool_or(starts_with(t.tag, '?'))
+      INTO tags, places, lowest, pending
+      FROM (SELECT positions[e.n] AS place,
                    CASE WHEN json_typeof(v.value) IN ('string', 'boolean')
                           OR v.value::text ~ '^(0|-?[1-9][0-9]{0,17})$'
                         THEN left(encode(sha256(convert_to(secret || m.tag_name
@@ -101,33 +104,38 @@ BEGIN
                     UNION ALL
                    SELECT json_array_elements(f.value)
                     WHERE json_typeof(f.value) = 'array') AS v (value)
-             WHERE json_typeof(v.value) <> 'null') AS t;
+             WHERE json_typeof(v.value) <> 'null' OFFSET 0) AS t;
     IF tags IS NULL THEN
         RETURN;
     END IF;
 
-    IF '?' IN (SELECT left(t, 1) FROM unnest(tags) AS t) THEN
+    IF pending THEN
         PERFORM pg_advisory_xact_lock(locks, 2);
     END IF;
-    INSERT INTO ${tag_heads_table} (tag, decided)
+    -- This locks every head. FOUND stays false if they all exist and no decision
+    -- lies after an event, which spares most appends the check below.
+    INSERT INTO ${tag_heads_table} AS h (tag, decided)
     SELECT DISTINCT t COLLATE "C", 0 FROM unnest(tags) AS t
      WHERE left(t, 1) <> '?' ORDER BY 1
-        ON CONFLICT (tag) DO UPDATE SET decided = 0 WHERE false;
+        ON CONFLICT (tag) DO UPDATE SET decided = h.decided
+     WHERE h.decided > lowest;
     IF positions IS NULL THEN
         RETURN;
     END IF;
 
     -- A writer that drew its positions before it had the locks must not put an
     -- event before a decision that has not seen the event.
-    IF EXISTS (SELECT FROM unnest(tags, places) AS t (tag, place)
-                WHERE t.place < CASE WHEN left(t.tag, 1) = '?'
-                      THEN (SELECT max(h.decided) FROM ${tag_heads_table} AS h
-                             WHERE h.decided > 0)
-                      ELSE (SELECT h.decided FROM ${tag_heads_table} AS h
-                             WHERE h.tag = t.tag COLLATE "C") END)
-    THEN
-        RAISE EXCEPTION 'a decision on the same tag was faster; retry the '
-            'transaction' USING ERRCODE = '40001';
+    IF FOUND OR pending THEN
+        PERFORM FROM unnest(tags, places) AS t (tag, place)
+          WHERE t.place < CASE WHEN left(t.tag, 1) = '?'
+                THEN (SELECT max(h.decided) FROM ${tag_heads_table} AS h
+                       WHERE h.decided > 0)
+                ELSE (SELECT h.decided FROM ${tag_heads_table} AS h
+                       WHERE h.tag = t.tag COLLATE "C") END;
+        IF FOUND THEN
+            RAISE EXCEPTION 'a decision on the same tag was faster; retry the '
+                'transaction' USING ERRCODE = '40001';
+        END IF;
     END IF;
     INSERT INTO ${event_tags_table} (tag, global_position)
     SELECT * FROM unnest(tags, places) ON CONFLICT DO NOTHING;
