@@ -101,7 +101,7 @@ class Campaign:
             try:
                 self.check_idle()
                 while pending:
-                    self.check(pending[-1], through)
+                    self.check(pending[-1], through - pending[-1].lag)
                     pending.pop()
             except Wrong:
                 if time.monotonic() > limit:
@@ -203,6 +203,7 @@ class Campaign:
         """Runs the switch to the table with that history, and keeps the previous one."""
         previous = self.histories[kind]
         self.histories[kind] = history
+        self.counts["keyed switches" if kind.keyed else "SQL switches"] += 1
         self.disturb()
         self.judge()
         # A restarted host applies the new code to the old table, if that is all that changed.
@@ -253,11 +254,11 @@ class Campaign:
             return {"fields": tuple(sorted(field for field in fields.items() if field[1]))}
         return {}
 
-    def refusal(self, kind: Kind, version: Version) -> bool | None:
+    def refusal(self, kind: Kind, version: Version, in_place: bool = False) -> bool | None:
         """Whether a rebuild for that version must be refused. It may be if a removed field has
         left its column, which could be the user's."""
         old = self.release[kind]
-        if self.lost(kind) or kind.migration(old, version):
+        if self.lost(kind) or (in_place and kind.migration(old, version)):
             return True
         columns = {column for table, column, _ in self.store.columns()
                    if table == kind.table(old) and column[1:].isdigit()}
@@ -297,7 +298,8 @@ class Campaign:
     def edit_and_rebuild(self) -> bool:
         kind = self.draw(lambda kind: kind.rebuilds)
         version = self.edited(kind, "types", "key", "fields", "column", on_change=None)
-        if not self.command(kind, version, refuse=self.refusal(kind, version), interrupt=True):
+        if not self.command(kind, version, refuse=self.refusal(kind, version, in_place=True),
+                            interrupt=True):
             self.judge()
             for sql in (migration := kind.migration(self.release[kind], version)):
                 self.store.query(sql)
@@ -315,16 +317,17 @@ class Campaign:
         kind = self.draw(lambda kind: kind.rebuilds)
         version = self.edited(kind, "types", "key", "fields", "column", "revision",
                               on_change="rebuild")
-        if self.deploy_edit(kind, version, refuse=self.refusal(kind, version)):
+        if self.deploy_edit(kind, version, refuse=self.refusal(kind, version, in_place=True)):
             self.rebuilt(kind, version)
             self.disturb()
         return True
 
     def edit_side_by_side(self) -> bool:
         self.align()
-        kind = self.draw(lambda kind: kind.keyed)
+        kind = self.draw(lambda kind: kind.rebuilds)
         old, on_change = self.release[kind], self.chance.choice([None, "side-by-side"])
-        new = self.edited(kind, "types", "key", "fields", "revision", on_change=on_change)
+        new = self.edited(kind, "types", "key", "fields", "column", "revision",
+                          on_change=on_change)
         refuse = self.refusal(kind, new)
         if not on_change and not self.command(kind, new, "--side-by-side", refuse=refuse,
                                               interrupt=True):
@@ -379,7 +382,7 @@ class Campaign:
 
     def rebuild_side_by_side(self) -> bool:
         self.align()
-        kind = self.draw(lambda kind: kind.keyed)
+        kind = self.draw(lambda kind: kind.rebuilds)
         version = self.release[kind]
         if self.command(kind, version, "--side-by-side", "--restart",
                         refuse=self.refusal(kind, version)):
@@ -388,8 +391,8 @@ class Campaign:
 
     def cancel(self) -> bool:
         """No host gets the new scripts, so the old version must run before and after."""
-        kind = self.draw(lambda kind: kind.keyed)
-        version = self.edited(kind, "types", "key", "fields", on_change=None)
+        kind = self.draw(lambda kind: kind.rebuilds)
+        version = self.edited(kind, "types", "key", "fields", "column", on_change=None)
         if self.command(kind, version, "--side-by-side", refuse=self.refusal(kind, version)):
             self.kept.pop(kind, None)
             self.disturb()
@@ -398,7 +401,7 @@ class Campaign:
         return True
 
     def roll_back(self) -> bool:
-        kind = self.draw(lambda kind: kind in self.kept if self.kept else kind.keyed)
+        kind = self.draw(lambda kind: kind in self.kept if self.kept else kind.rebuilds)
         old = self.release[kind]
         if kind not in self.kept:
             self.command(kind, old, "--rollback", refuse=True)

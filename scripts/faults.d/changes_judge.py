@@ -12,13 +12,21 @@ TYPES = ("Paid", "Refunded", "Shipped")
 MEMBERS = {"thing": 41, "team": 29}
 # An event's stream is its thing, and its "opener" is the team of that stream's first event.
 KEYS = (*MEMBERS, "opener")
+ORDERS = 37  # values of the key "order", which only a payment has
 
 
 def type_of(n: int) -> str:
     return TYPES[n % len(TYPES)]
 
 
+def payment_of(n: int) -> int:
+    """A refund belongs to the next payment, and a shipment to the previous one."""
+    return max(n + (0, 2, -2)[n % len(TYPES)], len(TYPES))
+
+
 def key_of(n: int, by: str) -> str:
+    if by == "order":
+        return f"order-{payment_of(n) % ORDERS}"
     if by == "opener":
         return key_of((n - 1) % MEMBERS["thing"] + 1, "team")
     return f"{by}-{n % MEMBERS[by]}"

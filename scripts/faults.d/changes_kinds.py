@@ -6,7 +6,7 @@ import json
 from collections.abc import Callable
 from typing import Any
 
-from changes_judge import TYPES, Entry, Version, key_of
+from changes_judge import ORDERS, TYPES, Entry, Version, key_of, payment_of
 
 Query = Callable[[str], list[tuple[Any, ...]]]
 Rows = dict[str, list[Entry]]
@@ -64,9 +64,10 @@ class Kind:
     """A consumer: its script for any version, and how to read what it has applied."""
 
     edits: tuple[str, ...] = ("code", "types")  # see Campaign.edited
-    rebuilds = False  # a projection: it has a fingerprint and can be rebuilt
-    keyed = False  # it can be rebuilt side by side, and by key
+    rebuilds = False  # a projection: it has a fingerprint and can be rebuilt, also side by side
+    keyed = False  # it can be rebuilt by key
     owned = True  # only the scripts that were deployed last may run it
+    lag = 0  # the most later events that an event may wait for
     source = "event-store"
     types: tuple[str, ...] = TYPES[:2]  # of the first version
     key = "thing"  # of the first version
@@ -96,8 +97,12 @@ class Kind:
         return []
 
     def migration(self, _old: Version, _new: Version) -> list[str]:
-        """Statements that the user must run before the new version can be rebuilt."""
+        """Statements that the user must run before the new version can be rebuilt in place."""
         return []
+
+    def check_index(self, query: Query, table: str) -> None:
+        if (table,) not in query(INDEXED[self.dialect].format(f"own_{self.name}")):
+            raise Wrong(f"{table} has lost the user's index")
 
     def options(self, version: Version) -> str:
         options: dict[str, object] = {"source": self.source}
@@ -143,8 +148,7 @@ local projection = moontide.projection "{version.name}" {{ key = key, {more}
                       *[seen[-1].n] * len(version.fields)]
             if list(map(str, values)) != list(map(str, wanted)):
                 raise Wrong(f"{key} of {table} has the columns {values}, not {wanted}")
-        if (table,) not in query(INDEXED[self.dialect].format(f"own_{self.name}")):
-            raise Wrong(f"{table} has lost the user's index")
+        self.check_index(query, table)
         return {table: rows}
 
 
@@ -264,7 +268,7 @@ class Deferred(Listener):
 
 
 class Sql(Listener):
-    """A SQL projection."""
+    """A SQL projection with an index of the user's."""
 
     edits = ("code", "types", "column", "key", "revision", "name")
     rebuilds = True
@@ -273,6 +277,13 @@ class Sql(Listener):
     def migration(self, old: Version, new: Version) -> list[str]:
         return [f"ALTER TABLE {self.name} ADD COLUMN {name} BIGINT"
                 for name, _ in new.fields[len(old.fields):]]
+
+    def user_objects(self, _version: Version) -> list[str]:
+        return [f"CREATE INDEX own_{self.name} ON {self.name} (n)"]
+
+    def read(self, query: Query, version: Version) -> dict[str, Rows]:
+        self.check_index(query, self.name)
+        return super().read(query, version)
 
 
 class Saga(Kind):
@@ -290,7 +301,43 @@ return moontide.saga "{version.name}" {{ id = key, starts = {lua(version.types)}
         return {self.name: {key: entries(state) for key, state in rows}}
 
 
+class Associated(Saga):
+    """Refunds and shipments find their saga by the number of a payment; see payment_of."""
+
+    edits = ("code",)
+    lag = 2
+    types = TYPES
+    key = "order"
+
+    def declaration(self, version: Version) -> str:
+        return f"""local function payment(event)
+  local n = event.payload.n
+  return math.max(event.type == "Refunded" and n + 2 or n - 2, 3)
+end
+local function apply(saga, event)
+  record(saga.state, event)
+  if event.type ~= "Paid" then return end
+  if saga.state.payment then saga:dissociate("payment", saga.state.payment) end
+  saga.state.payment = event.payload.n
+  saga:associate("payment", event.payload.n)
+end
+return moontide.saga "{version.name}" {{ starts = {{ "Paid" }},
+  id = function(event) return "order-" .. event.payload.n % {ORDERS} end,
+  associations = {{ payment = {{ value = payment, events = {{ "Refunded", "Shipped" }} }} }},
+  {self.options(version)} }}
+"""
+
+    def read(self, query: Query, version: Version) -> dict[str, Rows]:
+        """An early event must directly follow its payment, and is moved back before it."""
+        tables = super().read(query, version)
+        for seen in tables[self.name].values():
+            for i in range(1, len(seen)):
+                if seen[i].n < seen[i - 1].n == payment_of(seen[i].n):
+                    seen[i - 1], seen[i] = seen[i], seen[i - 1]
+        return tables
+
+
 def every_kind(dialect: str) -> list[Kind]:
     return [Mirrored("sums", dialect), Captured("copies", dialect), Sql("journal", dialect),
             Listener("notes", dialect), Rekeyed("alerts", dialect), Relay("relayed", dialect),
-            Deferred("mails", dialect), Saga("cases", dialect)]
+            Deferred("mails", dialect), Saga("cases", dialect), Associated("orders", dialect)]
