@@ -174,6 +174,24 @@ dialect.each(function(database)
       applied_all_but(0)
     end)
 
+    if database.name == "sqlite" then -- the trigger changes its own table
+      it("gets the attempt that was counted, although an earlier message becomes due in between", function()
+        start(2, "if event.payload.i <= 2 and ctx.attempt == 1 then error 'not yet' end")
+        app:write("moontide.conf.lua", (app:read "moontide.conf.lua":gsub('delay = "1ms"', 'delay = "1m"')))
+        app:moontide("run", "--until-idle")
+        app.db:execute [[
+          UPDATE CONSUMER_UNDELIVERED_MESSAGES SET failure_reason = 'crash: signal 9', next_retry_at = NULL
+           WHERE message_position = 2;
+          CREATE TRIGGER time_passes AFTER UPDATE ON CONSUMER_UNDELIVERED_MESSAGES WHEN NEW.message_position = 2 BEGIN
+            UPDATE CONSUMER_UNDELIVERED_MESSAGES SET next_retry_at = NULL WHERE message_position = 1;
+          END]]
+        assert.equal(0, run())
+        assert.equal("0", letters())
+        assert.equal("2", app.db:value "SELECT attempt FROM ledger WHERE position = 2")
+        applied_all_but(0)
+      end)
+    end
+
     it("is also counted when only its retry kills the host", function()
       start(3, [[if event.payload.i == 7 then
         if ctx.attempt == 1 then error "not now" end

@@ -407,6 +407,23 @@ static size_t gather_message(struct batch *batch)
     return count;
 }
 
+/* Moves the row whose attempt this process has counted to the front. Earlier
+ * rows may have become due since then, and would displace its count. */
+static void put_counted_first(const struct consumer *c, struct batch *batch)
+{
+    for (size_t i = 0; i < batch->count; i++)
+        recovery_count_mark(c, &batch->rows[i]);
+    for (size_t i = 0; i < batch->count; i++) {
+        struct undelivered_row row = batch->rows[i];
+
+        if (row.counted) {
+            batch->rows[i] = batch->rows[0];
+            batch->rows[0] = row;
+            return;
+        }
+    }
+}
+
 /* Cuts the batch before the first suspect row. If that row is the first, its
  * message is retried alone. Returns true if its attempt must be counted
  * first. */
@@ -416,12 +433,11 @@ static bool counts_first(const struct consumer *c, struct batch *batch)
     size_t count = 0;
     bool first = false;
 
+    put_counted_first(c, batch);
     while (count < batch->count && !recovery_is_of_row(c, &batch->rows[count]))
         count++;
     if (count == 0 && batch->count > 0) {
         count = gather_message(batch);
-        for (size_t i = 0; i < count; i++)
-            recovery_count_mark(c, &batch->rows[i]);
         first = !row->counted && row->has_copy && row->damage == NULL &&
                 !is_spent(c, row);
     }
