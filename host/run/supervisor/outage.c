@@ -36,6 +36,12 @@ bool outage_end(struct outage *outage)
     return --outage->now == 0;
 }
 
+/* A worker that recovers and fails again within one outage reports twice. */
+static int affected(int reports, int workers)
+{
+    return reports < workers ? reports : workers;
+}
+
 bool outage_line(struct outage *outage, int workers, int64_t now,
                  char line[OUTAGE_LINE_SIZE])
 {
@@ -50,9 +56,9 @@ bool outage_line(struct outage *outage, int workers, int64_t now,
             (void)snprintf(line, OUTAGE_LINE_SIZE, "%s; trying again",
                            kind->why);
         else
-            (void)snprintf(line, OUTAGE_LINE_SIZE,
-                           "%d of %d workers: %s; trying again", kind->workers,
-                           workers, kind->why);
+            (void)snprintf(
+                line, OUTAGE_LINE_SIZE, "%d of %d workers: %s; trying again",
+                affected(kind->workers, workers), workers, kind->why);
         return true;
     }
     return false;
@@ -78,6 +84,6 @@ void outage_over(struct outage *outage, int workers,
     else
         (void)snprintf(line, OUTAGE_LINE_SIZE,
                        "the database is available again for all %d workers",
-                       outage->met);
+                       affected(outage->met, workers));
     *outage = (struct outage){.now = 0};
 }

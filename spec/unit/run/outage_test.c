@@ -100,12 +100,28 @@ static void the_longest_reason_fits(void **state)
     assert_non_null(strstr(line, "; trying again"));
 }
 
+static void a_worker_that_fails_again_is_not_another_worker(void **state)
+{
+    struct outage outage = {.now = 0};
+
+    (void)state;
+    begin(&outage, STATUS_LOST, "it is gone");
+    begin(&outage, STATUS_LOST, "it is gone");
+    assert_false(outage_end(&outage));
+    begin(&outage, STATUS_LOST, "it is gone");
+    assert_true(outage_line(&outage, 2, LATER, line));
+    assert_string_equal(line, "2 of 2 workers: it is gone; trying again");
+    outage_over(&outage, 2, line);
+    assert_non_null(strstr(line, "for all 2 workers"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(one_line_has_the_number_of_workers),
         cmocka_unit_test(each_kind_has_its_line),
         cmocka_unit_test(what_is_over_soon_is_told_all_the_same),
+        cmocka_unit_test(a_worker_that_fails_again_is_not_another_worker),
         cmocka_unit_test(a_host_of_one_worker_does_not_count),
         cmocka_unit_test(the_longest_reason_fits),
     };
