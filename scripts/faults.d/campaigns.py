@@ -8,7 +8,7 @@ import subprocess
 import time
 import typing
 
-from databases import DEADLINE, fail, wait_until
+from databases import DEADLINE, comes_true, fail, wait_until
 from processes import Tracked
 
 EVENTS_PER_KILL = 2000
@@ -27,6 +27,8 @@ LONGEST_WORK = 0.01
 # Seconds until a run to idle has ended: what dead hosts had in hand is applied
 # one message at a time.
 DRAIN_DEADLINE = 5 * DEADLINE
+
+CUT_STAGE = 10  # seconds at one rate of cuts
 
 SAID = 25 # lines that are shown of whoever failed
 
@@ -327,7 +329,13 @@ def cut_campaign(host, proxy, chunks, every):
     proxy.cut_all()
     for chunk in chunks[1:]:
         host.append(chunk)
-    wait_until(lambda: host.is_done() or runner.poll() is not None,
-               "a host has applied what is there")
+
+    def ended():
+        return host.is_done() or runner.poll() is not None
+
+    # A worker with many consumers may never catch up between two cuts, so the cuts become rarer.
+    while proxy.every < 16 * every and not comes_true(ended, CUT_STAGE):
+        proxy.every *= 2
+    wait_until(ended, "a host has applied what is there")
     proxy.every = 0
     return end_well(runner)

@@ -2,12 +2,10 @@
 -- that is applied twice has 2 here; one that is skipped has no row.
 local moontide = require "moontide"
 
-local HOST = "HOST_NAME" -- replaced by scripts/faults in each host's copy
-
 local function note(event, ctx)
   ctx:upsert("ledger", { position = event.position }, {
     message_id = event.id,
-    host = HOST,
+    host = os.getenv "FAULTS_HOST", -- hosts share a consumer only if their scripts are equal
     applies = moontide.add(1),
   })
 end
