@@ -131,6 +131,9 @@ enum status erasure_sql_check(struct erasure_work *work,
     shadow = erasure_work_check_shadow(work, d, diag);
     if (shadow != STATUS_OK && shadow != STATUS_REFUSED)
         return shadow;
+    /* The live tables could be set aside before they receive the erasure. */
+    if (shadow == STATUS_REFUSED)
+        erasure_work_obstacle(work, PLACE, d->name, "%s", diag->message);
     if (!exposure.events || (exposure.states && !handles))
         report_tables(work, d,
                       "it receives the erased read models, but may keep their "

@@ -1,9 +1,16 @@
 """Erasures beside two busy hosts, with kill -9 of the command and of the hosts."""
 
+import base64
 import collections
+import contextlib
+import fnmatch
+import functools
+import hmac
+import http.client
 import json
 import pathlib
 import random
+import re
 import shutil
 import subprocess
 import threading
@@ -16,8 +23,13 @@ from campaigns import Host, end_well, kill
 from databases import DEADLINE, fail, wait_until
 
 OTHERS, HISTORY, CHUNK = 40, 200, 5
-KEYED = ("people", "shops", "mirror", "directory", "sightings", "picky")
+KEYED = ("people", "shops", "mirror", "directory", "census", "origins", "sightings", "picky")
+REBUILT = ("people", "letters")
+USED = ("MOONTIDE_INBOX", "MOONTIDE_SAGA_ASSOCIATIONS", "MOONTIDE_OUTBOX_DELAYS",
+        "MOONTIDE_FAILURE_TRACES", "MOONTIDE_JOB_DETAILS", "census", "origins")
+SECRET = b"the secret of the forget campaign"
 SETTINGS = """return { workers = 1, batch = 20, stop_timeout = "90s", reload = { watch = false },
+  secrets = { hooks = "whsec_""" + base64.b64encode(SECRET).decode() + """" },
   lease = { duration = "1s", heartbeat = "100ms", rebalance = "100ms" }, outbox = { relay = true },
   poll = { max_interval = "20ms" }, retry = { attempts = 1000, delay = "1ms", max_delay = "5ms" } }
 """
@@ -59,7 +71,59 @@ class Campaign:
         self.took = 0.3  # seconds of the latest erasure
         self.append_others(HISTORY)
         self.host.run("run", "--until-idle")
-        self.running = [host.start("run") for host in hosts]
+        self.running = [self.start(host) for host in hosts]
+
+    @staticmethod
+    def start(host: Host) -> Any:
+        return host.start("run", "--listen=127.0.0.1:0", quiet=False)
+
+    def post(self, inbox: str, message_id: str, body: str) -> bool:
+        """Sends a signed webhook. False if it must be sent again."""
+        process = self.running[0]
+        port = re.search(rb"listening on http://[\d.]+:(\d+)",
+                         process.path.read_bytes()[process.begin:])
+        if port is None:
+            return False
+        now = str(int(time.time()))
+        signature = hmac.digest(SECRET, f"{message_id}.{now}.{body}".encode(), "sha256")
+        connection = http.client.HTTPConnection("127.0.0.1", int(port[1]), timeout=DEADLINE)
+        with contextlib.closing(connection):
+            connection.request("POST", f"/inbox/{inbox}", body, {
+                "Content-Type": "application/json", "webhook-id": message_id,
+                "webhook-timestamp": now,
+                "webhook-signature": "v1," + base64.b64encode(signature).decode()})
+            response = connection.getresponse()
+            if response.status not in (200, 503):
+                fail(f"inbox {inbox}: {response.status} {response.read().decode()}")
+            return response.status == 200
+
+    def receive(self, subject: str, person: dict[str, str]) -> None:
+        """No saga has the second ticket, so that reply becomes a dead letter."""
+        for inbox, kind, ticket in (("replies", "Replied", "T"), ("replies", "Replied", "U"),
+                                    ("visits", "Seen", "V")):
+            body = json.dumps({"type": kind, "data": {**person, "ticket": f"{ticket}-{subject}"}})
+            wait_until(functools.partial(self.post, inbox, f"{ticket}-{subject}", body),
+                       "the inbox stores a message")
+
+    def rebuild(self, subject: str) -> None:
+        """Starts side-by-side rebuilds once the live tables hold the marker."""
+        for name in REBUILT:
+            wait_until(functools.partial(self.holds, name, subject), f"{name} has the subject")
+        for name in REBUILT:
+            self.call("rebuild", name, "--side-by-side", "--restart")
+
+    def holds(self, table: str, subject: str) -> bool:
+        return marker(subject) in str(self.host.query(f"SELECT name FROM {table}"))
+
+    def erase(self, subject: str) -> bool:
+        """False while a side-by-side rebuild is an obstacle."""
+        began = time.monotonic()
+        report = json.loads(self.call("forget", subject, "--json", codes=(0, 3)))
+        if any("side-by-side" not in entry["reason"] for entry in report["obstacles"]):
+            fail(f"obstacles: {report['obstacles']}")
+        self.kills["refused"] += report["refused"]
+        self.reports[subject], self.took = report, time.monotonic() - began
+        return not report["refused"]
 
     def append(self, name: str, events: list[dict[str, Any]]) -> None:
         path = self.host.folder / f"{name}.ndjson"
@@ -98,8 +162,16 @@ class Campaign:
         self.call("command", "customer", subject, "repeat_name", json.dumps({"customer": subject}))
         self.call("command", "customer", subject, "ask", "--id",
                   f"00000000-0000-7000-8000-{number:012}", codes=(3,))
+        person = {"customer": subject, "name": f"{marker(subject)}alias é\"",
+                  "email": f"{marker(subject)}address"}
+        for code in (0, 3):
+            self.call("decide", "claim", json.dumps(person), "--id",
+                      f"00000000-0000-7000-9{code:03}-{number:012}", codes=(code,))
+        self.receive(subject, person)
         self.append(subject, events)
-        if number % 3 != 2:
+        if number % 3 == 2:
+            self.rebuild(subject)
+        else:
             process = self.host.start("forget", subject)
             wait_until(lambda: self.state(subject) != "unrecorded" or process.poll() is not None,
                        "the request is recorded")
@@ -109,11 +181,10 @@ class Campaign:
         if number % 2 == 0:
             which = self.chance.randrange(2)
             self.kills["hosts" if kill(self.running[which]) else "exited"] += 1
-            self.running[which] = self.hosts[which].start("run")
-        began = time.monotonic()
-        self.reports[subject] = json.loads(self.call("forget", subject, "--json"))
-        self.took = time.monotonic() - began
+            self.running[which] = self.start(self.hosts[which])
+        wait_until(lambda: self.erase(subject), "the erasure has no obstacle")
         self.append(subject, events)
+        self.receive(subject, person)
 
     def disturb(self, rule: Rule, rounds: int) -> None:
         with ThreadPoolExecutor() as pool:
@@ -146,19 +217,37 @@ class Campaign:
         return {subject: {name for name, rows in dump.items() if marker(subject) in rows}
                 for subject in self.reports}
 
+    def roll_back(self, rule: Rule) -> None:
+        """The kept tables become live again, with the data that they hold."""
+        kept = {name for tables in self.holders().values() for name in tables if "__" in name}
+        rule("kept tables hold a marker", len(kept) == len(REBUILT), " ".join(sorted(kept)))
+        for option, wanted in (("--rollback", ["KEPT"] * len(REBUILT)), ("--finish", [])):
+            for name in REBUILT:
+                self.call("rebuild", name, option)
+            wait_until(functools.partial(self.reaches, wanted), f"rebuild {option} ends")
+
+    def reaches(self, phases: list[str]) -> bool:
+        self.drain()
+        return phases == [row[0] for row in self.host.query("SELECT phase FROM MOONTIDE_REBUILDS")]
+
     def judge_copies(self, rule: Rule) -> None:
         holders = self.holders()
         unreported = {
             subject: sorted(tables) for subject, report in self.reports.items()
-            if (tables := holders[subject] - {e["table"].lower() for e in report["remaining"]})}
+            if (tables := [name for name in holders[subject] if not any(
+                fnmatch.fnmatch(name, entry["table"].lower()) for entry in report["remaining"])])}
         rule("the dump has a marker only where the report says so", not unreported,
              str(unreported or sorted(set().union(*holders.values()))))
         places = {e["place"] for report in self.reports.values() for e in report["erased"]}
         rule("copies were erased", {"events", "snapshots", "command-results"} <= places,
              ", ".join(sorted(places)))
+        unused = [table for table in USED if not self.host.query(f"SELECT 1 FROM {table} LIMIT 1")]
+        rule("the features left rows in their tables", not unused, " ".join(unused))
+        self.roll_back(rule)
         self.call("forget", "--resume")
         self.drain()
-        waiting = {"outbox", "moontide_outbox_delays", "saga_instances", "saga_deadlines"}
+        waiting = {"outbox", "moontide_outbox_delays", "saga_instances", "saga_deadlines",
+                   "moontide_saga_associations"}
         wrong = {subject: tables for number, (subject, tables) in enumerate(self.holders().items())
                  if not tables <= (waiting if number % 2 else set())}
         rule("after --resume, only unsent messages and active sagas have one", not wrong,
