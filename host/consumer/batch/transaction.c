@@ -31,7 +31,11 @@ static enum status begin(struct consumer *c, enum db_wait wait, bool *run,
         status = checkpoint_take(env->db, env->catalog, c->row.id, c->source,
                                  &c->leases, env->instance, &stored, lock,
                                  &lost, diag);
-    if (status == STATUS_OK && lost >= 0)
+    if (status == STATUS_OK && lost >= 0 && lock->interrupted)
+        status = diag_set(
+            diag, STATUS_FENCED,
+            "the batch is read again after an erasure or a deployment");
+    else if (status == STATUS_OK && lost >= 0)
         status = diag_set(diag, STATUS_FENCED,
                           "partition %d was taken over by another instance",
                           lost);

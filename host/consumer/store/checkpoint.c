@@ -109,12 +109,10 @@ enum status checkpoint_lock(struct db *db, const struct catalog *catalog,
 /* Columns after those that row_take reads. */
 enum { COLUMN_INSTANCE = 9, COLUMN_GENERATION, COLUMN_TOPIC };
 
-static bool is_held(struct db_rows *rows, const char *instance,
-                    int64_t generation)
+static bool is_held(struct db_rows *rows, const char *instance)
 {
     return !db_is_null(rows, COLUMN_INSTANCE) &&
-           text_equal(db_get_text(rows, COLUMN_INSTANCE), text_of(instance)) &&
-           db_get_int64(rows, COLUMN_GENERATION) == generation;
+           text_equal(db_get_text(rows, COLUMN_INSTANCE), text_of(instance));
 }
 
 enum status checkpoint_take(struct db *db, const struct catalog *catalog,
@@ -133,15 +131,19 @@ enum status checkpoint_take(struct db *db, const struct catalog *catalog,
                                   params, 3, &rows, diag);
 
     *lost = -1;
+    lock->interrupted = false;
     if (status != STATUS_OK)
         return status;
     while ((status = db_next(rows, &more, diag)) == STATUS_OK && more) {
         int partition = (int)leases->mine[count];
-
         /* A missing row means that the lease was released or the consumer was
          * deleted. */
-        if (db_get_int64(rows, 0) != partition ||
-            !is_held(rows, instance, leases->generations[count])) {
+        bool held = db_get_int64(rows, 0) == partition &&
+                    is_held(rows, instance);
+
+        if (!held || db_get_int64(rows, COLUMN_GENERATION) !=
+                         leases->generations[count]) {
+            lock->interrupted = held;
             *lost = partition;
             break;
         }

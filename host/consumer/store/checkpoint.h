@@ -32,6 +32,9 @@ struct checkpoint_lock {
     /* Whether a projection's changes are appended to its topic; set only by
      * checkpoint_take. */
     bool topic_on;
+    /* Set by checkpoint_take if the instance still holds the lost partition,
+     * under a newer generation. */
+    bool interrupted;
 };
 
 void checkpoints_init(struct checkpoints *checkpoints, int partitions);
