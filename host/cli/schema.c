@@ -4,16 +4,46 @@
 #include "base/json.h"
 #include "base/json_member.h"
 #include "db/url.h"
+#include "erasure/erasure_indexes.h"
 #include "schema/schema.h"
 
-static enum status print_schema(struct cli *cli, const char *dialect,
-                                const struct names *names, struct diag *diag)
+/* The scripts only add optional indexes, so the schema does without scripts
+ * that are missing or do not load. After true, the caller closes `app`. */
+static bool load_scripts(struct cli *cli, const struct settings *settings,
+                         struct application *app)
 {
+    struct diag diag;
+
+    if (application_load(settings, APPLICATION_EVENT_TYPES, TEXT_NONE, app,
+                         &diag) != STATUS_OK) {
+        if (!cli->quiet)
+            fputs("moontide: the scripts do not load, so any indexes for "
+                  "`personal` are omitted; see `moontide check`\n",
+                  cli->err);
+        return false;
+    }
+    if (app->script != NULL)
+        return true;
+    application_close(app);
+    return false;
+}
+
+static enum status print_schema(struct cli *cli, const char *dialect,
+                                const struct settings *settings,
+                                struct diag *diag)
+{
+    struct application app;
     struct buffer ddl = BUFFER_EMPTY;
     struct buffer out = BUFFER_EMPTY;
     bool first = true;
-    enum status status = schema_print(dialect, names, &ddl, diag);
+    enum status status = schema_print(
+        dialect, settings != NULL ? &settings->names : NULL, &ddl, diag);
 
+    if (status == STATUS_OK && settings != NULL &&
+        load_scripts(cli, settings, &app)) {
+        status = erasure_indexes_print(&app, dialect, &ddl, diag);
+        application_close(&app);
+    }
     if (status == STATUS_OK && cli->json) {
         buffer_append_char(&out, '{');
         json_member_string(&out, &first, "dialect", dialect);
@@ -63,12 +93,17 @@ static enum status upgrade_schema(struct cli *cli,
         .create = true,
     };
     struct buffer report = BUFFER_EMPTY;
+    struct application app;
     struct db *db;
     enum status status = application_connect(settings, false, &db, diag);
 
     if (status != STATUS_OK)
         return status;
     status = schema_upgrade(db, &options, &report, diag);
+    if (status == STATUS_OK && load_scripts(cli, settings, &app)) {
+        status = erasure_indexes_create(&app, db, &report, diag);
+        application_close(&app);
+    }
     if (status == STATUS_OK)
         print_report(cli, buffer_text(&report));
     buffer_free(&report);
@@ -136,5 +171,5 @@ enum status cli_schema(struct cli *cli, struct diag *diag)
         return status;
     if (dialect == NULL)
         dialect = server_dialect(cli, settings);
-    return print_schema(cli, dialect, raw ? NULL : &settings->names, diag);
+    return print_schema(cli, dialect, raw ? NULL : settings, diag);
 }

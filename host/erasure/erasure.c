@@ -5,9 +5,11 @@
 #include "erasure/erasure_copies.h"
 #include "erasure/erasure_events.h"
 #include "erasure/erasure_fence.h"
+#include "erasure/erasure_indexes.h"
 #include "erasure/erasure_letters.h"
 #include "erasure/erasure_projections.h"
 #include "erasure/erasure_rights.h"
+#include "erasure/erasure_statistics.h"
 #include "erasure/erasure_streams.h"
 
 #include <stdio.h>
@@ -291,10 +293,18 @@ static enum status run_turns(struct run *r, struct diag *diag)
             status = transact(r, erase, diag);
         if (status != STATUS_OK)
             return status;
-        if (r->turn == 0 || r->erasing)
-            merge_report(r);
-        if (!r->erasing || r->report->refused || r->order->dry_run)
+        if (r->turn > 0 && !r->erasing)
             break;
+        merge_report(r);
+        if (r->report->refused || r->order->dry_run)
+            break;
+        /* An interrupted run may have committed, but not analyzed. */
+        status = erasure_statistics_refresh(
+            r->app,
+            r->former.state == ERASURE_PENDING && r->former.erased_at != 0,
+            r->report, diag);
+        if (status != STATUS_OK || !r->erasing)
+            return status;
     }
     return STATUS_OK;
 }
@@ -319,7 +329,10 @@ enum status erasure_run(struct application *app,
         status = transact(&r, record, diag);
     if (status != STATUS_OK)
         return status;
-    status = run_turns(&r, diag);
+    if (!order->dry_run)
+        status = erasure_indexes_try(app, diag);
+    if (status == STATUS_OK)
+        status = run_turns(&r, diag);
     if (status == STATUS_OK && report->refused && !order->dry_run)
         status = transact(&r, withdraw, diag);
     if (status != STATUS_OK && !order->dry_run)

@@ -3,6 +3,7 @@
 #include "app/tagging.h"
 #include "app/typed_events.h"
 #include "db/shape.h"
+#include "erasure/erasure_indexes.h"
 #include "model/typed/typed_store.h"
 #include "sql_statements.h"
 #include "topic/erased_events.h"
@@ -280,14 +281,12 @@ static enum status find_typed(struct erasure_work *work,
                               struct typed_search *s, struct diag *diag)
 {
     const struct typed_layout *layout = s->type->layout;
-    const struct typed_node *member = layout->fields;
+    const struct typed_node *member = erasure_indexes_subject(s->type);
     struct db_value subject;
     struct buffer source = BUFFER_EMPTY;
     struct db_sql sql;
     enum status status;
 
-    while (!text_equal(text_of(member->field->name), s->type->personal->member))
-        member++; /* the declaration has checked that the field exists */
     buffer_append_string(&source, "(SELECT event_id, ");
     db_print_name(env->db, layout->tables->columns[member->column].name,
                   &source);

@@ -5,6 +5,7 @@
 #include "app/typed_events.h"
 #include "base/json.h"
 #include "base/json_member.h"
+#include "erasure/erasure_indexes.h"
 #include "job/job_operate.h"
 #include "model/typed/job_detail.h"
 #include "model/typed/typed_history.h"
@@ -447,6 +448,8 @@ static enum status run_migration(struct op_call *call, struct diag *diag)
         if (typed_is_stored(env.types, &env.types->items[i]))
             status = typed_schema_migration(&env, &env.types->items[i], &sql,
                                             diag);
+    if (status == STATUS_OK)
+        status = erasure_indexes_migration(call->context.app, &sql, diag);
     if (sql.len == strlen(TYPED_SCHEMA_NOTICE))
         buffer_clear(&sql);
     call->data = arena_string(&call->arena, buffer_text(&sql));

@@ -139,12 +139,17 @@ dialect.only("postgres", function(database)
     assert.equal(0, forget:wait(60).code)
     process.wait_until(function() return app:count "EVENT_CAPTURE_RECORDS" == 2 end, 30, "the event is applied")
     assert.equal(0, count_marked(app, "EVENT_CAPTURE_RECORDS", "payload"))
+    host:signal "TERM"
+    local log = host:wait(60).err
+    assert.matches("read again after an erasure", log)
+    assert.not_matches("taken over", log)
   end)
 
-  it("checks its privileges before it records a request #slow", function()
+  it("checks its privileges first, and reports the statistics that it may not refresh #slow", function()
     app = new_app(database)
-    app:append { named("C-1", "Ann") }
+    app:append { named("C-1", "Ann"), named("C-2", "Bob") }
     app:ok("run", "--until-idle")
+    app.db:execute "ANALYZE people, EVENT_STORE"
     local role = "eraser_" .. app.db:value "SELECT md5(current_database() || current_schema())"
     app.db:execute((([[CREATE ROLE @ LOGIN; GRANT USAGE ON SCHEMA # TO @; GRANT ALL ON ALL TABLES IN SCHEMA # TO @;
       GRANT ALL ON ALL SEQUENCES IN SCHEMA # TO @; REVOKE UPDATE ON EVENT_STORE FROM @]]):gsub("[@#]",
@@ -154,7 +159,28 @@ dialect.only("postgres", function(database)
     assert.matches("update.*event_store", app:fails(3, "forget", "C-1", url):lower())
     assert.equal(0, app:count "MOONTIDE_ERASURES")
     app.db:execute("GRANT UPDATE ON EVENT_STORE TO " .. role)
-    app:ok("forget", "C-1", url)
+    local remaining = app:json("forget", "C-1", url).remaining
+    assert.same({ 1, "statistics", "people" }, { #remaining, remaining[1].place, remaining[1].table })
+  end)
+
+  it("removes erased values from the planner's statistics, also after an interrupted run #slow", function()
+    app = new_app(database)
+    local function sampled(name)
+      return tonumber(app.db:value(([[SELECT count(*) FROM pg_stats WHERE schemaname = current_schema()
+        AND concat(most_common_vals, histogram_bounds) LIKE '%%%s%%']]):format(name))) > 0
+    end
+    app:append { named("C-1", "Ann"), named("C-2", "Bob"), named("C-3", "Cyd") }
+    app:ok("run", "--until-idle")
+    app.db:execute "ANALYZE people, EVENT_STORE"
+    assert.is_true(sampled "Ann")
+    assert.is_true(app:json("forget", "C-1").complete)
+    assert.same({ false, true }, { sampled "Ann", sampled "Bob" })
+
+    app.db:execute [[UPDATE people SET name = 'Ann' WHERE read_model_id = 'C-1'; ANALYZE people;
+      UPDATE people SET name = '(erased)' WHERE read_model_id = 'C-1'; UPDATE MOONTIDE_ERASURES SET state = 'pending']]
+    assert.is_true(sampled "Ann")
+    app:ok("forget", "--resume")
+    assert.is_false(sampled "Ann")
   end)
 
   it("reads as many rows with ten times the events of other subjects #slow", function()

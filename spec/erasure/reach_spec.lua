@@ -146,6 +146,20 @@ dialect.each(function(database)
     assert.is_true(app:json("forget", "C-1").complete)
   end)
 
+  it("is refused while a SQL projection is rebuilt side by side, and then reports its kept tables #slow", function()
+    app = application.new { database = database, handlers = { ["spec.lua"] = script(LABELS:format(HANDLER)) } }
+    app:write("labels.sql", "CREATE TABLE IF NOT EXISTS labels (id VARCHAR(9) PRIMARY KEY, name VARCHAR(20));")
+    app:append { named("C-1", "Ann") }
+    app:ok("run", "--until-idle")
+    app:ok("rebuild", "labels", "--side-by-side")
+    assert.matches("'labels': a side%-by%-side rebuild is running", app:expect(3, "forget", "C-1").out)
+    process.wait_until(function()
+      app:ok("run", "--until-idle")
+      return app.db:value "SELECT phase FROM MOONTIDE_REBUILDS" == "KEPT"
+    end, 60, "the tables are switched")
+    assert.matches("kept%-tables 'labels'", app:ok("forget", "C-1"))
+  end)
+
   it("sends subject.Forgotten again to a handler that was added later #slow", function()
     force()
     app:write("handlers/spec.lua", script(LABELS:format(HANDLER)))
@@ -205,7 +219,7 @@ dialect.only("postgres", function(database)
     end
     app:write("events.ndjson", table.concat(lines))
     app:ok("emit", "events.ndjson")
-    app.db:execute "CREATE INDEX ON typed_called (customer); CREATE INDEX ON EVENT_CAPTURE_RECORDS (event_type)"
+    app:ok("forget", "0")
     app.db:execute "ANALYZE"
     local function rows_read()
       process.wait_until(function()
