@@ -5,6 +5,7 @@
 #include "app/shadow_tables.h"
 #include "base/hash.h"
 #include "schema/table_swap.h"
+#include "sql_statements.h"
 #include "topic/compaction.h"
 #include "topic/read_model_switch.h"
 #include "topic/topic_mark.h"
@@ -21,6 +22,7 @@ struct request {
     struct rebuild_report *report;
     bool automatic;
     struct shadow shadow;
+    bool sees_erasures;
 };
 
 static bool is_sql(const struct declaration *d)
@@ -264,6 +266,27 @@ static enum status find_tables(struct request *r, bool *exists, bool *kept,
     return status;
 }
 
+/* An erasure does not reach kept tables, so a rollback would undo it. */
+static enum status check_erasures(struct request *r, struct diag *diag)
+{
+    const struct shadow *s = &r->shadow;
+    const struct db_value since = db_timestamp(s->since_us);
+    int64_t count = 0;
+    bool found;
+    enum status status = db_query_int64(
+        s->db, catalog_sql(s->catalog, SQL_ERASURE_OPEN_SINCE), &since, 1,
+        &count, &found, diag);
+
+    if (status != STATUS_OK || count == 0)
+        return status;
+    return refuse(r,
+                  "a subject was forgotten after the switch, and the previous "
+                  "table may still hold its data; use --side-by-side to replay "
+                  "the history, or add --force and run `moontide forget "
+                  "--resume` after the switch",
+                  diag);
+}
+
 static enum status check_start(struct request *r, struct diag *diag)
 {
     const struct declaration *d = r->declaration;
@@ -300,7 +323,8 @@ static enum status check_start(struct request *r, struct diag *diag)
         (verdict(&s->live, d) == FINGERPRINT_EQUAL &&
          !shadow_matches(s, &d->fingerprint)))
         return refuse(r, "restore its previous scripts first", diag);
-    return STATUS_OK;
+    return r->sees_erasures && !r->order->force ? check_erasures(r, diag)
+                                                : STATUS_OK;
 }
 
 /* Whether the rebuild request repeats an earlier one. A repeated request must
@@ -440,6 +464,8 @@ static enum status run_once(struct request *r, struct diag *diag)
                                          diag);
     if (status != STATUS_OK)
         return status;
+    r->sees_erasures = order->rollback &&
+                       optional_tables_can_read(r->app, TABLE_ERASURES);
     status = with_schema_lock(r, start, diag);
     if (status != STATUS_OK)
         (void)with_schema_lock(r, clean_up, &ignored);
@@ -469,7 +495,8 @@ enum status side_by_side_run(struct application *app,
                         order,
                         report,
                         false,
-                        shadow_step_of(app, d->name)};
+                        shadow_step_of(app, d->name),
+                        false};
     enum status status = run(&r, diag);
 
     shadow_free(&r.shadow);
@@ -542,7 +569,8 @@ static enum status on_change(struct application *app,
                                         .keep_us = SIDE_BY_SIDE_KEEP_US};
     struct rebuild_report report = {.table = NULL};
     struct request r = {
-        app, script, d, &order, &report, true, shadow_step_of(app, d->name)};
+        app,  script, d, &order, &report, true, shadow_step_of(app, d->name),
+        false};
     enum status status = shadow_step_read(&r.shadow, diag);
 
     /* An in-place rebuild relies on the epoch rows that the sync writes. */

@@ -296,7 +296,9 @@ static enum status update(struct erasure_work *work,
     const bool keyed = d->kind == DECLARATION_PROJECTION;
     const bool cleans = !keyed &&
                         declaration_reads(d, TEXT_LITERAL(MESSAGE_FORGOTTEN));
-    enum status status = STATUS_OK;
+    enum status status = work->nevent_ids > 0
+                             ? erasure_work_report_previous(work, d, diag)
+                             : STATUS_OK;
 
     for (size_t s = 0; status == STATUS_OK && !cleans && s < d->nsources; s++)
         status = report_lost_events(work, declaration_source(d, s), diag);

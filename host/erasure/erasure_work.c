@@ -149,28 +149,47 @@ void erasure_work_obstacle(struct erasure_work *work, const char *place,
     work->partial = true;
 }
 
+static struct shadow shadow_of(const struct erasure_work *work,
+                               const struct declaration *d)
+{
+    return (struct shadow){.db = work->app->db,
+                           .catalog = work->app->catalog,
+                           .names = &work->app->settings->names,
+                           .projection = d->name};
+}
+
+enum status erasure_work_report_previous(struct erasure_work *work,
+                                         const struct declaration *d,
+                                         struct diag *diag)
+{
+    struct shadow shadow = shadow_of(work, d);
+    enum status status = shadow_read(&shadow, diag);
+
+    if (status == STATUS_OK && shadow.phase != SHADOW_NONE) {
+        erasure_work_remaining(
+            work, "kept-tables",
+            shadow.phase == SHADOW_BUILDING ? shadow.live_table : shadow.table,
+            d->name,
+            "the previous version is kept for a rollback; drop it "
+            "with `moontide rebuild --finish` after the switch");
+        work->partial = true;
+    }
+    shadow_free(&shadow);
+    return status;
+}
+
 enum status erasure_work_check_shadow(struct erasure_work *work,
                                       const struct declaration *d,
                                       struct diag *diag)
 {
-    struct application *app = work->app;
-    struct shadow shadow = {.db = app->db,
-                            .catalog = app->catalog,
-                            .names = &app->settings->names,
-                            .projection = d->name};
+    struct shadow shadow = shadow_of(work, d);
     enum status status = shadow_read(&shadow, diag);
 
-    if (status == STATUS_OK && shadow.phase >= SHADOW_KEPT) {
-        erasure_work_remaining(
-            work, "kept-tables", shadow.table, d->name,
-            "the previous version is kept for a rollback; drop it "
-            "with `moontide rebuild --finish`");
-        work->partial = true;
-    } else if (status == STATUS_OK && shadow.phase != SHADOW_NONE) {
+    if (status == STATUS_OK && shadow.phase != SHADOW_NONE &&
+        shadow.phase < SHADOW_KEPT)
         status = diag_set(diag, STATUS_REFUSED,
                           "a side-by-side rebuild is running; wait for its "
                           "switch, or cancel it");
-    }
     shadow_free(&shadow);
     return status;
 }

@@ -101,7 +101,13 @@ void erasure_work_obstacle(struct erasure_work *work, const char *place,
                            const char *name, const char *format, ...)
     PRINTF_LIKE(4, 5);
 
-/** Reports a projection's kept table. REFUSED during a side-by-side rebuild. */
+/** Reports the previous version of a side-by-side rebuild. It may have read
+ * other events than `d` does. */
+enum status erasure_work_report_previous(struct erasure_work *work,
+                                         const struct declaration *d,
+                                         struct diag *diag) MUST_CHECK;
+
+/** REFUSED during a side-by-side rebuild. */
 enum status erasure_work_check_shadow(struct erasure_work *work,
                                       const struct declaration *d,
                                       struct diag *diag) MUST_CHECK;

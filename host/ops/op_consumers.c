@@ -66,7 +66,8 @@ static const struct op_param rebuild_params[] = {
      .doc = "start again even if a replay is in progress"},
     {.name = "force",
      .type = OP_FLAG,
-     .doc = "even if history was deleted, or objects on the table are lost"},
+     .doc = "even if history was deleted, objects on the table are lost, or "
+            "erased data returns"},
     {.name = "side_by_side",
      .type = OP_FLAG,
      .doc = "fill a second table, then switch to it"},
@@ -251,11 +252,10 @@ static enum status check_rebuild(struct op_call *call, struct diag *diag)
             "use only one of --key, --cancel, --rollback, --finish and "
             "--side-by-side; --restart can accompany only --side-by-side");
     if (op_flag(call, "force") &&
-        (key != NULL || op_flag(call, "cancel") || op_flag(call, "rollback") ||
-         op_flag(call, "finish")))
-        return diag_set(diag, STATUS_USAGE,
-                        "--force cannot be combined with --key, --cancel, "
-                        "--rollback or --finish");
+        (key != NULL || op_flag(call, "cancel") || op_flag(call, "finish")))
+        return diag_set(
+            diag, STATUS_USAGE,
+            "--force cannot be combined with --key, --cancel or --finish");
     if (op_text(call, "keep") != NULL && !op_flag(call, "side_by_side") &&
         !op_flag(call, "rollback"))
         return diag_set(diag, STATUS_USAGE,

@@ -221,9 +221,9 @@ class Campaign:
         """The kept tables become live again, with the data that they hold."""
         kept = {name for tables in self.holders().values() for name in tables if "__" in name}
         rule("kept tables hold a marker", len(kept) == len(REBUILT), " ".join(sorted(kept)))
-        for option, wanted in (("--rollback", ["KEPT"] * len(REBUILT)), ("--finish", [])):
+        for option, wanted in (("--rollback --force", ["KEPT"] * len(REBUILT)), ("--finish", [])):
             for name in REBUILT:
-                self.call("rebuild", name, option)
+                self.call("rebuild", name, *option.split())
             wait_until(functools.partial(self.reaches, wanted), f"rebuild {option} ends")
 
     def reaches(self, phases: list[str]) -> bool:

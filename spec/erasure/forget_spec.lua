@@ -221,6 +221,17 @@ dialect.each(function(database)
       "sagas finder 1" }, summary(report.remaining))
     assert.same({ "inbox-letters replies 1" }, { summary(report.erased)[2] })
     assert.same(report.remaining, host:forget("C-1").remaining)
+    assert.error_matches(function() host:rebuild("people", { rollback = true }) end, "was forgotten after the switch")
+    host:rebuild("people", { rollback = true, force = true })
+    assert.equal("BUILDING", rig:value "SELECT phase AS value FROM MOONTIDE_REBUILDS")
+  end)
+
+  it("reports a previous version although the current one reads no personal event #slow", function()
+    local host = start [[add(moontide.projection "shops" { on = { Opened = function() end } })]]
+    name(rig, "C-1", "Ann")
+    rig:run()
+    host:rebuild("shops", { side_by_side = true })
+    assert.same({ "kept-tables shops -" }, summary(host:forget("C-1").remaining))
   end)
 
   it("updates readers that use first events and retracted states #slow", function()
