@@ -243,7 +243,7 @@ fingerprint_compare(struct text stored, const struct fingerprint *declared)
         if (good && retracts(&current) != retracts(declared))
             change.needs_rebuild =
                 "has gained or lost its handler for " READ_MODEL_RETRACTED;
-        else if (good && retracts(declared) && change.part[FINGERPRINT_KEY])
+        else if (retracts(declared) && change.part[FINGERPRINT_KEY])
             change.needs_rebuild = "handles " READ_MODEL_RETRACTED
                                    " and has a changed key";
     } else if (change.part[FINGERPRINT_CODE]) {

@@ -176,6 +176,17 @@ static void what_changed_is_said_in_words(void **state)
     buffer_free(&out);
 }
 
+static void a_retracting_reader_cannot_accept_an_unknown_past(void **state)
+{
+    struct fingerprint plain = make("a", "b", "c", 1, "d");
+    struct fingerprint retracting = make("a.r", "b", "c", 1, "d");
+    const struct text unknown = TEXT_LITERAL("unknown");
+
+    (void)state;
+    assert_null(fingerprint_compare(unknown, &plain).needs_rebuild);
+    assert_non_null(fingerprint_compare(unknown, &retracting).needs_rebuild);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -184,6 +195,7 @@ int main(void)
         cmocka_unit_test(only_a_higher_revision_asks_for_a_rebuild),
         cmocka_unit_test(a_rebuild_keeps_what_was_before_it),
         cmocka_unit_test(a_text_of_another_origin_is_a_change_of_all),
+        cmocka_unit_test(a_retracting_reader_cannot_accept_an_unknown_past),
         cmocka_unit_test(the_largest_revision_fits_beside_a_digest),
         cmocka_unit_test(what_changed_is_said_in_words),
     };
