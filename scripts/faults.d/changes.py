@@ -95,16 +95,19 @@ class Campaign:
         """Waits until every consumer has applied events that were appended after this call."""
         through = self.writer.begun + 2 * CHUNK
         wait_until(lambda: self.writer.stored >= through, "the writer has appended")
-        limit = time.monotonic() + PATIENCE
-        pending = list(self.kinds)
+        began = moved = time.monotonic()
+        pending, fault = list(self.kinds), ""
         while pending:
             try:
                 self.check_idle()
                 while pending:
                     self.check(pending[-1], through - pending[-1].lag)
                     pending.pop()
-            except Wrong:
-                if time.monotonic() > limit:
+            except Wrong as wrong:
+                now = time.monotonic()
+                if str(wrong) != fault:  # a slow machine may need longer, while it makes progress
+                    fault, moved = str(wrong), now
+                if now > min(moved + PATIENCE, began + 5 * PATIENCE):
                     raise
                 time.sleep(0.1)
         for host in self.hosts:

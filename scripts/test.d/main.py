@@ -94,6 +94,24 @@ def run_job(free: queue.SimpleQueue[Lane], job: Job) -> Outcome:
     return outcome
 
 
+def run_together(pool: concurrent.futures.Executor, free: queue.SimpleQueue[Lane],
+                 jobs: list[Job]) -> list[tuple[Job, Outcome]]:
+    """Runs one campaign per core at most. More would starve their hosts, whose leases are short."""
+    lanes, cores = free.qsize(), len(os.sched_getaffinity(0))
+    waiting, results = list(jobs), []
+    running: dict[concurrent.futures.Future[Outcome], Job] = {}
+    while waiting or running:
+        crowded = sum(job.is_campaign for job in running.values()) >= cores
+        job = next((job for job in waiting if not (crowded and job.is_campaign)), None)
+        if job is not None and len(running) < lanes:
+            waiting.remove(job)
+            running[pool.submit(run_job, free, job)] = job
+        else:
+            done, _ = concurrent.futures.wait(running, return_when="FIRST_COMPLETED")
+            results += [(running.pop(future), future.result()) for future in done]
+    return results
+
+
 def run_all(builds: list[Job], jobs: list[Job], lanes: list[Lane]) -> list[tuple[Job, Outcome]]:
     free: queue.SimpleQueue[Lane] = queue.SimpleQueue()
     for lane in lanes:
@@ -104,8 +122,7 @@ def run_all(builds: list[Job], jobs: list[Job], lanes: list[Lane]) -> list[tuple
         if not any(outcome.failed for _, outcome in results):
             results += [(job, pool.submit(run_job, free, job).result())
                         for job in jobs if job.alone]
-            others = [job for job in jobs if not job.alone]
-            results += zip(others, pool.map(partial(run_job, free), others))
+            results += run_together(pool, free, [job for job in jobs if not job.alone])
         return results
     finally:
         pool.shutdown(wait=False, cancel_futures=True)

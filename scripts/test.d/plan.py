@@ -32,6 +32,10 @@ class Job:
     server_set: str = ""  # see scripts/servers
 
     @property
+    def is_campaign(self) -> bool:
+        return self.step.startswith("faults")
+
+    @property
     def name(self) -> str:
         return f"{self.step} {self.subject}".strip()
 
@@ -106,10 +110,21 @@ def script(command: str, log: Log) -> Outcome:
     return count_summary(*log.run(command.split()))
 
 
+def campaign(words: str, log: Log) -> Outcome:
+    outcome = script(f"scripts/faults {words}", log)
+    work = ROOT / "build/faults" / log.lane.env["MOONTIDE_SERVERS"]
+    if outcome.failed and work.is_dir():  # the lane's next campaign would delete the hosts' logs
+        kept = log.path.with_suffix("")
+        shutil.rmtree(kept, ignore_errors=True)
+        work.rename(kept)
+        outcome.lines.insert(0, f"its files were moved to {kept.relative_to(ROOT)}")
+    return outcome
+
+
 def faults(case: str, dialect: str, log: Log) -> Outcome:
     if dialect != "sqlite":
         log.servers()
-    return script(f"scripts/faults --short --case {case} --only {dialect}", log)
+    return campaign(f"--short --case {case} --only {dialect}", log)
 
 
 def fuzz(name: str, log: Log) -> Outcome:
@@ -167,7 +182,7 @@ def all_jobs(slow: bool) -> Iterator[Job]:
                       quick=subject in QUICK_FAULTS)
     for dialect in ("postgres", "mysql"):
         yield Job("faults", f"failover {dialect}", quick=False,
-                  run=partial(script, f"scripts/faults --case failover --only {dialect}"))
+                  run=partial(campaign, f"--case failover --only {dialect}"))
     for dialect in DIALECTS:
         yield Job("faults", f"sources {dialect}", partial(faults, "sources", dialect), quick=False)
     yield Job("package", "", partial(script, "scripts/package --check"), quick=False)
