@@ -67,8 +67,11 @@ def fetch(name: str) -> Path:
             command = installer(folder, packages)
             if not shutil.which(command[0]):
                 sys.exit(f"downloading {name} needs {command[0]}; install it")
-            if subprocess.run(command, stdout=sys.stderr).returncode != 0:
-                sys.exit(f"cannot download {name}; the output of {command[0]} is above")
+            # Maven ends with escape codes and no newline, which would spoil the caller's next line.
+            done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                                  text=True, errors="replace")
+            if done.returncode != 0:
+                sys.exit(f"{done.stdout}\ncannot download {name} with {command[0]}")
             (folder / ".complete").touch()
     return folder
 
