@@ -16,9 +16,11 @@ return moontide.sql_projection "notes" { tables = "sql/ledger.sql", %s on = {
     %s
   end } }]]
 
--- Takes some milliseconds, so hundreds of them outlast the start of a subcommand.
-local SLOW = [[ctx:query("WITH RECURSIVE c(x) AS (SELECT 1 UNION ALL SELECT x + 1 FROM c WHERE x < 50000) "
-      .. "SELECT max(x) AS m FROM c")]]
+-- Takes some milliseconds, so hundreds of them outlast the start of a subcommand. Event 801 ends that.
+local SLOW = [[if #ctx:query "SELECT 1 AS n FROM EVENT_STORE WHERE global_position = 801" == 0 then
+      ctx:query("WITH RECURSIVE c(x) AS (SELECT 1 UNION ALL SELECT x + 1 FROM c WHERE x < 50000) "
+        .. "SELECT max(x) AS m FROM c")
+    end]]
 local BAD = 'if event.payload.bad then error("no good:\\n" .. event.key) end'
 
 -- No host dies here, so a long lease keeps a slow one on a busy machine alive.
