@@ -200,7 +200,9 @@ static enum status add_column(struct db_session *session, const char *table,
     struct buffer text = BUFFER_EMPTY, indexes = BUFFER_EMPTY;
     enum status status = check(&(struct db_shape){table, column, 1}, diag);
 
-    if (status == STATUS_OK && change->retype) {
+    if (status != STATUS_OK)
+        return status;
+    if (change->retype) {
         status = print_indexes_using(session, table, column->name, &text,
                                      &indexes, diag);
         buffer_printf(&text, "ALTER TABLE \"%s\" DROP COLUMN \"%s\";\n", table,
