@@ -442,12 +442,14 @@ dialect.each(function(database)
         assert.matches("now has a different declaration than this host loaded", older:err(), 1, true)
         append "two"
         run()
-        rebuilt(before, 1)
         assert.equal("two", read "a")
         assert.is_nil(read "A")
         process.wait_until(function() return status("others").position == 2 end, 20, "the other consumer")
         older:signal "TERM"
         assert.equal(0, older:wait(20).code)
+        -- While only the older host runs, and shortly after, status may report the consumer as stopped.
+        process.wait_until(function() return #select(2, status()).problems == 0 end, 20, "a status without problems")
+        rebuilt(before, 1)
       end)
     end)
 
