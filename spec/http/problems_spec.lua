@@ -160,7 +160,7 @@ dialect.only("mysql", function(database)
       VALUES (1000000, UUID(), 'counter', 'busy', 0, 'Added', '{}', 0);]]
     local blocked = { api:send("POST", "/v1/events", http.added "busy"),
       api:send("POST", "/v1/commands/counter/busy/add", { by = 1 }) }
-    for _ = 1, 3 do
+    for _ = 1, database.oracle and 1 or 3 do -- on MySQL, each blocked write can delay another one by a second
       assert.equal(200, api:post("/v1/events", http.added "free").code)
       assert.equal(200, api:post("/v1/commands/counter/free/add", { by = 1 }).code)
     end
