@@ -215,7 +215,9 @@ dialect.each(function(database)
   local function crashes_until(rows)
     local crashes = 0
     process.wait_until(function()
-      if app:moontide("run", "--until-idle").code == 9 then crashes = crashes + 1 end
+      -- os.exit leaves the Lua state open, and LeakSanitizer cannot see the buffers that it owns.
+      local result = app:moontide("run", "--until-idle", { env = { ASAN_OPTIONS = "detect_leaks=0" } })
+      if result.code == 9 then crashes = crashes + 1 end
       return app:count(rows) == 1
     end, 120, rows)
     return crashes
