@@ -21,7 +21,7 @@ Release = dict[Kind, Version]
 SETTINGS = """return {{ workers = {workers}, partitions = 4, batch = 200, stop_timeout = "90s",
   reload = {{ watch = false }}, poll = {{ max_interval = "30ms" }}, {more}
   compaction = {{ schedule = "200ms" }},
-  lease = {{ duration = "800ms", heartbeat = "200ms", rebalance = "100ms" }},
+  lease = {{ duration = "{lease}", heartbeat = "200ms", rebalance = "{rebalance}" }},
   retry = {{ attempts = 1000, delay = "1ms", max_delay = "5ms" }} }}
 """
 CHUNK, PAUSE = 5, 0.1  # events of one append, and seconds between appends
@@ -82,7 +82,11 @@ class Folder(Host):
                  workers: int = 1, more: str = "") -> None:
         super().__init__(program, folder, database)
         (folder / "handlers").mkdir(parents=True)
-        (folder / "moontide.conf.lua").write_text(SETTINGS.format(workers=workers, more=more))
+        # On a busy MySQL, short leases of this many consumers expire by themselves. Each takeover
+        # makes the new owner retry its undelivered messages one at a time.
+        lease, rebalance = ("4s", "500ms") if database.name == "mysql" else ("800ms", "100ms")
+        (folder / "moontide.conf.lua").write_text(
+            SETTINGS.format(workers=workers, more=more, lease=lease, rebalance=rebalance))
         self.said = ""  # the output of the last command
 
     def save(self, release: Release) -> None:
