@@ -149,14 +149,16 @@ dialect.each(function(database)
       app.db:value("ANALYZE TABLE " .. table.concat(app.db:tables(), ", "))
     end
 
-    local function read_by(name, values, ending)
+    local function text_of(name, values, ending)
       local text = statement_text(database.sql_dialect, name)
       text = (text .. (ending or "")):gsub("%${(.-)_table}", function(word)
         return ((word:find "^job" or word == "outbox_delays") and "MOONTIDE_" or "") .. word:upper()
       end)
-      return READ[database.name](app.db, (text:gsub("%?(%d+)", function(n)
-        return postgres and "$" .. n or values[tonumber(n)]
-      end)), values)
+      return (text:gsub("%?(%d+)", function(n) return postgres and "$" .. n or values[tonumber(n)] end))
+    end
+
+    local function read_by(name, values, ending)
+      return READ[database.name](app.db, text_of(name, values, ending), values)
     end
 
     -- Columns: statement, values, maximum rows read, and the statement's suffix.
@@ -255,6 +257,34 @@ dialect.each(function(database)
         { "outbox_delay_known", { ids }, 50 },
       }
     end)
+
+    if database.name == "mysql" then
+      it("reads a backlog only a few times, although it was prepared without one #slow", function()
+        app = application.new { database = database }
+        finally(function() app:close() end)
+        app:ok("run", "--until-idle")
+        fill("CONSUMERS", "id, consumer_type, consumer_name, state_since", 1,
+          function() return uuid(1) .. ", 'saga', 'a', " .. time(0) end)
+        fill("CONSUMER_CHECKPOINTS", "consumer_id, source_name, partition_no, position", 1,
+          function() return uuid(1) .. ", 'event-store', 1, 1000" end)
+        analyze()
+        local function failed(first, last)
+          local rows = {}
+          for i = first, last do
+            rows[#rows + 1] = ("(%s, %s, 'event-store', 'k%d', %d, %d, 1, 'FAILED', 1, 'why', %s, 0)")
+              :format(uuid(i), uuid(1), i, i, i, time(0))
+          end
+          return [[INSERT INTO CONSUMER_UNDELIVERED_MESSAGES (id, consumer_id, source_name, resolved_key, key_hash,
+            message_position, partition_no, status, failure_count, failure_reason, recorded_at, unresolved) VALUES ]]
+            .. table.concat(rows, ",")
+        end
+        local text = text_of("undelivered_due", { "?", "'event-store'", time(0), "500", list(1) })
+        local due = "EXECUTE due USING @id, @id"
+        local read = READ.mysql(app.db, table.concat({ "SET @id = " .. uuid(1), failed(1, 1),
+          "PREPARE due FROM '" .. text:gsub("'", "''") .. "'", due, failed(2, 300), "FLUSH STATUS", due }, ";\n"))
+        assert(read >= 300 and read <= 10 * 300, read .. " rows were read")
+      end)
+    end
 
     it("reads no more for the history of a key when ten times the events are stored #slow", function()
       app = application.new { database = database }

@@ -6,6 +6,9 @@
 -- excluded, because others come first. The last column is true for a row that
 -- is not due and only blocks later rows.
 -- ?1 consumer id  ?2 source  ?3 now  ?4 limit  ?5 partitions
+-- If its first run finds few rows, MariaDB would run the subquery again for each
+-- row, and keep that plan for the prepared statement.
+SET STATEMENT optimizer_switch = 'materialization=on,in_to_exists=off' FOR
 SELECT u.id, u.message_position, u.partition_no, u.resolved_key,
        u.status, u.failure_count, u.unresolved, u.message_copy,
        u.failure_reason,
