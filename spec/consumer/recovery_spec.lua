@@ -174,10 +174,11 @@ dialect.each(function(database)
       applied_all_but(0)
     end)
 
-    if database.name == "sqlite" then -- the trigger changes its own table
-      it("gets the attempt that was counted, although an earlier message becomes due in between", function()
+    for _, batch in ipairs(database.name == "sqlite" and { 100, 1 } or {}) do -- the trigger changes its own table
+      it("gets its counted attempt, although an earlier message becomes due in between; batch " .. batch, function()
         start(2, "if event.payload.i <= 2 and ctx.attempt == 1 then error 'not yet' end")
-        app:write("moontide.conf.lua", (app:read "moontide.conf.lua":gsub('delay = "1ms"', 'delay = "1m"')))
+        app:write("moontide.conf.lua", (app:read "moontide.conf.lua":gsub('delay = "1ms"', 'delay = "1m"')
+          :gsub("workers = 0,", "%0 batch = " .. batch .. ",")))
         app:moontide("run", "--until-idle")
         app.db:execute [[
           UPDATE CONSUMER_UNDELIVERED_MESSAGES SET failure_reason = 'crash: signal 9', next_retry_at = NULL

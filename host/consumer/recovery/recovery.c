@@ -5,24 +5,14 @@
 #include "consumer/recovery/recovery_count.h"
 #include "consumer/recovery/recovery_page.h"
 
-/*
- * Number of messages after the checkpoint that are suspect after a crash. A
- * page is larger only if a message takes less than 0.4 ms (consumer_adapt), and
- * a process's first page never is. A later message may therefore crash one more
- * process, whose successor then finds it within this limit.
- */
-#define MOST_MESSAGES 500
-
-/* Maximum duration of a step that applies messages one by one. */
-#define STEP_US (CLOCK_SECOND / 5)
-
 /* The number of suspect messages. */
 static size_t most(const struct consumer *c)
 {
-    return c->env->batch < MOST_MESSAGES ? c->env->batch : MOST_MESSAGES;
+    return c->env->batch < RECOVERY_MESSAGES ? c->env->batch
+                                             : RECOVERY_MESSAGES;
 }
 
-static bool is_on(const struct consumer *c)
+bool recovery_is_on(const struct consumer *c)
 {
     for (size_t i = 0; i < c->leases.count; i++)
         if (c->recovery.at[c->leases.mine[i]].through != CHECKPOINT_NONE)
@@ -35,7 +25,7 @@ bool recovery_take_turn(struct consumer *c, int64_t upto)
     bool recovering = false, others = false;
 
     if (c->options.own_key)
-        return is_on(c);
+        return recovery_is_on(c);
     for (size_t i = 0; i < c->leases.count; i++) {
         int64_t p = c->leases.mine[i];
 
@@ -63,7 +53,7 @@ void recovery_settle(struct consumer *c, int64_t mark)
         if (c->checkpoints.reached.position[p] >= mark ||
             c->checkpoints.reached.position[p] >= c->recovery.at[p].through)
             c->recovery.at[p].through = CHECKPOINT_NONE;
-    if (!is_on(c))
+    if (!recovery_is_on(c))
         c->recovery.logged = c->recovery.one_by_one = false;
 }
 
@@ -334,7 +324,7 @@ static bool may_ride(const struct consumer *c, const struct poll *poll,
 
     if (next == NULL || c->row.state != CONSUMER_RUNNING ||
         c->batch.met_recorded || !c->held_known ||
-        clock_monotonic() - c->recovery.counted.began >= STEP_US)
+        clock_monotonic() - c->recovery.counted.began >= RECOVERY_STEP_US)
         return false;
     for (size_t i = 0; i < poll->npartitions; i++)
         recovering |= c->recovery.at[poll->partitions[i]].through >
@@ -403,28 +393,4 @@ enum status recovery_end(struct consumer *c, struct diag *diag)
     if (status == STATUS_OK)
         c->recovery.counted.position = 0;
     return status;
-}
-
-/* --- retries -------------------------------------------------------------- */
-
-void recovery_saw_due(struct consumer *c, size_t count)
-{
-    if (count == 0 && !is_on(c))
-        c->recovery.retries = 0;
-}
-
-void recovery_retried(struct consumer *c)
-{
-    if (!c->recovery.counted.retried)
-        return;
-    /* A keyless message's rows in other partitions count the same attempt. */
-    if (!c->recovery.counted.unresolved)
-        c->recovery.counted.position = 0;
-    c->recovery.retries -= c->recovery.retries > 0;
-}
-
-bool recovery_is_of_row(const struct consumer *c,
-                        const struct undelivered_row *row)
-{
-    return c->recovery.retries > 0 || failure_is_crash(row->reason);
 }

@@ -14,13 +14,27 @@
  * steps, because another consumer could crash the process then.
  *
  * Recovery ends after the suspect messages: one page after the checkpoint, and
- * the retries that were due.
+ * the retries that were due (consumer/recovery/recovery_retry.h).
  */
 #ifndef HOST_CONSUMER_RECOVERY_RECOVERY_H
 #define HOST_CONSUMER_RECOVERY_RECOVERY_H
 
 #include "consumer/core/consumer.h"
 #include "consumer/core/poll.h"
+
+/*
+ * Number of messages after the checkpoint that are suspect after a crash. A
+ * page is larger only if a message takes less than 0.4 ms (consumer_adapt), and
+ * a process's first page never is. A later message may therefore crash one more
+ * process, whose successor then finds it within this limit.
+ */
+#define RECOVERY_MESSAGES 500
+
+/* Maximum duration of a step that applies messages one by one. */
+#define RECOVERY_STEP_US (CLOCK_SECOND / 5)
+
+/** Whether any owned partition is recovering. */
+bool recovery_is_on(const struct consumer *consumer);
 
 /** Whether the next page, up to `upto`, is a recovery page. Recovering
  * partitions take turns with the others. */
@@ -72,20 +86,5 @@ void recovery_passed(struct consumer *consumer, const struct poll *poll,
  * retry's count stays, because its row is the only record of the message. */
 enum status recovery_end(struct consumer *consumer,
                          struct diag *diag) MUST_CHECK;
-
-/* The following functions are for consumer/run/retry.c, which retries a suspect
- * row alone. */
-
-/** Records the number of due rows. Retries stop being suspect when no row is
- * due. */
-void recovery_saw_due(struct consumer *consumer, size_t count);
-
-/** Whether a row is suspect: it was due at the crash, or has crashed a process
- * before. */
-bool recovery_is_of_row(const struct consumer *consumer,
-                        const struct undelivered_row *row);
-
-/** Updates the recovery state after the commit of a retry. */
-void recovery_retried(struct consumer *consumer);
 
 #endif

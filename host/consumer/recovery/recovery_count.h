@@ -38,8 +38,8 @@ enum status recovery_count_message(struct consumer *consumer,
                                    const struct message *message,
                                    struct diag *diag) MUST_CHECK;
 
-/* The following functions are for consumer/run/retry.c, which retries a suspect
- * row alone. */
+/* The following functions are for retries (consumer/recovery/recovery_retry.h).
+ */
 
 /** Sets row->counted if this process has counted the coming attempt. */
 void recovery_count_mark(const struct consumer *consumer,

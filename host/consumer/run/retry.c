@@ -10,8 +10,8 @@
 #include "consumer/batch/units.h"
 #include "consumer/core/attempt_slot.h"
 #include "consumer/core/observe.h"
-#include "consumer/recovery/recovery.h"
 #include "consumer/recovery/recovery_count.h"
+#include "consumer/recovery/recovery_retry.h"
 #include "consumer/store/deadline.h"
 #include "consumer/store/failure_trace.h"
 #include "source/source.h"
@@ -168,15 +168,6 @@ static bool is_behind(const struct consumer *c, struct text key)
     return false;
 }
 
-/* True if a crash used the row's last attempt. The error policy has not been
- * applied to it yet. */
-static bool is_spent(const struct consumer *c,
-                     const struct undelivered_row *row)
-{
-    return row->reason.data != NULL && !row->counted &&
-           !retry_policy_allows(&c->options.policy.retry, row->failure_count);
-}
-
 /* Fails a row that is damaged or has no attempts left, without calling a
  * handler. */
 static enum key_hold row_is_not_tried(struct consumer *c, struct retry *attempt)
@@ -184,18 +175,10 @@ static enum key_hold row_is_not_tried(struct consumer *c, struct retry *attempt)
     const struct undelivered_row *row = attempt->row;
     struct failure recorded;
 
-    if (!is_spent(c, row))
+    if (!recovery_retry_is_spent(c, row))
         return row_fails(c, attempt, attempt_of(row), row->damage);
     failure_recorded(&recorded, row->reason);
     return row_fails(c, attempt, row->failure_count, &recorded);
-}
-
-static bool is_same_message(const struct undelivered_row *a,
-                            const struct undelivered_row *b)
-{
-    return a->unresolved && b->unresolved &&
-           a->message.position == b->message.position &&
-           a->failure_count == b->failure_count;
 }
 
 /* The rows of one keyless message share one failure and one retry time. The key
@@ -205,7 +188,7 @@ static bool fails_as_before(struct batch *batch, size_t i)
     struct retry *attempt = &batch->attempts[i];
 
     if (i == 0 || !attempt[-1].failed ||
-        !is_same_message(&batch->rows[i - 1], &batch->rows[i]))
+        !undelivered_is_same_message(&batch->rows[i - 1], &batch->rows[i]))
         return false;
     attempt->failed = true;
     attempt->outcome = attempt[-1].outcome;
@@ -278,7 +261,7 @@ static enum status rows_to_units(struct consumer *c, struct batch *batch,
             return status;
         if (!row->has_copy || fails_as_before(batch, i))
             continue;
-        if (row->damage != NULL || is_spent(c, row)) {
+        if (row->damage != NULL || recovery_retry_is_spent(c, row)) {
             enum key_hold hold;
 
             if (is_behind(c, row->key)) { /* end the batch before this row */
@@ -390,60 +373,33 @@ static enum status settle_rows(struct consumer *c, struct batch *batch,
     return status == STATUS_OK ? alias_record(c, diag) : status;
 }
 
-/* Moves all rows of the first row's message to the front, and returns their
- * number. A keyless message has one per partition. */
-static size_t gather_message(struct batch *batch)
+/* Reads the rows of the batch, or prepares them for the next batch. */
+static enum status take_rows(struct consumer *c, struct batch *batch,
+                             struct diag *diag)
 {
-    size_t count = 1;
+    const struct consumer_env *env = c->env;
+    size_t limit = c->retries.one_by_one > 0 ? 1 : env->batch;
+    size_t due = 0;
+    int64_t now;
+    enum status status = deadline_clock(env->db, env->clock, &now, diag);
 
-    for (size_t i = 1; i < batch->count; i++) {
-        struct undelivered_row row = batch->rows[i];
-
-        if (!is_same_message(&batch->rows[0], &row))
-            continue;
-        batch->rows[i] = batch->rows[count];
-        batch->rows[count++] = row;
-    }
-    return count;
-}
-
-/* Moves the row whose attempt this process has counted to the front. Earlier
- * rows may have become due since then, and would displace its count. */
-static void put_counted_first(const struct consumer *c, struct batch *batch)
-{
-    for (size_t i = 0; i < batch->count; i++)
-        recovery_count_mark(c, &batch->rows[i]);
-    for (size_t i = 0; i < batch->count; i++) {
-        struct undelivered_row row = batch->rows[i];
-
-        if (row.counted) {
-            batch->rows[i] = batch->rows[0];
-            batch->rows[0] = row;
-            return;
-        }
-    }
-}
-
-/* Cuts the batch before the first suspect row. If that row is the first, its
- * message is retried alone. Returns true if its attempt must be counted
- * first. */
-static bool counts_first(const struct consumer *c, struct batch *batch)
-{
-    const struct undelivered_row *row = &batch->rows[0];
-    size_t count = 0;
-    bool first = false;
-
-    put_counted_first(c, batch);
-    while (count < batch->count && !recovery_is_of_row(c, &batch->rows[count]))
-        count++;
-    if (count == 0 && batch->count > 0) {
-        count = gather_message(batch);
-        first = !row->counted && row->has_copy && row->damage == NULL &&
-                !is_spent(c, row);
-    }
-    batch->whole = batch->whole && count == batch->count;
-    batch->count = count;
-    return first;
+    if (status == STATUS_OK)
+        status = alias_release(c, diag);
+    if (status == STATUS_OK)
+        status = undelivered_due(
+            env->db, env->catalog, c->row.id, c->source, &c->leases, now,
+            recovery_retry_reads(c, limit), env->batch_bytes, &c->arena,
+            &batch->rows, &due, &batch->whole, &batch->behind, diag);
+    batch->count = due < limit ? due : limit;
+    if (status == STATUS_OK)
+        status = keyless_align(c, batch->rows, due, &batch->prepares, diag);
+    if (status != STATUS_OK || batch->prepares)
+        return status;
+    recovery_retry_saw_due(c, batch->rows, due);
+    batch->prepares = recovery_retry_cut(c, batch->rows, &batch->count);
+    batch->whole = batch->whole && batch->count == due;
+    return batch->prepares ? recovery_count_row(c, &batch->rows[0], diag)
+                           : STATUS_OK;
 }
 
 static enum status batch_run(struct consumer *c, struct batch *batch,
@@ -459,9 +415,7 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
         .arg = batch,
     };
     const struct consumer_env *env = c->env;
-    size_t limit = c->retries.one_by_one > 0 ? 1 : env->batch;
     size_t units;
-    int64_t now;
     enum status status;
 
     c->batch.began = clock_monotonic();
@@ -472,24 +426,9 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
         return STATUS_OK;
     arena_reset(&c->arena);
     undelivered_keys_clear(&c->batch.newly);
-    status = deadline_clock(env->db, env->clock, &now, diag);
-    if (status == STATUS_OK)
-        status = alias_release(c, diag);
-    if (status == STATUS_OK)
-        status = undelivered_due(env->db, env->catalog, c->row.id, c->source,
-                                 &c->leases, now, limit, env->batch_bytes,
-                                 &c->arena, &batch->rows, &batch->count,
-                                 &batch->whole, &batch->behind, diag);
-    if (status != STATUS_OK)
-        return status;
-    recovery_saw_due(c, batch->count);
-    status = keyless_align(c, batch->rows, batch->count, &batch->prepares,
-                           diag);
+    status = take_rows(c, batch, diag);
     if (status != STATUS_OK || batch->prepares)
         return status;
-    batch->prepares = counts_first(c, batch);
-    if (batch->prepares)
-        return recovery_count_row(c, &batch->rows[0], diag);
     if (batch->count == 0)
         return undelivered_next(env->db, env->catalog, c->row.id, c->source,
                                 &c->leases, &c->retries.next_at, diag);
@@ -557,7 +496,7 @@ static void let_go(struct consumer *c, const struct batch *batch)
 
 static void batch_committed(struct consumer *c, const struct batch *batch)
 {
-    recovery_retried(c);
+    recovery_retry_committed(c);
     c->retries.one_by_one -= batch->count < c->retries.one_by_one
                                  ? batch->count
                                  : c->retries.one_by_one;

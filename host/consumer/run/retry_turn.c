@@ -1,5 +1,7 @@
 #include "consumer/run/retry_turn.h"
 
+#include "consumer/recovery/recovery.h"
+#include "consumer/recovery/recovery_retry.h"
 #include "consumer/run/retry.h"
 
 /* Polling interval when no retry is due, since an operator may have changed
@@ -60,12 +62,27 @@ static bool any_blocked(const struct consumer *c)
     return false;
 }
 
+/* Suspect rows are retried one at a time. At one row per step, a backlog could
+ * grow faster than it drains. */
+static enum status retry_batches(struct consumer *c, bool *worked,
+                                 struct diag *diag)
+{
+    const int64_t until = clock_monotonic() + RECOVERY_STEP_US;
+    enum status status = retry_due(c, worked, diag);
+    bool more = *worked;
+
+    while (status == STATUS_OK && more && c->retries.cut && consumer_runs(c) &&
+           recovery_retry_is_on(c) && clock_monotonic() < until)
+        status = retry_due(c, &more, diag);
+    return status;
+}
+
 enum status retry_turn_take(struct consumer *c, bool *worked, struct diag *diag)
 {
     struct consumer_retries *r = &c->retries;
     int64_t began = consumer_time(c->env);
     bool blocked = any_blocked(c);
-    enum status status = retry_due(c, worked, diag);
+    enum status status = retry_batches(c, worked, diag);
 
     if (status != STATUS_OK) {
         /* The rows of the failed batch are still due, for example after a route

@@ -21,8 +21,8 @@ bool retry_turn_is_awaited(const struct consumer *consumer);
 /** Makes the next step poll for retries. */
 void retry_turn_now(struct consumer *consumer);
 
-/** Retries at most one batch, and schedules the next poll. *worked and statuses
- * as retry_due. */
+/** Retries one batch, or several suspect rows after a crash, and schedules the
+ * next poll. *worked and statuses as retry_due. */
 enum status retry_turn_take(struct consumer *consumer, bool *worked,
                             struct diag *diag) MUST_CHECK;
 

@@ -54,6 +54,15 @@ struct undelivered_row {
     bool holds;   /* the row is not due, and blocks later rows */
 };
 
+/** Whether both rows belong to the same attempt of one keyless message. */
+static inline bool undelivered_is_same_message(const struct undelivered_row *a,
+                                               const struct undelivered_row *b)
+{
+    return a->unresolved && b->unresolved &&
+           a->message.position == b->message.position &&
+           a->failure_count == b->failure_count;
+}
+
 /** The row of a message that a page may still read, because an attempt was
  * recorded before the checkpoint reached the message. Its slices live in the
  * caller's arena. */

@@ -1,0 +1,84 @@
+#include "consumer/recovery/recovery_retry.h"
+
+#include "consumer/recovery/recovery.h"
+#include "consumer/recovery/recovery_count.h"
+
+static void swap(struct undelivered_row *a, struct undelivered_row *b)
+{
+    const struct undelivered_row first = *a;
+
+    *a = *b;
+    *b = first;
+}
+
+bool recovery_retry_is_on(const struct consumer *c)
+{
+    return c->recovery.retries > 0;
+}
+
+size_t recovery_retry_reads(const struct consumer *c, size_t limit)
+{
+    const struct consumer_counted *own = &c->recovery.counted;
+
+    return own->retried && own->position != 0 && limit < RECOVERY_MESSAGES
+               ? RECOVERY_MESSAGES
+               : limit;
+}
+
+void recovery_retry_saw_due(struct consumer *c, struct undelivered_row *rows,
+                            size_t count)
+{
+    if (count == 0 && !recovery_is_on(c))
+        c->recovery.retries = 0;
+    for (size_t i = 0; i < count; i++) {
+        recovery_count_mark(c, &rows[i]);
+        if (rows[i].counted && !rows[0].counted)
+            swap(&rows[0], &rows[i]);
+    }
+}
+
+/* Moves all rows of the first row's message to the front, and returns their
+ * number. A keyless message has one per partition. */
+static size_t gather_message(struct undelivered_row *rows, size_t count)
+{
+    size_t gathered = 1;
+
+    for (size_t i = 1; i < count; i++)
+        if (undelivered_is_same_message(&rows[0], &rows[i]))
+            swap(&rows[gathered++], &rows[i]);
+    return gathered;
+}
+
+bool recovery_retry_cut(const struct consumer *c, struct undelivered_row *rows,
+                        size_t *count)
+{
+    size_t safe = 0;
+
+    while (safe < *count && !recovery_retry_is_on(c) &&
+           !failure_is_crash(rows[safe].reason))
+        safe++;
+    if (safe > 0 || *count == 0) {
+        *count = safe;
+        return false;
+    }
+    *count = gather_message(rows, *count);
+    return !rows->counted && rows->has_copy && rows->damage == NULL &&
+           !recovery_retry_is_spent(c, rows);
+}
+
+bool recovery_retry_is_spent(const struct consumer *c,
+                             const struct undelivered_row *row)
+{
+    return row->reason.data != NULL && !row->counted &&
+           !retry_policy_allows(&c->options.policy.retry, row->failure_count);
+}
+
+void recovery_retry_committed(struct consumer *c)
+{
+    if (!c->recovery.counted.retried)
+        return;
+    /* A keyless message's rows in other partitions count the same attempt. */
+    if (!c->recovery.counted.unresolved)
+        c->recovery.counted.position = 0;
+    c->recovery.retries -= c->recovery.retries > 0;
+}
