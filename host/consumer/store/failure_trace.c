@@ -74,22 +74,47 @@ static struct text id_text(const struct uuid *id, struct arena *arena)
 
 /* --- writing -------------------------------------------------------------- */
 
+/* The rows of one upsert. */
+struct writing {
+    struct db_value *values;
+    size_t rows, most;
+    struct arena *arena;
+};
+
+static bool is_traced(const char *trace)
+{
+    return trace != NULL && trace[0] != '\0';
+}
+
+/* Returns the new row, whose key columns the caller sets. */
+static struct db_value *add_row(struct writing *w, const char *reason,
+                                const char *trace)
+{
+    struct db_value *v;
+
+    if (w->values == NULL)
+        w->values = arena_alloc(w->arena, w->most * COLUMNS * sizeof(*v));
+    v = w->values + w->rows++ * COLUMNS;
+    v[COLUMN_REASON_HASH] = db_integer(cause_hash(reason));
+    v[COLUMN_TRACE] = db_string(trace);
+    return v;
+}
+
 static enum status queue(struct db *db, const struct names *names,
-                         const struct db_value *values, size_t rows,
-                         struct arena *arena, struct diag *diag)
+                         const struct writing *w, struct diag *diag)
 {
     struct db_table *table;
 
-    if (rows == 0)
+    if (w->rows == 0)
         return STATUS_OK;
-    table = arena_alloc(arena, sizeof(*table));
+    table = arena_alloc(w->arena, sizeof(*table));
     *table = (struct db_table){
         .name = names->table[TABLE_FAILURE_TRACES],
         .columns = columns,
         .ncolumns = COLUMNS,
         .origin = DB_HOST,
     };
-    return db_queue_bulk(db, DB_UPSERT, table, values, rows, -1, diag);
+    return db_queue_bulk(db, DB_UPSERT, table, w->values, w->rows, -1, diag);
 }
 
 enum status failure_trace_write(struct db *db, const struct names *names,
@@ -98,26 +123,21 @@ enum status failure_trace_write(struct db *db, const struct names *names,
                                 size_t count, struct arena *arena,
                                 struct diag *diag)
 {
-    struct db_value *values = NULL;
-    size_t rows = 0;
+    struct writing w = {.most = count, .arena = arena};
 
     for (const struct undelivered_entry *e = entries; count > 0; e++, count--) {
         struct db_value *v;
 
-        if (e->failure == NULL || e->failure->trace[0] == '\0')
+        if (e->failure == NULL || !is_traced(e->failure->trace))
             continue;
-        if (values == NULL)
-            values = arena_alloc(arena, count * COLUMNS * sizeof(*values));
-        v = values + rows++ * COLUMNS;
+        v = add_row(&w, e->failure->reason, e->failure->trace);
         v[COLUMN_POSITION] = db_integer(e->message->position);
         v[COLUMN_CONSUMER] = db_string(consumer_id);
         v[COLUMN_SOURCE] = db_string(source);
         v[COLUMN_PARTITION] = db_integer(e->partition);
         v[COLUMN_KEY_HASH] = db_integer(hash_of(e->key));
-        v[COLUMN_REASON_HASH] = db_integer(cause_hash(e->failure->reason));
-        v[COLUMN_TRACE] = db_string(e->failure->trace);
     }
-    return queue(db, names, values, rows, arena, diag);
+    return queue(db, names, &w, diag);
 }
 
 enum status failure_trace_write_rows(struct db *db, const struct names *names,
@@ -126,25 +146,20 @@ enum status failure_trace_write_rows(struct db *db, const struct names *names,
                                      size_t count, struct arena *arena,
                                      struct diag *diag)
 {
-    struct db_value *values = NULL;
-    size_t used = 0;
+    struct writing w = {.most = count, .arena = arena};
 
     for (const struct failed_row *row = rows; count > 0; row++, count--) {
         struct db_value *v;
 
-        if (row->trace == NULL || row->trace[0] == '\0')
+        if (!is_traced(row->trace))
             continue;
-        if (values == NULL)
-            values = arena_alloc(arena, count * COLUMNS * sizeof(*values));
-        v = values + used++ * COLUMNS;
+        v = add_row(&w, row->reason, row->trace);
         v[COLUMN_POSITION] = position_of(owner);
         v[COLUMN_CONSUMER] = db_text_value(id_text(&row->id, arena));
         v[COLUMN_SOURCE] = db_string("");
         v[COLUMN_PARTITION] = v[COLUMN_KEY_HASH] = db_integer(0);
-        v[COLUMN_REASON_HASH] = db_integer(cause_hash(row->reason));
-        v[COLUMN_TRACE] = db_string(row->trace);
     }
-    return queue(db, names, values, used, arena, diag);
+    return queue(db, names, &w, diag);
 }
 
 /* --- reading -------------------------------------------------------------- */
