@@ -93,6 +93,8 @@ static enum status claim(const struct deployment *deployment,
         status = key_change_detect(&change, &rekeys, diag);
     if (status == STATUS_OK && rekeys)
         status = key_change_prepare(&change, diag);
+    if (status == STATUS_OK)
+        status = key_change_check_undoing(&change, rekeys, diag);
     if (status == STATUS_REFUSED && deployment->accept)
         status = STATUS_OK;
     if (status == STATUS_OK)
@@ -128,6 +130,8 @@ enum status deployment_check(const struct deployment *deployment,
             status = key_change_detect(&change, &rekeys, diag);
         if (status == STATUS_OK && rekeys)
             status = key_change_check(&change, diag);
+        if (status == STATUS_OK)
+            status = key_change_check_undoing(&change, rekeys, diag);
     }
     db_rollback(app->db);
     return status;

@@ -5,6 +5,7 @@
 #include "base/memory.h"
 #include "consumer/store/checkpoint.h"
 #include "model/handler_unit.h"
+#include "topic/compaction.h"
 #include "topic/high_water_mark.h"
 #include "topic/read_model_topic.h"
 #include "topic/topic_mark.h"
@@ -336,4 +337,43 @@ enum status key_change_prepare(const struct key_change *change,
                                struct diag *diag)
 {
     return run(change, true, diag);
+}
+
+enum status key_change_check_undoing(const struct key_change *change,
+                                     bool rekeys, struct diag *diag)
+{
+    const struct declaration *d = change->declaration;
+    const struct declaration *former = find_former(change);
+    struct application *app = change->app;
+    bool retracted = false, applied = false;
+    enum status status;
+
+    if (d->kind != DECLARATION_SAGA || !d->applies_all ||
+        change->owner->consumer_id[0] == '\0')
+        return STATUS_OK;
+    status = compaction_hold_exists(
+        app->db, app->catalog, change->owner->consumer_id, &retracted, diag);
+    if (retracted && !rekeys && (former == NULL || former->applies_all))
+        return status;
+    for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++) {
+        struct gap gap = {.change = change, .source = d->sources[i]};
+
+        if (read_model_topic_projection(gap.source) == NULL)
+            continue;
+        checkpoints_init(&gap.checkpoints, app->settings->partitions);
+        status = read_gap(&gap, false, diag);
+        applied |= gap.highest > 0;
+        checkpoints_free(&gap.checkpoints);
+    }
+    if (status != STATUS_OK || !applied)
+        return status;
+    return diag_set(
+        diag, STATUS_REFUSED,
+        "%s:%d: saga '%s' %s, so it could undo states that it never added; "
+        "declare it under a new name, or take the risk with `moontide reload "
+        "--accept`",
+        d->file, d->line, d->name,
+        rekeys ? "handles " READ_MODEL_RETRACTED " and has a new id function"
+               : "has gained a handler for " READ_MODEL_RETRACTED
+                 " or " READ_MODEL_CHANGED);
 }

@@ -35,4 +35,10 @@ enum status key_change_check(const struct key_change *change,
 enum status key_change_prepare(const struct key_change *change,
                                struct diag *diag) MUST_CHECK;
 
+/** In the caller's transaction: REFUSED if a saga that has applied messages
+ * would undo states that it never added, because it `rekeys` or has gained its
+ * handler for retractions. */
+enum status key_change_check_undoing(const struct key_change *change,
+                                     bool rekeys, struct diag *diag) MUST_CHECK;
+
 #endif

@@ -28,6 +28,19 @@ return { tickets, moontide.projection "workload" { source = "read-model:tickets"
   on = { ["read-model.Changed"] = add(1), ["read-model.Retracted"] = add(-1) } } }]]):format(bug or "false")
 end
 
+local function desk(bug)
+  return SOURCE .. ([[
+    local function add(sign)
+      return function(saga, event)
+        if %s then error "not yet" end
+        saga.state.n = (saga.state.n or 0) + sign * event.payload.n
+      end
+    end
+    return { tickets, moontide.saga "desk" { source = "read-model:tickets", id = moontide.by "agent",
+      starts = { "read-model.Changed" }, retry = { attempts = 1 },
+      on = { ["read-model.Changed"] = add(1), ["read-model.Retracted"] = add(-1) } } }]]):format(bug)
+end
+
 local function without_retraction(script)
   return (script:gsub(', %["read%-model.Retracted"%] = add%(%-1%)', ""))
 end
@@ -229,18 +242,6 @@ dialect.each(function(database)
     end)
 
     it("lets a saga that undoes states skip no message" .. slow, function()
-      local function desk(bug)
-        return SOURCE .. ([[
-          local function add(sign)
-            return function(saga, event)
-              if %s then error "not yet" end
-              saga.state.n = (saga.state.n or 0) + sign * event.payload.n
-            end
-          end
-          return { tickets, moontide.saga "desk" { source = "read-model:tickets", id = moontide.by "agent",
-            starts = { "read-model.Changed" }, retry = { attempts = 1 },
-            on = { ["read-model.Changed"] = add(1), ["read-model.Retracted"] = add(-1) } } }]]):format(bug)
-      end
       start(desk "sign > 0 and event.payload.n == 2", { on_error = "skip" })
       for n = 1, 3 do set("1", "x", n) end
       rig:run()
@@ -252,6 +253,27 @@ dialect.each(function(database)
       rig:run()
       assert.same({ n = 3 }, moontide.json.decode(rig:value "SELECT state_json AS value FROM SAGA_INSTANCES"))
     end)
+
+    for change, before in pairs {
+      ["has gained a handler"] = without_retraction(desk "false"),
+      ["has a new id function"] = desk "false":gsub('by "agent"', 'by "n"'),
+    } do
+      it(("refuses a saga that undoes states and %s #slow"):format(change), function()
+        start(before)
+        rig:script(desk "false")
+        rig.host:reload() -- it has applied nothing yet
+        rig:close()
+        start(before)
+        set("1", "x", 1)
+        rig:run()
+        rig:script(desk "false")
+        assert.error_matches(function() rig.host:reload() end, "saga 'desk' .*" .. change)
+        assert.matches("saga 'desk' .*" .. change, rig.app:fails(3, "run", "--until-idle"))
+        rig.host:reload { accept = true }
+        rig:script(desk "nil")
+        rig.host:reload()
+      end)
+    end
 
     it("tells listeners and sagas whether the read model leaves the key" .. slow, function()
       start(SOURCE .. [[
