@@ -8,6 +8,9 @@
 #define SHORTEST     3   /* bytes of a searched value */
 #define DISTINCTIVE  6   /* bytes from which a value matches inside a word */
 #define NEEDLE_BYTES 200 /* a list parameter's items have at most 255 */
+/* A database scans each text once per needle, and MySQL takes microseconds for
+ * each scan. With more needles, it is faster to fetch every row. */
+#define NEEDLES_MAX 8
 
 void erased_values_add_spelling(struct erased_values *values, struct text text)
 {
@@ -113,8 +116,11 @@ void erased_values_free(struct erased_values *values)
 struct db_value erased_values_param(const struct erased_values *values)
 {
     struct text *needles = arena_alloc(values->arena,
-                                       values->count * sizeof(*needles) + 1);
+                                       NEEDLES_MAX * sizeof(*needles));
 
+    needles[0] = TEXT_LITERAL("");
+    if (values->count > NEEDLES_MAX)
+        return db_texts(needles, 1);
     for (size_t i = 0; i < values->count; i++)
         needles[i] = (struct text){
             values->items[i].data,

@@ -26,7 +26,8 @@ void erased_values_add_json(struct erased_values *values,
                             struct json_value json, struct text subject);
 void erased_values_free(struct erased_values *values);
 
-/** A list parameter for @holds, which selects every text that holds a value. */
+/** A list parameter for @holds, which selects every text that holds a value. It
+ * may select all other texts too, so check them with erased_values_any. */
 struct db_value erased_values_param(const struct erased_values *values);
 
 /** Returns the first occurrence of `value`, or NULL. With `whole`, the

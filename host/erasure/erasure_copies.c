@@ -122,29 +122,66 @@ struct search {
     const struct erasure_origins *origins;
     const struct place *place;
     const char *table;
+    bool recalls; /* the rows are selected by id */
     struct copy *rows;
     size_t count;
     size_t remembered; /* rows that were added to work->copies */
 };
 
+static enum erasure_origin origin_of(const struct search *s,
+                                     const struct copy *copy)
+{
+    enum erasure_origin origin = ORIGIN_NONE;
+
+    if (s->place->owner == OF_SAGA)
+        return erasure_origins_of(s->origins, copy->name, copy->links[0]);
+    for (size_t i = 0; s->place->owner == OF_MESSAGE && origin == ORIGIN_NONE &&
+                       i < s->place->nlinks;
+         i++)
+        origin = erasure_origins_of(s->origins, TEXT_NONE, copy->links[i]);
+    return origin;
+}
+
+/* The statement may select other rows too; see erased_values_param. */
+static bool is_wanted(const struct search *s, const struct copy *copy)
+{
+    bool wanted = s->recalls || origin_of(s, copy) != ORIGIN_NONE;
+
+    for (size_t i = 0; !wanted && i < COLUMNS_MAX; i++)
+        wanted = erased_values_any(s->work->values, copy->columns[i]);
+    return wanted;
+}
+
+/* Unless `keeps`, the texts are borrowed from the row. */
+static struct copy copy_of(const struct search *s, struct db_rows *row,
+                           bool keeps)
+{
+    struct text cells[3 + LINKS_MAX + COLUMNS_MAX] = {TEXT_NONE};
+    const size_t nlinks = s->place->nlinks;
+    struct copy copy = {.finished = db_get_int64(row, 2) != 0};
+
+    for (size_t i = 0; i < db_columns(row); i++)
+        if (i != 2 && !db_is_null(row, i))
+            cells[i] = keeps ? erasure_work_text(s->work, row, i)
+                             : db_get_text(row, i);
+    copy.id = cells[0];
+    copy.name = cells[1];
+    memcpy(copy.links, cells + 3, nlinks * sizeof(*cells));
+    memcpy(copy.columns, cells + 3 + nlinks, sizeof(copy.columns));
+    return copy;
+}
+
 static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
 {
     struct search *s = arg;
-    struct copy copy = {
-        .id = erasure_work_text(s->work, row, 0),
-        .name = erasure_work_text(s->work, row, 1),
-        .finished = db_get_int64(row, 2) != 0,
-    };
-    size_t at = 3;
+    const struct copy borrowed = copy_of(s, row, false);
 
-    (void)diag;
-    for (size_t i = 0; i < s->place->nlinks; i++)
-        copy.links[i] = erasure_work_text(s->work, row, at++);
-    for (size_t i = 0; at < db_columns(row); i++)
-        copy.columns[i] = erasure_work_text(s->work, row, at++);
-    s->rows = arena_grow(&s->work->arena, s->rows, s->count, sizeof(copy));
-    s->rows[s->count++] = copy;
-    return STATUS_OK;
+    if (is_wanted(s, &borrowed)) {
+        s->rows = arena_grow(&s->work->arena, s->rows, s->count,
+                             sizeof(borrowed));
+        s->rows[s->count++] = copy_of(s, row, true);
+    }
+    return erasure_work_check_stop(s->work, diag);
 }
 
 /* Reads the rows that hold one of `values`, have one of `ids`, or stem from
@@ -153,11 +190,11 @@ static enum status read_rows(struct search *s, struct db_value values,
                              struct db_value ids, struct diag *diag)
 {
     struct erasure_work *work = s->work;
-    const struct db_sql sql = s->place->table == TABLE_SAGA_INSTANCES
-                                  ? erasure_work_sql(work, s->place->statement,
-                                                     s->table)
-                                  : *catalog_sql(work->app->catalog,
-                                                 s->place->statement);
+    struct db_sql sql = s->place->table == TABLE_SAGA_INSTANCES
+                            ? erasure_work_sql(work, s->place->statement,
+                                               s->table)
+                            : *catalog_sql(work->app->catalog,
+                                           s->place->statement);
     const struct erasure_ids *origins = s->place->owner == OF_SAGA
                                             ? &s->origins->sagas
                                             : &s->origins->messages;
@@ -174,6 +211,7 @@ static enum status read_rows(struct search *s, struct db_value values,
         status = erasure_work_has_table(work, s->table, &exists, diag);
     if (status != STATUS_OK || !exists)
         return status;
+    sql.large = true;
     return db_rows_each(work->app->db, &sql, params, owned ? 3 : 2, take_row, s,
                         diag);
 }
@@ -262,6 +300,7 @@ static enum status recall_table(struct search *s, struct diag *diag)
         ids = arena_grow(&work->arena, ids, count, sizeof(*ids));
         ids[count++] = (struct text){line, strcspn(line, " \n")};
     }
+    s->recalls = true;
     status = read_rows(s, db_texts(ids, 0), db_texts(ids, count), diag);
     for (size_t r = 0; r < s->count; r++) {
         buffer_clear(&words);
@@ -282,20 +321,6 @@ enum status erasure_copies_recall(struct erasure_work *work, struct diag *diag)
 }
 
 /* --- redacting ------------------------------------------------------------ */
-
-static enum erasure_origin origin_of(const struct search *s,
-                                     const struct copy *copy)
-{
-    enum erasure_origin origin = ORIGIN_NONE;
-
-    if (s->place->owner == OF_SAGA)
-        return erasure_origins_of(s->origins, copy->name, copy->links[0]);
-    for (size_t i = 0; s->place->owner == OF_MESSAGE && origin == ORIGIN_NONE &&
-                       i < s->place->nlinks;
-         i++)
-        origin = erasure_origins_of(s->origins, TEXT_NONE, copy->links[i]);
-    return origin;
-}
 
 /* A finished job or step without an error holds no data. */
 static bool may_hold_data(const struct place *place, const struct copy *copy)

@@ -161,9 +161,11 @@ enum status erasure_origins_find(struct erasure_origins *origins,
 enum erasure_origin erasure_origins_of(const struct erasure_origins *origins,
                                        struct text saga_type, struct text id)
 {
-    const int64_t found = map_get(
-        &origins->known, name_of(&origins->work->arena, saga_type, id));
+    struct arena scratch = ARENA_EMPTY;
+    const int64_t found = map_get(&origins->known,
+                                  name_of(&scratch, saga_type, id));
 
+    arena_free(&scratch);
     return found == MAP_ABSENT ? ORIGIN_NONE : (enum erasure_origin)found;
 }
 
