@@ -234,8 +234,7 @@ static enum status find_lost_checkpoints(struct search *s,
         strcmp(successor, d->name) != 0)
         return status;
     *lost = !row->exists;
-    if (*lost || fingerprint_compare(registry_fingerprint(row), &d->fingerprint)
-                         .verdict == FINGERPRINT_CHANGED)
+    if (*lost || registry_verdict(row, &d->fingerprint) == FINGERPRINT_CHANGED)
         return STATUS_OK;
     checkpoints_init(&stored, app->settings->partitions);
     for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)

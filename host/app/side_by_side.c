@@ -1,18 +1,16 @@
 #include "app/side_by_side.h"
 
 #include "app/declared_table.h"
-#include "app/optional_tables.h"
 #include "app/shadow_tables.h"
+#include "app/side_by_side_check.h"
 #include "base/hash.h"
 #include "schema/table_swap.h"
-#include "sql_statements.h"
 #include "topic/compaction.h"
-#include "topic/read_model_switch.h"
+#include "topic/read_model_topic.h"
 #include "topic/topic_mark.h"
 
-#define TRY_FOR_US        (10 * CLOCK_SECOND)
-#define CONSUMER_NAME_MAX 255
-#define PROBE_SET         "*_mt_probe"
+#define TRY_FOR_US (10 * CLOCK_SECOND)
+#define PROBE_SET  "*_mt_probe"
 
 struct request {
     struct application *app;
@@ -22,19 +20,11 @@ struct request {
     struct rebuild_report *report;
     bool automatic;
     struct shadow shadow;
-    bool sees_erasures;
 };
 
 static bool is_sql(const struct declaration *d)
 {
     return d->kind == DECLARATION_SQL_PROJECTION;
-}
-
-static enum fingerprint_verdict verdict(const struct consumer_row *row,
-                                        const struct declaration *d)
-{
-    return fingerprint_compare(registry_fingerprint(row), &d->fingerprint)
-        .verdict;
 }
 
 /* After a rollback, a declaration with the rejected shape but different code is
@@ -44,16 +34,21 @@ bool side_by_side_is_previous(const struct shadow *s,
 {
     return s->phase >= SHADOW_SWITCHING && s->phase <= SHADOW_KEPT &&
            (shadow_matches(s, &d->fingerprint) ||
-            (!s->rollback && verdict(&s->row, d) == FINGERPRINT_OLDER_CODE &&
-             verdict(&s->live, d) == FINGERPRINT_CHANGED));
+            (!s->rollback &&
+             registry_verdict(&s->row, &d->fingerprint) ==
+                 FINGERPRINT_OLDER_CODE &&
+             registry_verdict(&s->live, &d->fingerprint) ==
+                 FINGERPRINT_CHANGED));
 }
 
 static bool asks_for_rebuild(const struct shadow *s,
                              const struct declaration *d)
 {
     return d->side_by_side && !side_by_side_is_previous(s, d) &&
-           (verdict(&s->live, d) == FINGERPRINT_CHANGED ||
-            verdict(&s->live, d) == FINGERPRINT_REBUILD_DUE);
+           (registry_verdict(&s->live, &d->fingerprint) ==
+                FINGERPRINT_CHANGED ||
+            registry_verdict(&s->live, &d->fingerprint) ==
+                FINGERPRINT_REBUILD_DUE);
 }
 
 static bool is_building(const struct shadow *s, const struct declaration *d)
@@ -63,7 +58,8 @@ static bool is_building(const struct shadow *s, const struct declaration *d)
 
 bool side_by_side_defers(const struct shadow *s, const struct declaration *d)
 {
-    return s->live.exists && verdict(&s->live, d) != FINGERPRINT_EQUAL &&
+    return s->live.exists &&
+           registry_verdict(&s->live, &d->fingerprint) != FINGERPRINT_EQUAL &&
            (is_building(s, d) || asks_for_rebuild(s, d) ||
             side_by_side_is_previous(s, d));
 }
@@ -77,45 +73,6 @@ enum status side_by_side_read_defers(struct application *app,
 
     *defers = s.phase == SHADOW_SWITCHING || side_by_side_defers(&s, d);
     shadow_free(&s);
-    return status;
-}
-
-static enum status refuse(const struct request *r, const char *reason,
-                          struct diag *diag)
-{
-    return diag_set(
-        diag, STATUS_REFUSED, "%s '%s' cannot be %s: %s",
-        declaration_kind_word(r->declaration->kind), r->declaration->name,
-        r->order->rollback ? "rolled back" : "rebuilt side by side", reason);
-}
-
-/* Checks that the source has its full history. A partial replay would give a
- * partly filled table. */
-static enum status check_source(struct request *r, const char *source,
-                                struct diag *diag)
-{
-    struct shadow *s = &r->shadow;
-    const char *read = read_model_topic_projection(source);
-    struct read_model_switch topic = {.on = true, .filled = true};
-    struct high_water_mark mark;
-    enum status status = STATUS_OK;
-
-    if (read != NULL)
-        status = read_model_switch_read(s->db, s->catalog, read, &s->arena,
-                                        &topic, diag);
-    if (status == STATUS_OK && !(topic.on && topic.filled))
-        return refuse(r,
-                      "the read model topic that it reads is not filled; first "
-                      "run its source with topic = true",
-                      diag);
-    if (status == STATUS_OK)
-        status = topic_mark_read(&r->app->topics, s->db, s->catalog, source,
-                                 &mark, diag);
-    if (status == STATUS_OK && mark.start > 0)
-        return refuse(r,
-                      "messages were deleted from its topic, so the new table "
-                      "would be incomplete",
-                      diag);
     return status;
 }
 
@@ -210,14 +167,6 @@ static enum status create_table(struct request *r, struct diag *diag)
     return status == STATUS_OK ? create_as(r, s->table, diag) : status;
 }
 
-/* Whether the stored rebuild belongs to the declaration's kind of projection.
- */
-static bool is_same_kind(const struct request *r)
-{
-    return is_sql(r->declaration) ==
-           (table_swap_suffix(r->shadow.table) != NULL);
-}
-
 /* If DDL cannot be rolled back, tests the swap with a probe table first. A
  * later refusal could not restore the second table of the previous rebuild. */
 static enum status probe_swap(struct request *r, struct diag *diag)
@@ -227,7 +176,8 @@ static enum status probe_swap(struct request *r, struct diag *diag)
     struct diag ignored;
     enum status status;
 
-    if (s->phase == SHADOW_NONE || !is_same_kind(r) ||
+    if (s->phase == SHADOW_NONE ||
+        !side_by_side_check_kind(s, r->declaration) ||
         (db_abilities(s->db) & DB_CAN_UNDO_DDL) != 0)
         return STATUS_OK;
     s->live_table = live_table_of(r->declaration);
@@ -243,90 +193,6 @@ static enum status probe_swap(struct request *r, struct diag *diag)
     return status;
 }
 
-/* Sets *exists if there is a live table to replace, and *kept if a rollback
- * would find all its tables. */
-static enum status find_tables(struct request *r, bool *exists, bool *kept,
-                               struct diag *diag)
-{
-    const struct declaration *d = r->declaration;
-    const struct shadow *s = &r->shadow;
-    size_t count = 0, missing = 0;
-    enum status status;
-
-    *kept = s->phase == SHADOW_KEPT && is_same_kind(r);
-    if (!is_sql(d))
-        return table_swap_has(s->db, s->catalog, d->table, exists, diag);
-    status = shadow_tables_count(r->app, d, TABLE_SWAP_LIVE_SET, &count,
-                                 &missing, diag);
-    *exists = missing < count;
-    if (status == STATUS_OK && *kept)
-        status = shadow_tables_count(r->app, d, s->table, &count, &missing,
-                                     diag);
-    *kept &= missing == 0;
-    return status;
-}
-
-/* An erasure does not reach kept tables, so a rollback would undo it. */
-static enum status check_erasures(struct request *r, struct diag *diag)
-{
-    const struct shadow *s = &r->shadow;
-    const struct db_value since = db_timestamp(s->since_us);
-    int64_t count = 0;
-    bool found;
-    enum status status = db_query_int64(
-        s->db, catalog_sql(s->catalog, SQL_ERASURE_OPEN_SINCE), &since, 1,
-        &count, &found, diag);
-
-    if (status != STATUS_OK || count == 0)
-        return status;
-    return refuse(r,
-                  "a subject was forgotten after the switch, and the previous "
-                  "table may still hold its data; use --side-by-side to replay "
-                  "the history, or add --force and run `moontide forget "
-                  "--resume` after the switch",
-                  diag);
-}
-
-static enum status check_start(struct request *r, struct diag *diag)
-{
-    const struct declaration *d = r->declaration;
-    const struct shadow *s = &r->shadow;
-    bool exists, kept;
-    enum status status = find_tables(r, &exists, &kept, diag);
-
-    if (status != STATUS_OK)
-        return status;
-    if (!s->live.exists)
-        return refuse(r, "no host has run it yet", diag);
-    if (!exists)
-        return refuse(
-            r, "its table is missing or was renamed; rebuild it in place",
-            diag);
-    if ((s->row.exists && s->phase == SHADOW_NONE) ||
-        text_utf8_length(text_of(s->name)) > CONSUMER_NAME_MAX)
-        return refuse(
-            r, "its name followed by " SHADOW_SUFFIX " is in use or too long",
-            diag);
-    if (!r->order->rollback) {
-        for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
-            status = check_source(r, d->sources[i], diag);
-        if (status == STATUS_OK && !r->order->force && !is_sql(d))
-            status = declared_table_check_columns(r->app, d, diag);
-        return status == STATUS_OK ? probe_swap(r, diag) : status;
-    }
-    if (!kept || !s->row.exists || s->replay_through > 0)
-        return refuse(r,
-                      "no complete previous table is kept; use --cancel to "
-                      "stop a rebuild, or --side-by-side to replay the history",
-                      diag);
-    if (verdict(&s->row, d) == FINGERPRINT_CHANGED ||
-        (verdict(&s->live, d) == FINGERPRINT_EQUAL &&
-         !shadow_matches(s, &d->fingerprint)))
-        return refuse(r, "restore its previous scripts first", diag);
-    return r->sees_erasures && !r->order->force ? check_erasures(r, diag)
-                                                : STATUS_OK;
-}
-
 /* Whether the rebuild request repeats an earlier one. A repeated request must
  * not discard a running replay or the table kept for a rollback. */
 static bool is_repeat(const struct request *r)
@@ -338,7 +204,8 @@ static bool is_repeat(const struct request *r)
     if (is_building(s, r->declaration))
         return s->rollback || !r->order->rollback;
     return s->phase == SHADOW_KEPT && !r->order->rollback &&
-           verdict(&s->live, r->declaration) == FINGERPRINT_EQUAL;
+           registry_verdict(&s->live, &r->declaration->fingerprint) ==
+               FINGERPRINT_EQUAL;
 }
 
 /* A rollback is a rebuild that starts from the kept table and checkpoints. */
@@ -346,12 +213,15 @@ static enum status start(struct request *r, struct diag *diag)
 {
     const struct declaration *d = r->declaration;
     struct shadow *s = &r->shadow;
+    const struct side_by_side_check check = {r->app, d, r->order, s};
     int64_t epoch = shadow_next_epoch(s);
     enum status status;
 
     if (is_repeat(r) || (r->automatic && !asks_for_rebuild(s, d)))
         return STATUS_OK;
-    status = check_start(r, diag);
+    status = side_by_side_check_start(&check, diag);
+    if (status == STATUS_OK && !r->order->rollback)
+        status = probe_swap(r, diag);
     if (status == STATUS_OK)
         status = r->order->rollback ? shadow_lock(s, diag)
                                     : create_table(r, diag);
@@ -429,7 +299,7 @@ static enum status run_once(struct request *r, struct diag *diag)
     const struct rebuild_order *order = r->order;
     struct shadow *s = &r->shadow;
     bool starts = order->side_by_side || order->rollback;
-    bool unfit;
+    const struct side_by_side_check check = {r->app, r->declaration, order, s};
     struct diag ignored;
     enum status status = shadow_step_settle(r->app, s, diag);
 
@@ -449,23 +319,9 @@ static enum status run_once(struct request *r, struct diag *diag)
                         s->projection);
     if (!starts)
         return STATUS_OK;
-    if (is_sql(r->declaration) &&
-        (r->declaration->tables_file == NULL || !r->declaration->resettable))
-        return refuse(r, "it needs a `tables` file and a `reset` function",
-                      diag);
-    if (!r->app->settings->schema_create)
-        return refuse(
-            r, "that creates and renames tables, and schema.create is off",
-            diag);
-    /* Called only to refuse a table that is not a query table. */
-    status = declared_table_unfit(r->app, r->declaration, &unfit, diag);
-    if (status == STATUS_OK)
-        status = optional_tables_require(r->app, TABLE_BIT(TABLE_REBUILDS),
-                                         diag);
+    status = side_by_side_check_request(&check, diag);
     if (status != STATUS_OK)
         return status;
-    r->sees_erasures = order->rollback &&
-                       optional_tables_can_read(r->app, TABLE_ERASURES);
     status = with_schema_lock(r, start, diag);
     if (status != STATUS_OK)
         (void)with_schema_lock(r, clean_up, &ignored);
@@ -495,8 +351,7 @@ enum status side_by_side_run(struct application *app,
                         order,
                         report,
                         false,
-                        shadow_step_of(app, d->name),
-                        false};
+                        shadow_step_of(app, d->name)};
     enum status status = run(&r, diag);
 
     shadow_free(&r.shadow);
@@ -569,13 +424,12 @@ static enum status on_change(struct application *app,
                                         .keep_us = SIDE_BY_SIDE_KEEP_US};
     struct rebuild_report report = {.table = NULL};
     struct request r = {
-        app,  script, d, &order, &report, true, shadow_step_of(app, d->name),
-        false};
+        app, script, d, &order, &report, true, shadow_step_of(app, d->name)};
     enum status status = shadow_step_read(&r.shadow, diag);
 
     /* An in-place rebuild relies on the epoch rows that the sync writes. */
     if (status == STATUS_OK && d->rebuild_on_change &&
-        verdict(&r.shadow.live, d) != FINGERPRINT_EQUAL)
+        registry_verdict(&r.shadow.live, &d->fingerprint) != FINGERPRINT_EQUAL)
         status = shadow_step_settle(app, &r.shadow, diag);
     if (status == STATUS_OK && asks_for_rebuild(&r.shadow, d) &&
         !is_building(&r.shadow, d))

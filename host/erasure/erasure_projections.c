@@ -99,6 +99,7 @@ static enum status find_holders(struct erasure_fold *fold, struct diag *diag)
     db_print_name(work->app->db, fold->declaration->table, &source);
     buffer_append_char(&source, ')');
     sql = erasure_work_sql(work, SQL_ERASURE_HOLDERS, source.data);
+    sql.large = true;
     buffer_free(&source);
     return db_rows_each(work->app->db, &sql, &values, 1, take_holder, fold,
                         diag);
@@ -160,8 +161,7 @@ static enum status check(struct erasure_fold *fold,
         return diag_set(diag, STATUS_REFUSED,
                         "its key function uses an erased member; use an id "
                         "without personal data, and rebuild the projection");
-    if (fingerprint_compare(registry_fingerprint(row), &d->fingerprint)
-            .verdict == FINGERPRINT_CHANGED)
+    if (registry_verdict(row, &d->fingerprint) == FINGERPRINT_CHANGED)
         return diag_set(diag, STATUS_REFUSED,
                         "its sources, key or shape changed; rebuild it first");
     for (size_t s = 0; status == STATUS_OK && s < d->nsources; s++)

@@ -62,8 +62,7 @@ static enum status read_generation(struct application *app,
                                  &stored, &lock, diag);
     checkpoints_free(&stored);
     *current = !row.exists ||
-               fingerprint_compare(registry_fingerprint(&row), &d->fingerprint)
-                       .verdict != FINGERPRINT_CHANGED;
+               registry_verdict(&row, &d->fingerprint) != FINGERPRINT_CHANGED;
     (void)snprintf(out, GENERATION_MAX, "%s/%" PRId64,
                    row.exists ? row.id : "unsubscribed", lock.epoch);
     return status;

@@ -174,6 +174,8 @@ enum status erasure_work_report_previous(struct erasure_work *work,
             "with `moontide rebuild --finish` after the switch");
         work->partial = true;
     }
+    if (status == STATUS_OK && shadow.phase > SHADOW_BUILDING)
+        buffer_printf(&work->copies, SHADOW_UNERASED, shadow.table);
     shadow_free(&shadow);
     return status;
 }

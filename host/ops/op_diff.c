@@ -226,9 +226,9 @@ static void conclude(struct diff_report *d, const char *copied)
                 "handlers used a current copy of these tables, which were not "
                 "compared: %s",
                 copied);
-    if (r->row.exists && fingerprint_compare(registry_fingerprint(&r->row),
-                                             &r->declaration->fingerprint)
-                                 .verdict == FINGERPRINT_CHANGED)
+    if (r->row.exists &&
+        registry_verdict(&r->row, &r->declaration->fingerprint) ==
+            FINGERPRINT_CHANGED)
         op_note(&d->notes, "the sources, key or shape changed, so these "
                            "scripts need a rebuild");
 }

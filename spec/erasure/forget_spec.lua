@@ -226,6 +226,39 @@ dialect.each(function(database)
     assert.equal("BUILDING", rig:value "SELECT phase AS value FROM MOONTIDE_REBUILDS")
   end)
 
+  it("finds the same copies when the subject has many values #slow", function()
+    local host = start(WORK)
+    for i = 1, 20 do name(rig, "C-1", "Ann number " .. i) end
+    name(rig, "C-2", "Bob")
+    rig:run()
+    rig.app.db:execute [[UPDATE SAGA_INSTANCES SET state_json = '{"friend":"Ann number 20"}' WHERE saga_id = 'C-2']]
+    name(rig, "C-3", "Cleo")
+    rig:run()
+    assert.same({ "deadlines welcome 1", "outbox mail 20", "sagas welcome 2" },
+      summary(host:forget("C-1", { dry_run = true }).remaining))
+  end)
+
+  it("allows a rollback to a table that was set aside after the erasure #slow", function()
+    local host = start(WORK)
+    local function switch()
+      host:rebuild("people", { side_by_side = true, restart = true })
+      process.wait_until(function()
+        rig:run()
+        return rig:value "SELECT phase AS value FROM MOONTIDE_REBUILDS" == "KEPT"
+      end, 30, "the switch")
+    end
+    name(rig, "C-1", "Ann Lee")
+    rig:run()
+    switch()
+    host:forget "C-1"
+    rig.app.db:execute "UPDATE MOONTIDE_ERASURES SET erased_at = '2001-01-01 00:00:00'" -- clocks do not matter
+    assert.error_matches(function() host:rebuild("people", { rollback = true }) end, "was forgotten after the switch")
+    switch()
+    assert.equal("partial", rig:value "SELECT state AS value FROM MOONTIDE_ERASURES")
+    host:rebuild("people", { rollback = true })
+    assert.equal("BUILDING", rig:value "SELECT phase AS value FROM MOONTIDE_REBUILDS")
+  end)
+
   it("reports a previous version although the current one reads no personal event #slow", function()
     local host = start [[add(moontide.projection "shops" { on = { Opened = function() end } })]]
     name(rig, "C-1", "Ann")

@@ -161,6 +161,15 @@ dialect.only("postgres", function(database)
     app.db:execute("GRANT UPDATE ON EVENT_STORE TO " .. role)
     local remaining = app:json("forget", "C-1", url).remaining
     assert.same({ 1, "statistics", "people" }, { #remaining, remaining[1].place, remaining[1].table })
+
+    app:ok("rebuild", "people", "--side-by-side")
+    process.wait_until(function()
+      app:moontide("run", "--until-idle")
+      return app.db:value "SELECT phase FROM MOONTIDE_REBUILDS" == "KEPT"
+    end, 30, "the switch")
+    app.db:execute((("GRANT ALL ON MOONTIDE_REBUILDS TO @; REVOKE SELECT ON MOONTIDE_ERASURES FROM @"):gsub("@", role)))
+    assert.matches("moontide_erasures.*forgotten subjects",
+      app:fails(3, "rebuild", "people", "--rollback", url):lower())
   end)
 
   it("removes erased values from the planner's statistics, also after an interrupted run #slow", function()

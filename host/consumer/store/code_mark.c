@@ -79,8 +79,7 @@ enum status code_mark_keep(struct db *db, const struct catalog *catalog,
                            const struct fingerprint *declared,
                            struct diag *diag)
 {
-    if (!is_other_code(
-            fingerprint_compare(registry_fingerprint(row), declared).verdict))
+    if (!is_other_code(registry_verdict(row, declared)))
         return STATUS_OK;
     return set(db, catalog, row, 0, diag);
 }
@@ -105,8 +104,7 @@ enum status code_mark_deploy(struct db *db, const struct catalog *catalog,
 {
     const char *last = strrchr(row->fingerprint, ',');
     const struct db_value id = db_string(row->id);
-    enum fingerprint_verdict verdict =
-        fingerprint_compare(registry_fingerprint(row), declared).verdict;
+    enum fingerprint_verdict verdict = registry_verdict(row, declared);
     bool marked = code_mark_is_set(registry_fingerprint(row)), found;
     int64_t sum = 0;
     enum status status;

@@ -209,6 +209,12 @@ struct text registry_fingerprint(const struct consumer_row *row)
     return row->has_fingerprint ? text_of(row->fingerprint) : TEXT_NONE;
 }
 
+enum fingerprint_verdict registry_verdict(const struct consumer_row *row,
+                                          const struct fingerprint *declared)
+{
+    return fingerprint_compare(registry_fingerprint(row), declared).verdict;
+}
+
 enum status registry_fingerprint_set(struct db *db,
                                      const struct catalog *catalog,
                                      struct consumer_row *row, const char *text,

@@ -89,6 +89,10 @@ enum status registry_subscribe(struct db *db, const struct catalog *catalog,
 /** Returns the stored fingerprint, or TEXT_NONE. */
 struct text registry_fingerprint(const struct consumer_row *row);
 
+/** Compares `declared` with the stored fingerprint. */
+enum fingerprint_verdict registry_verdict(const struct consumer_row *row,
+                                          const struct fingerprint *declared);
+
 /**
  * These functions queue the write of the declared fingerprint, and make that
  * declaration the owner (consumer/store/owner.h). `accept` is for a first start

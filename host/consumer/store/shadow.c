@@ -158,8 +158,7 @@ void shadow_free(struct shadow *s)
 
 bool shadow_matches(const struct shadow *s, const struct fingerprint *declared)
 {
-    return fingerprint_compare(registry_fingerprint(&s->row), declared)
-               .verdict == FINGERPRINT_EQUAL;
+    return registry_verdict(&s->row, declared) == FINGERPRINT_EQUAL;
 }
 
 bool shadow_awaits_snapshots(const struct shadow *s)

@@ -12,6 +12,9 @@
 
 #define SHADOW_SUFFIX "@shadow"
 
+/* An erasure records a kept table that it could not reach with this line. */
+#define SHADOW_UNERASED "kept-tables %s\n"
+
 enum shadow_phase {
     SHADOW_NONE,
     SHADOW_BUILDING,

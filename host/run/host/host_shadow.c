@@ -199,9 +199,7 @@ static bool can_serve(const struct shadow_watch *w, const struct declaration *d)
 
     if (d == NULL)
         return false;
-    verdict = fingerprint_compare(registry_fingerprint(&w->stored.live),
-                                  &d->fingerprint)
-                  .verdict;
+    verdict = registry_verdict(&w->stored.live, &d->fingerprint);
     if (w->overtaken)
         return verdict == FINGERPRINT_EQUAL;
     return verdict != FINGERPRINT_CHANGED &&
