@@ -123,6 +123,8 @@ class Campaign:
             fail(f"obstacles: {report['obstacles']}")
         self.kills["refused"] += report["refused"]
         self.reports[subject], self.took = report, time.monotonic() - began
+        if report["refused"]:  # the attempt has held the locks that the rebuild needs
+            time.sleep(2 * self.took)
         return not report["refused"]
 
     def append(self, name: str, events: list[dict[str, Any]]) -> None:
