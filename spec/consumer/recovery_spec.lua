@@ -193,6 +193,28 @@ dialect.each(function(database)
       end)
     end
 
+    if database.name == "sqlite" then
+      it("makes only the retries suspect that were due at the takeover", function()
+        start(9, [[if ctx.attempt == 1 and event.payload.i <= 4 then error "not yet" end
+          if os.getenv "SPEC_DIES" then os.exit(9) end]], "key = function(event) return event.payload.i end,")
+        app:expect(75, "run", "--until-idle", { env = { MOONTIDE_RETRY_DELAY = "1m" } })
+        -- Each retry makes the next one due, so that some row is always due.
+        app.db:execute [[
+          CREATE TABLE counted (position);
+          UPDATE CONSUMER_UNDELIVERED_MESSAGES SET next_retry_at = NULL WHERE message_position <= 2;
+          CREATE TRIGGER counts AFTER UPDATE ON CONSUMER_UNDELIVERED_MESSAGES WHEN NEW.failure_reason LIKE 'crash:%'
+            BEGIN INSERT INTO counted VALUES (NEW.message_position); END;
+          CREATE TRIGGER time_passes AFTER DELETE ON CONSUMER_UNDELIVERED_MESSAGES BEGIN
+            UPDATE CONSUMER_UNDELIVERED_MESSAGES SET next_retry_at = NULL
+             WHERE message_position = OLD.message_position + 1;
+          END]]
+        app:expect(9, "run", "--until-idle", { env = { SPEC_DIES = "1" } })
+        assert.equal(0, run())
+        assert.equal("1,2", app.db:value "SELECT group_concat(DISTINCT position) FROM counted")
+        applied_all_but(0)
+      end)
+    end
+
     it("is also counted when only its retry kills the host", function()
       start(3, [[if event.payload.i == 7 then
         if ctx.attempt == 1 then error "not now" end

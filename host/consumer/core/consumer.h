@@ -226,6 +226,7 @@ struct consumer_live {
 struct consumer_recovery {
     struct recovery_partition *at; /* by partition */
     size_t retries;                /* due retries that are still suspect */
+    int64_t retries_through;       /* their last position, once it is known */
     bool turn;       /* the current page is for recovering partitions */
     bool one_by_one; /* after a second crash: one message per transaction */
     bool logged;

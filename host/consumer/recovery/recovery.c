@@ -45,6 +45,7 @@ void recovery_begin(struct consumer *c, int partition)
     c->recovery.at[partition] = (struct recovery_partition){RECOVERY_UNKNOWN,
                                                             false};
     c->recovery.retries = most(c);
+    c->recovery.retries_through = RECOVERY_UNKNOWN;
 }
 
 void recovery_settle(struct consumer *c, int64_t mark)

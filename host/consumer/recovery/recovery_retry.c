@@ -26,10 +26,17 @@ size_t recovery_retry_reads(const struct consumer *c, size_t limit)
 }
 
 void recovery_retry_saw_due(struct consumer *c, struct undelivered_row *rows,
-                            size_t count)
+                            size_t count, bool whole)
 {
-    if (count == 0 && !recovery_is_on(c))
-        c->recovery.retries = 0;
+    struct consumer_recovery *r = &c->recovery;
+
+    /* Under load, some row is always due. Later rows cannot have caused the
+     * crash. */
+    if (count > 0 && whole && r->retries_through == RECOVERY_UNKNOWN)
+        r->retries_through = rows[count - 1].message.position;
+    if (count == 0 ? !recovery_is_on(c)
+                   : rows[0].message.position > r->retries_through)
+        r->retries = 0;
     for (size_t i = 0; i < count; i++) {
         recovery_count_mark(c, &rows[i]);
         if (rows[i].counted && !rows[0].counted)

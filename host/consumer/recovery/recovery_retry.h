@@ -15,10 +15,12 @@ bool recovery_retry_is_on(const struct consumer *consumer);
  * while the row of a counted attempt may be among the later ones. */
 size_t recovery_retry_reads(const struct consumer *consumer, size_t limit);
 
-/** Call it with the due rows. Moves the row whose attempt this process has
- * counted to the front, because an earlier row would displace its count. */
+/** Call it with the due rows; `whole` says that no others are due. Moves the
+ * row whose attempt this process has counted to the front, because an earlier
+ * row would displace its count. */
 void recovery_retry_saw_due(struct consumer *consumer,
-                            struct undelivered_row *rows, size_t count);
+                            struct undelivered_row *rows, size_t count,
+                            bool whole);
 
 /** Cuts the rows before the first suspect one. If that is the first row, only
  * the rows of its message remain. Returns true if that message's attempt must

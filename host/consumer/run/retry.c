@@ -395,7 +395,7 @@ static enum status take_rows(struct consumer *c, struct batch *batch,
         status = keyless_align(c, batch->rows, due, &batch->prepares, diag);
     if (status != STATUS_OK || batch->prepares)
         return status;
-    recovery_retry_saw_due(c, batch->rows, due);
+    recovery_retry_saw_due(c, batch->rows, due, batch->whole);
     batch->prepares = recovery_retry_cut(c, batch->rows, &batch->count);
     batch->whole = batch->whole && batch->count == due;
     return batch->prepares ? recovery_count_row(c, &batch->rows[0], diag)
