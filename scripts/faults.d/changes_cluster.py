@@ -11,7 +11,7 @@ from typing import Any
 from campaigns import Host, Process, end_well, kill
 from changes_judge import MEMBERS, TYPES, Version, key_of, type_of
 from changes_kinds import Kind, Wrong
-from databases import DEADLINE, wait_until
+from databases import DEADLINE, lease_duration, wait_until
 from processes import Tracked
 from witnesses import Witnesses
 
@@ -82,9 +82,8 @@ class Folder(Host):
                  workers: int = 1, more: str = "") -> None:
         super().__init__(program, folder, database)
         (folder / "handlers").mkdir(parents=True)
-        # On a busy MySQL, short leases of this many consumers expire by themselves. Each takeover
-        # makes the new owner retry its undelivered messages one at a time.
-        lease, rebalance = ("4s", "500ms") if database.name == "mysql" else ("800ms", "100ms")
+        lease = lease_duration(database.name, "800ms")
+        rebalance = "500ms" if database.name == "mysql" else "100ms"
         (folder / "moontide.conf.lua").write_text(
             SETTINGS.format(workers=workers, more=more, lease=lease, rebalance=rebalance))
         self.said = ""  # the output of the last command

@@ -34,6 +34,12 @@ def wait_until(condition, what):
         fail(f"waited in vain until {what}")
 
 
+def lease_duration(dialect: str, short: str) -> str:
+    """For a campaign with many consumers. On a busy MySQL, one round of them can outlast a short
+    lease, and the hosts would do little but take partitions from each other."""
+    return "4s" if dialect == "mysql" else short
+
+
 # --- SQLite ----------------------------------------------------------------------
 
 

@@ -20,7 +20,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from campaigns import Host, end_well, kill
-from databases import DEADLINE, fail, wait_until
+from databases import DEADLINE, fail, lease_duration, wait_until
 
 OTHERS, HISTORY, CHUNK = 40, 200, 5
 KEYED = ("people", "shops", "mirror", "directory", "census", "origins", "sightings", "picky")
@@ -30,7 +30,8 @@ USED = ("MOONTIDE_INBOX", "MOONTIDE_SAGA_ASSOCIATIONS", "MOONTIDE_OUTBOX_DELAYS"
 SECRET = b"the secret of the forget campaign"
 SETTINGS = """return { workers = 1, batch = 20, stop_timeout = "90s", reload = { watch = false },
   secrets = { hooks = "whsec_""" + base64.b64encode(SECRET).decode() + """" },
-  lease = { duration = "1s", heartbeat = "100ms", rebalance = "100ms" }, outbox = { relay = true },
+  lease = { duration = "LEASE", heartbeat = "100ms", rebalance = "100ms" },
+  outbox = { relay = true },
   poll = { max_interval = "20ms" }, retry = { attempts = 1000, delay = "1ms", max_delay = "5ms" } }
 """
 LETTERS = ("CREATE TABLE IF NOT EXISTS letters"
@@ -284,9 +285,10 @@ class Campaign:
 def run(rule: Rule, program: pathlib.Path, folder: pathlib.Path, database: Any,
         chance: random.Random, rounds: int) -> None:
     hosts = [Host(program, folder / name, database) for name in ("first", "second")]
+    lease = lease_duration(database.name, "1s")
     for host in hosts:
         (host.folder / "handlers").mkdir(parents=True)
-        (host.folder / "moontide.conf.lua").write_text(SETTINGS)
+        (host.folder / "moontide.conf.lua").write_text(SETTINGS.replace("LEASE", lease))
         (host.folder / "letters.sql").write_text(LETTERS)
         shutil.copy(pathlib.Path(__file__).with_suffix(".lua"), host.folder / "handlers")
     campaign = Campaign(hosts, chance)

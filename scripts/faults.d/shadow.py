@@ -13,14 +13,14 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from campaigns import Host, end_well, kill
-from databases import DEADLINE, comes_true, wait_until
+from databases import DEADLINE, comes_true, lease_duration, wait_until
 from processes import Tracked
 from witnesses import Witnesses
 
 KEYS, HISTORY, CHUNK = 2500, 5000, 20
 WITNESSES = Witnesses("Put")
 SETTINGS = """return { workers = 1, batch = 250, stop_timeout = "90s", reload = { watch = false },
-  lease = { duration = "600ms", heartbeat = "100ms", rebalance = "100ms" },
+  lease = { duration = "LEASE", heartbeat = "100ms", rebalance = "100ms" },
   poll = { max_interval = "20ms" }, retry = { attempts = 1000, delay = "1ms", max_delay = "5ms" } }
 """
 # Each version has a column of its own and omits another key.
@@ -104,12 +104,15 @@ class Campaign:
         """Returns the first error. Unlike database.query on a server, it never retries."""
         database = self.host.database
         session = None if database.name == "sqlite" else database.open()
-        while not self.done.wait(0.003):
+        took = 0.0
+        while not self.done.wait(0.003 + took):  # without rests, the scans would occupy a core
+            began = time.monotonic()
             for sql, samples in ((SAMPLE, self.samples), (BOOKS, self.books)):
                 rows = session.rows(sql) if session else database.query(sql)
                 if session and rows is None:
                     return str(session.why())
                 samples.append(rows[0])
+            took = time.monotonic() - began
         if session:
             session.close()
         return ""
@@ -227,9 +230,10 @@ class Campaign:
 def run(rule: Rule, program: pathlib.Path, folder: pathlib.Path, database: Any,
         chance: random.Random, rounds: int) -> None:
     hosts = [Host(program, folder / name, database) for name in ("first", "second")]
+    lease = lease_duration(database.name, "600ms")
     for host in hosts:
         (host.folder / "handlers").mkdir(parents=True)
-        (host.folder / "moontide.conf.lua").write_text(SETTINGS)
+        (host.folder / "moontide.conf.lua").write_text(SETTINGS.replace("LEASE", lease))
         WITNESSES.install(host.folder)
     campaign = Campaign(hosts, chance)
     campaign.disturb(rule, rounds)
