@@ -21,6 +21,7 @@ struct search {
     bool shared;       /* another declaration's script names that table too */
     const char *owner; /* the other projection, or NULL */
     bool own;
+    bool was_used; /* the name was renamed or unsubscribed before */
 };
 
 static bool is_declared(const struct search *s, const char *name)
@@ -230,8 +231,8 @@ static enum status find_lost_checkpoints(struct search *s,
     enum status status = former_read(app->db, app->catalog, d->name, &s->arena,
                                      &successor, diag);
 
-    if (status != STATUS_OK || successor == NULL ||
-        strcmp(successor, d->name) != 0)
+    s->was_used = status == STATUS_OK && successor != NULL;
+    if (!s->was_used || strcmp(successor, d->name) != 0)
         return status;
     *lost = !row->exists;
     if (*lost || registry_verdict(row, &d->fingerprint) == FINGERPRINT_CHANGED)
@@ -345,6 +346,8 @@ enum status old_rows_check(struct application *app, const struct script *script,
         status = refuse_owner(&s, diag);
     else if (status == STATUS_OK && lost && !keyed)
         status = return_sql(&s, &row, diag);
+    else if (status == STATUS_OK && s.was_used && !row.exists)
+        status = subscribe(app, d, &row, false, diag);
     arena_free(&s.arena);
     return status;
 }

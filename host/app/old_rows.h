@@ -13,7 +13,7 @@
  * or if it has a former name. If the rows are the projection's own, from before
  * an `unsubscribe`, the projection starts with a rebuild; without a `reset`,
  * the result is CONFIG. If its renamed_from is still pending, the function sets
- * *renamed and checks nothing.
+ * *renamed and checks nothing. Only this check registers a former name again.
  */
 enum status old_rows_check(struct application *app, const struct script *script,
                            const struct declaration *declaration, bool *renamed,

@@ -30,6 +30,8 @@ local function sql_sums(name, options)
 end
 
 local TABLE, RENAMED = 'table = "totals",', 'renamed_from = { "first", "sums" },'
+local RESET = 'reset = function(ctx) ctx:execute "DELETE FROM totals" end,'
+local CHANGED = RESET .. "key = function(event) return event.key end,"
 
 dialect.each(function(database)
   describe("a renamed projection", function()
@@ -140,6 +142,28 @@ dialect.each(function(database)
       assert.same({ A = 500, B = 700, C = 1 }, rig:totals "balances")
     end)
 
+    for name, remove in pairs {
+      rename = function()
+        rig:script(sql_sums("balances", RENAMED .. CHANGED))
+        rig.app:ok("run", "--until-idle")
+      end,
+      unsubscribe = function() rig.app:ok("unsubscribe", "sums", "--force") end,
+    } do
+      it("is not started again after its " .. name .. " by a host that had left it to others #slow", function()
+        start(sql_sums("sums", RESET .. 'on_change = "side-by-side",'),
+          { ["t.sql"] = "CREATE TABLE IF NOT EXISTS totals (id VARCHAR(9) PRIMARY KEY, total BIGINT)" })
+        rig:script(sql_sums("sums", CHANGED))
+        rig.app:ok("rebuild", "sums")
+        rig.app:ok("run", "--until-idle")
+        put("C", 1)
+        pcall(rig.run, rig)
+        remove()
+        pcall(rig.run, rig)
+        assert.equal(500, rig:value "SELECT total AS value FROM totals WHERE id = 'A'")
+        assert.is_nil(rig:consumer "sums")
+      end)
+    end
+
     it("is checked before the rebuild that on_change adds to the rename" .. slow, function()
       local rebuilt = RENAMED .. 'on_change = "rebuild", revision = 2,'
       local function reset(sql) return rebuilt .. ("reset = function(ctx) ctx:execute %q end,"):format(sql) end
@@ -154,6 +178,13 @@ dialect.each(function(database)
       start("return " .. sums "sums")
       deploy("return " .. sums("balances", rebuilt))
       assert.same({ 1, { A = 500, B = 700 } }, { rig:consumer("balances").epoch, rig:totals "balances" })
+    end)
+
+    it("leaves its former name to a new projection, once renamed_from is gone" .. slow, function()
+      start("return " .. sums "sums")
+      deploy("return " .. sums("balances", RENAMED))
+      deploy(("return { %s, %s }"):format(sums "sums", sums "balances"))
+      assert.same({ { A = 500, B = 700 }, { A = 500, B = 700 } }, { rig:totals "sums", rig:totals "balances" })
     end)
 
     it("keeps a name that the scripts still declare" .. slow, function()

@@ -3,6 +3,7 @@
 #include "consumer/core/declared.h"
 #include "consumer/run/checkpoint_cache.h"
 #include "consumer/store/deadline.h"
+#include "consumer/store/former.h"
 #include "consumer/store/owner.h"
 #include "sql_statements.h"
 #include "topic/compaction.h"
@@ -65,6 +66,39 @@ static enum status find_saga_history(struct consumer *c, int64_t *end,
                            diag);
 }
 
+/* A projection can be renamed or unsubscribed after the host has checked its
+ * tables. Registering it again would apply their events twice. */
+static enum status subscribe(struct consumer *c, struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    const char *successor = NULL;
+    struct arena arena = ARENA_EMPTY;
+    struct consumer_row before;
+    enum status status = registry_read(env->db, env->catalog, &c->name, &before,
+                                       diag);
+
+    if (status == STATUS_OK)
+        status = registry_subscribe(env->db, env->catalog, &c->name, c->source,
+                                    env->partitions, env->ids,
+                                    clock_now(env->clock), &c->row, diag);
+    if (status == STATUS_OK &&
+        strcmp(c->name.type, CONSUMER_TYPE_PROJECTION) == 0 &&
+        !(before.exists && strcmp(before.id, c->row.id) == 0))
+        status = former_read(env->db, env->catalog, c->name.name, &arena,
+                             &successor, diag);
+    if (status == STATUS_OK && successor != NULL) {
+        c->row = before;
+        status = diag_set(
+            diag, STATUS_REFUSED,
+            "projection '%s' was %s after this host loaded its scripts: update "
+            "them if needed, then run `moontide reload` or restart this host",
+            c->name.name,
+            strcmp(successor, c->name.name) == 0 ? "unsubscribed" : "renamed");
+    }
+    arena_free(&arena);
+    return status;
+}
+
 static enum status start_once(struct consumer *c, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
@@ -82,9 +116,7 @@ static enum status start_once(struct consumer *c, struct diag *diag)
 
     if (status != STATUS_OK)
         return status;
-    status = registry_subscribe(env->db, env->catalog, &c->name, c->source,
-                                env->partitions, env->ids,
-                                clock_now(env->clock), &c->row, diag);
+    status = subscribe(c, diag);
     if (status == STATUS_OK && c->options.starts_now)
         status = begin_at(c, end, diag);
     if (status == STATUS_OK && c->row.state == CONSUMER_HALTED &&

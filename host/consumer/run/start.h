@@ -10,7 +10,8 @@
 
 /** Creates missing rows, retries a halt with APPLY_ERROR, checks the
  * declaration and loads the checkpoints. Uses one transaction, which is retried
- * briefly after a conflict. */
+ * briefly after a conflict. REFUSED if the row of a former projection is
+ * missing (consumer/store/former.h). */
 enum status start_consumer(struct consumer *consumer,
                            struct diag *diag) MUST_CHECK;
 
