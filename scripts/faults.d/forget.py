@@ -23,6 +23,7 @@ from campaigns import Host, end_well, kill
 from databases import DEADLINE, fail, lease_duration, wait_until
 
 OTHERS, HISTORY, CHUNK = 40, 200, 5
+PER_ROUND = 120  # the most events of others; more would make each rebuild slower than the last
 KEYED = ("people", "shops", "mirror", "directory", "census", "origins", "sightings", "picky")
 REBUILT = ("people", "letters")
 USED = ("MOONTIDE_INBOX", "MOONTIDE_SAGA_ASSOCIATIONS", "MOONTIDE_OUTBOX_DELAYS",
@@ -66,6 +67,7 @@ class Campaign:
     def __init__(self, hosts: list[Host], chance: random.Random) -> None:
         self.hosts, self.host, self.chance = hosts, hosts[0], chance
         self.others: list[dict[str, Any]] = []
+        self.allowed = 0  # the writer pauses at this many of them
         self.done = threading.Event()
         self.kills: collections.Counter[str] = collections.Counter()
         self.reports: dict[str, Any] = {}
@@ -142,7 +144,8 @@ class Campaign:
 
     def write(self) -> None:
         while not self.done.wait(0.1):
-            self.append_others(CHUNK)
+            if len(self.others) < self.allowed:
+                self.append_others(CHUNK)
 
     def call(self, *words: str, codes: tuple[int, ...] = (0,)) -> str:
         result = subprocess.run(self.host.command(*words), capture_output=True, text=True,
@@ -159,6 +162,7 @@ class Campaign:
     def forget(self, number: int) -> None:
         """The hosts are still applying the subject's last events when the erasure starts."""
         subject = f"subject{number}"
+        self.allowed = len(self.others) + PER_ROUND
         events = [event(10**6 + 100 * number + n, subject, marker(subject), number % 2 == n == 1)
                   for n in range(40)]
         self.append(subject, events[:10])
