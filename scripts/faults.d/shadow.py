@@ -18,6 +18,7 @@ from processes import Tracked
 from witnesses import Witnesses
 
 KEYS, HISTORY, CHUNK = 2500, 5000, 20
+PER_ROUND = 1000  # events at full speed; on a slow machine, the rebuilds would grow without limit
 WITNESSES = Witnesses("Put")
 SETTINGS = """return { workers = 1, batch = 250, stop_timeout = "90s", reload = { watch = false },
   lease = { duration = "LEASE", heartbeat = "100ms", rebalance = "100ms" },
@@ -65,7 +66,7 @@ Rule = Callable[[str, bool, str], None]
 class Campaign:
     def __init__(self, hosts: list[Host], chance: random.Random) -> None:
         self.hosts, self.host, self.chance = hosts, hosts[0], chance
-        self.sent = 0
+        self.sent = self.slows_at = 0
         self.done = threading.Event()
         self.samples: list[tuple[int, ...]] = []
         self.books: list[tuple[int, ...]] = []
@@ -97,7 +98,7 @@ class Campaign:
         self.sent += count
 
     def write(self) -> None:
-        while not self.done.wait(0.02):
+        while not self.done.wait(0.02 if self.sent < self.slows_at else 0.5):
             self.append(CHUNK)
 
     def read(self) -> str:
@@ -148,6 +149,7 @@ class Campaign:
 
     def change(self, number: int) -> None:
         """In odd rounds, the second host keeps the old scripts until after the switch."""
+        self.slows_at = self.sent + PER_ROUND
         rollback = number % 3 == 0
         self.versions.append(self.versions[-2] if rollback else number % 100)
         self.deploy(0)
