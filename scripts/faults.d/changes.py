@@ -84,10 +84,12 @@ class Campaign:
         history.verified = through
 
     def check_idle(self) -> None:
-        for sql in ("SELECT * FROM MOONTIDE_REBUILDS WHERE phase <> 'KEPT'",
+        """The fault of a replay has its positions, so that the caller sees its progress."""
+        for sql in ("SELECT consumer_id, sum(position) FROM CONSUMER_CHECKPOINTS"
+                    " WHERE replay_through > 0 GROUP BY consumer_id",
+                    "SELECT * FROM MOONTIDE_REBUILDS WHERE phase <> 'KEPT'",
                     "SELECT consumer_name, state, halt_reason FROM CONSUMERS"
-                    " WHERE state <> 'RUNNING' AND consumer_name NOT LIKE '%@shadow'",
-                    "SELECT consumer_id FROM CONSUMER_CHECKPOINTS WHERE replay_through > 0"):
+                    " WHERE state <> 'RUNNING' AND consumer_name NOT LIKE '%@shadow'"):
             if rows := self.store.query(sql):
                 raise Wrong(f"{sql}: {rows[0]}")
 
@@ -479,6 +481,7 @@ class Campaign:
         for kind, version in self.release.items():
             for sql in kind.user_objects(version):
                 self.store.query(sql)
+        self.writer.hurry()
         self.writer.start()
         self.judge()
 
@@ -496,6 +499,7 @@ class Campaign:
             while done.total() < steps:
                 step = next(deck)
                 self.note(f"step {done.total() + 1}: {step}")
+                self.writer.hurry()
                 if getattr(self, step)():
                     self.judge()
                     done[step] += 1

@@ -25,6 +25,9 @@ SETTINGS = """return {{ workers = {workers}, partitions = 4, batch = 200, stop_t
   retry = {{ attempts = 1000, delay = "1ms", max_delay = "5ms" }} }}
 """
 CHUNK, PAUSE = 5, 0.1  # events of one append, and seconds between appends
+# After this many events of a step, the pause is longer. Otherwise a slow machine would get a longer
+# history, and so ever slower rebuilds.
+PER_STEP, LONG_PAUSE = 40, 1.0
 COLUMNS = {
     "sqlite": "SELECT m.name, c.name, c.type FROM sqlite_master AS m,"
               " pragma_table_info(m.name) AS c WHERE m.type = 'table'",
@@ -145,7 +148,11 @@ class Writer(threading.Thread):
         super().__init__(daemon=True)
         self.host = host
         self.begun = self.stored = 0  # no event above `begun` exists; all up to `stored` do
+        self.slows_at = 0
         self.end = threading.Event()
+
+    def hurry(self) -> None:
+        self.slows_at = self.stored + PER_STEP
 
     def append(self, count: int) -> None:
         self.begun += count
@@ -159,5 +166,5 @@ class Writer(threading.Thread):
         self.stored = self.begun
 
     def run(self) -> None:
-        while not self.end.wait(PAUSE):
+        while not self.end.wait(PAUSE if self.stored < self.slows_at else LONG_PAUSE):
             self.append(CHUNK)
