@@ -404,7 +404,7 @@ describe("read-model.Retracted in the testing kit", function()
 
   it("is refused for a saga that could miss a state that it would undo", function()
     local function nothing() end
-    local function desk(options, changed)
+    local function declare(options, changed)
       options.source, options.id = "read-model:tickets", moontide.by "agent"
       options.starts = options.starts or { changed or "read-model.Retracted" }
       options.on = { ["read-model.Retracted"] = nothing, [changed or "read-model.Deleted"] = nothing }
@@ -416,9 +416,9 @@ describe("read-model.Retracted in the testing kit", function()
       ['use unknown = "ignore"'] = { unknown = "dead_letter" },
       ['add "read-model.Changed" to starts'] = { starts = { "read-model.Retracted" } },
     } do
-      assert.error_matches(function() desk(options, "read-model.Changed") end, fix, 1, true)
+      assert.error_matches(function() declare(options, "read-model.Changed") end, fix, 1, true)
     end
-    assert.is_true(desk { start = "now", on_error = "skip" }.starts_now)
+    assert.is_true(declare { start = "now", on_error = "skip" }.starts_now)
   end)
 
   it("is refused for a route", function()
