@@ -1,6 +1,7 @@
 #include "kit/test_host.h"
 
 #include "app/emit.h"
+#include "app/old_rows.h"
 #include "base/memory.h"
 #include "kit/test_http.h"
 #include "kit/test_mock.h"
@@ -109,6 +110,22 @@ enum status test_host_emit(struct test_host *host, struct append_event *events,
     return write_events(host, true, events, count, results, diag);
 }
 
+/* Like a real start, this lets an unsubscribed projection return. */
+static enum status start(struct test_host *host, struct diag *diag)
+{
+    struct application *app = &host->app;
+    size_t count;
+    const struct declaration *list = script_declarations(app->script, &count);
+    bool renamed;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        if (declaration_is_projection(&list[i]))
+            status = old_rows_check(app, app->script, &list[i], &renamed, diag);
+    return status == STATUS_OK ? host_open(app, NULL, &host->host, diag)
+                               : status;
+}
+
 enum status test_host_run(struct test_host *host,
                           struct host_progress *progress, struct diag *diag)
 {
@@ -116,7 +133,7 @@ enum status test_host_run(struct test_host *host,
     enum status status = test_source_prepare(&host->app, &host->sources, diag);
 
     if (status == STATUS_OK && host->host == NULL)
-        status = host_open(&host->app, NULL, &host->host, diag);
+        status = start(host, diag);
     if (status != STATUS_OK)
         return status;
     host_retry_stalled(host->host);
@@ -130,7 +147,7 @@ enum status test_host_redeliver(struct test_host *host, struct diag *diag)
     enum status status;
 
     if (host->host == NULL) {
-        status = host_open(&host->app, NULL, &host->host, diag);
+        status = start(host, diag);
         if (status != STATUS_OK)
             return status;
     }
@@ -150,7 +167,7 @@ enum status test_host_restart(struct test_host *host, struct diag *diag)
         status = host_close(host->host, diag);
     host->host = NULL;
     if (status == STATUS_OK)
-        status = host_open(&host->app, NULL, &host->host, diag);
+        status = start(host, diag);
     return status;
 }
 
@@ -160,7 +177,7 @@ enum status test_host_reload(struct test_host *host, bool accept,
     enum status status = STATUS_OK;
 
     if (host->host == NULL)
-        status = host_open(&host->app, NULL, &host->host, diag);
+        status = start(host, diag);
     return status == STATUS_OK ? host_reload(host->host, accept, report, diag)
                                : status;
 }
