@@ -17,13 +17,15 @@ static bool is_sql(const struct declaration *d)
     return d->kind == DECLARATION_SQL_PROJECTION;
 }
 
-static enum status refuse(const struct side_by_side_check *r,
+static enum status refuse(const struct side_by_side_check *check,
                           const char *reason, struct diag *diag)
 {
-    return diag_set(
-        diag, STATUS_REFUSED, "%s '%s' cannot be %s: %s",
-        declaration_kind_word(r->declaration->kind), r->declaration->name,
-        r->order->rollback ? "rolled back" : "rebuilt side by side", reason);
+    return diag_set(diag, STATUS_REFUSED, "%s '%s' cannot be %s: %s",
+                    declaration_kind_word(check->declaration->kind),
+                    check->declaration->name,
+                    check->order->rollback ? "rolled back"
+                                           : "rebuilt side by side",
+                    reason);
 }
 
 bool side_by_side_check_kind(const struct shadow *s,
@@ -33,10 +35,10 @@ bool side_by_side_check_kind(const struct shadow *s,
 }
 
 /* An erasure does not reach kept tables, so a rollback would undo it. */
-static enum status check_erasures(const struct side_by_side_check *r,
+static enum status check_erasures(const struct side_by_side_check *check,
                                   struct diag *diag)
 {
-    const struct shadow *s = r->shadow;
+    const struct shadow *s = check->shadow;
     const struct rights_wanted wanted = {s->names->table[TABLE_ERASURES],
                                          RIGHT_SELECT};
     struct buffer line = BUFFER_EMPTY;
@@ -63,7 +65,7 @@ static enum status check_erasures(const struct side_by_side_check *r,
     buffer_free(&line);
     if (status != STATUS_OK || count == 0)
         return status;
-    return refuse(r,
+    return refuse(check,
                   "a subject was forgotten after the switch, and the previous "
                   "table may still hold its data; use --side-by-side to replay "
                   "the history, or add --force and run `moontide forget "
@@ -71,37 +73,37 @@ static enum status check_erasures(const struct side_by_side_check *r,
                   diag);
 }
 
-enum status side_by_side_check_request(const struct side_by_side_check *r,
+enum status side_by_side_check_request(const struct side_by_side_check *check,
                                        struct diag *diag)
 {
-    const struct declaration *d = r->declaration;
+    const struct declaration *d = check->declaration;
     bool unfit;
     enum status status;
 
     if (is_sql(d) && (d->tables_file == NULL || !d->resettable))
-        return refuse(r, "it needs a `tables` file and a `reset` function",
+        return refuse(check, "it needs a `tables` file and a `reset` function",
                       diag);
-    if (!r->app->settings->schema_create)
+    if (!check->app->settings->schema_create)
         return refuse(
-            r, "that creates and renames tables, and schema.create is off",
+            check, "that creates and renames tables, and schema.create is off",
             diag);
     /* Called only to refuse a table that is not a query table. */
-    status = declared_table_unfit(r->app, d, &unfit, diag);
+    status = declared_table_unfit(check->app, d, &unfit, diag);
     if (status == STATUS_OK)
-        status = optional_tables_require(r->app, TABLE_BIT(TABLE_REBUILDS),
+        status = optional_tables_require(check->app, TABLE_BIT(TABLE_REBUILDS),
                                          diag);
-    if (status == STATUS_OK && r->order->rollback && !r->order->force &&
-        r->shadow->phase == SHADOW_KEPT)
-        status = check_erasures(r, diag);
+    if (status == STATUS_OK && check->order->rollback && !check->order->force &&
+        check->shadow->phase == SHADOW_KEPT)
+        status = check_erasures(check, diag);
     return status;
 }
 
 /* Checks that the source has its full history. A partial replay would give a
  * partly filled table. */
-static enum status check_source(const struct side_by_side_check *r,
+static enum status check_source(const struct side_by_side_check *check,
                                 const char *source, struct diag *diag)
 {
-    struct shadow *s = r->shadow;
+    struct shadow *s = check->shadow;
     const char *read = read_model_topic_projection(source);
     struct read_model_switch topic = {.on = true, .filled = true};
     struct high_water_mark mark;
@@ -111,15 +113,15 @@ static enum status check_source(const struct side_by_side_check *r,
         status = read_model_switch_read(s->db, s->catalog, read, &s->arena,
                                         &topic, diag);
     if (status == STATUS_OK && !(topic.on && topic.filled))
-        return refuse(r,
+        return refuse(check,
                       "the read model topic that it reads is not filled; first "
                       "run its source with topic = true",
                       diag);
     if (status == STATUS_OK)
-        status = topic_mark_read(&r->app->topics, s->db, s->catalog, source,
+        status = topic_mark_read(&check->app->topics, s->db, s->catalog, source,
                                  &mark, diag);
     if (status == STATUS_OK && mark.start > 0)
-        return refuse(r,
+        return refuse(check,
                       "messages were deleted from its topic, so the new table "
                       "would be incomplete",
                       diag);
@@ -128,63 +130,64 @@ static enum status check_source(const struct side_by_side_check *r,
 
 /* Sets *exists if there is a live table to replace, and *kept if a rollback
  * would find all its tables. */
-static enum status find_tables(const struct side_by_side_check *r, bool *exists,
-                               bool *kept, struct diag *diag)
+static enum status find_tables(const struct side_by_side_check *check,
+                               bool *exists, bool *kept, struct diag *diag)
 {
-    const struct declaration *d = r->declaration;
-    const struct shadow *s = r->shadow;
+    const struct declaration *d = check->declaration;
+    const struct shadow *s = check->shadow;
     size_t count = 0, missing = 0;
     enum status status;
 
     *kept = s->phase == SHADOW_KEPT && side_by_side_check_kind(s, d);
     if (!is_sql(d))
         return table_swap_has(s->db, s->catalog, d->table, exists, diag);
-    status = shadow_tables_count(r->app, d, TABLE_SWAP_LIVE_SET, &count,
+    status = shadow_tables_count(check->app, d, TABLE_SWAP_LIVE_SET, &count,
                                  &missing, diag);
     *exists = missing < count;
     if (status == STATUS_OK && *kept)
-        status = shadow_tables_count(r->app, d, s->table, &count, &missing,
+        status = shadow_tables_count(check->app, d, s->table, &count, &missing,
                                      diag);
     *kept &= missing == 0;
     return status;
 }
 
-enum status side_by_side_check_start(const struct side_by_side_check *r,
+enum status side_by_side_check_start(const struct side_by_side_check *check,
                                      struct diag *diag)
 {
-    const struct declaration *d = r->declaration;
-    const struct shadow *s = r->shadow;
+    const struct declaration *d = check->declaration;
+    const struct shadow *s = check->shadow;
     bool exists, kept;
-    enum status status = find_tables(r, &exists, &kept, diag);
+    enum status status = find_tables(check, &exists, &kept, diag);
 
     if (status != STATUS_OK)
         return status;
     if (!s->live.exists)
-        return refuse(r, "no host has run it yet", diag);
+        return refuse(check, "no host has run it yet", diag);
     if (!exists)
         return refuse(
-            r, "its table is missing or was renamed; rebuild it in place",
+            check, "its table is missing or was renamed; rebuild it in place",
             diag);
     if ((s->row.exists && s->phase == SHADOW_NONE) ||
         text_utf8_length(text_of(s->name)) > CONSUMER_NAME_MAX)
-        return refuse(
-            r, "its name followed by " SHADOW_SUFFIX " is in use or too long",
-            diag);
-    if (!r->order->rollback) {
+        return refuse(check,
+                      "its name followed by " SHADOW_SUFFIX
+                      " is in use or too long",
+                      diag);
+    if (!check->order->rollback) {
         for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
-            status = check_source(r, d->sources[i], diag);
-        if (status == STATUS_OK && !r->order->force && !is_sql(d))
-            status = declared_table_check_columns(r->app, d, diag);
+            status = check_source(check, d->sources[i], diag);
+        if (status == STATUS_OK && !check->order->force && !is_sql(d))
+            status = declared_table_check_columns(check->app, d, diag);
         return status;
     }
     if (!kept || !s->row.exists || s->replay_through > 0)
-        return refuse(r,
+        return refuse(check,
                       "no complete previous table is kept; use --cancel to "
                       "stop a rebuild, or --side-by-side to replay the history",
                       diag);
     if (registry_verdict(&s->row, &d->fingerprint) == FINGERPRINT_CHANGED ||
         (registry_verdict(&s->live, &d->fingerprint) == FINGERPRINT_EQUAL &&
          !shadow_matches(s, &d->fingerprint)))
-        return refuse(r, "restore its previous scripts first", diag);
+        return refuse(check, "restore its previous scripts first", diag);
     return STATUS_OK;
 }
