@@ -346,7 +346,7 @@ enum status old_rows_check(struct application *app, const struct script *script,
         status = refuse_owner(&s, diag);
     else if (status == STATUS_OK && lost && !keyed)
         status = return_sql(&s, &row, diag);
-    else if (status == STATUS_OK && s.was_used && !row.exists)
+    else if (status == STATUS_OK && s.was_used && (lost || !row.exists))
         status = subscribe(app, d, &row, false, diag);
     arena_free(&s.arena);
     return status;

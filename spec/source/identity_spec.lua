@@ -206,5 +206,27 @@ dialect.each(function(database)
       app:ok("unsubscribe", "mail", "--source", "table:shop")
       assert.matches("sent 1", run_as "store")
     end)
+
+    it("is not read from its start again after an unsubscribe while it was unreadable", function()
+      app:write("t.sql", "CREATE TABLE IF NOT EXISTS applied (n BIGINT)")
+      app:declare(app.fields .. app.rule, [[moontide.sql_projection "copies" {
+        source = { "event-store", "table:shop" }, tables = "t.sql",
+        reset = function(ctx) ctx:execute "DELETE FROM applied" end,
+        on = { Added = function(event, ctx) ctx:execute("INSERT INTO applied VALUES (?)", event.payload.n) end } }]])
+      app:drain()
+      app.shop:execute "ALTER TABLE events RENAME TO hidden"
+      local host = app:start "run"
+      process.wait_until(function() return host:err():match "table:shop" end, 30, "the source's error")
+      app:ok("unsubscribe", "copies", "--source", "table:shop", "--force")
+      app.shop:execute "ALTER TABLE hidden RENAME TO events"
+      process.wait_until(function()
+        return host:err():match "was unsubscribed after this host loaded" or app:count "applied" > 3
+      end, 30, function() return host:err() end)
+      assert.equal(3, app:count "applied")
+      host:stop()
+      app:add { { "A", 4 } }
+      app:drain()
+      assert.equal(4, app:count "applied")
+    end)
   end)
 end)

@@ -42,51 +42,78 @@ static enum status begin_at(struct consumer *c, int64_t end, struct diag *diag)
                       params, 3, NULL, diag);
 }
 
+/* Reads the consumer's row. Sets *known if it has checkpoints of its source. */
+static enum status find_checkpoints(struct consumer *c,
+                                    struct consumer_row *row, bool *known,
+                                    struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    struct checkpoint_lock lock;
+    enum status status = registry_read(env->db, env->catalog, &c->name, row,
+                                       diag);
+
+    *known = false;
+    if (status != STATUS_OK || !row->exists)
+        return status;
+    status = checkpoint_read(env->db, env->catalog, row->id, c->source,
+                             &c->checkpoints.stored, &lock, diag);
+    *known = status == STATUS_OK;
+    return status == STATUS_REFUSED ? STATUS_OK : status;
+}
+
 /* Sets *end to the topic's last position if a saga is new to the topic. */
 static enum status find_saga_history(struct consumer *c, int64_t *end,
                                      struct diag *diag)
 {
     const struct consumer_env *env = c->env;
-    struct checkpoint_lock lock;
     struct consumer_row row;
+    bool known;
     enum status status;
 
     if (strcmp(c->name.type, CONSUMER_TYPE_SAGA) != 0)
         return STATUS_OK;
-    status = registry_read(env->db, env->catalog, &c->name, &row, diag);
-    if (status != STATUS_OK)
+    status = find_checkpoints(c, &row, &known, diag);
+    if (status != STATUS_OK || known)
         return status;
-    if (row.exists) {
-        status = checkpoint_read(env->db, env->catalog, row.id, c->source,
-                                 &c->checkpoints.stored, &lock, diag);
-        if (status != STATUS_REFUSED) /* REFUSED: no checkpoints */
-            return status;
-    }
     return topic_mark_poll(&env->topics, env->db, env->catalog, c->source, end,
                            diag);
 }
 
+/* Whether the source is new to the projection because its declaration has
+ * changed. declared_check handles that. */
+static bool gains_source(const struct consumer *c)
+{
+    return c->declaration.takes_over ||
+           (c->declaration.fingerprint != NULL &&
+            registry_verdict(&c->row, c->declaration.fingerprint) ==
+                FINGERPRINT_CHANGED);
+}
+
 /* A projection can be renamed or unsubscribed after the host has checked its
- * tables. Registering it again would apply their events twice. */
+ * tables. Subscribing it again would apply their events twice. */
 static enum status subscribe(struct consumer *c, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     const char *successor = NULL;
     struct arena arena = ARENA_EMPTY;
     struct consumer_row before;
-    enum status status = registry_read(env->db, env->catalog, &c->name, &before,
-                                       diag);
+    bool known, registered;
+    enum status status = find_checkpoints(c, &before, &known, diag);
 
     if (status == STATUS_OK)
         status = registry_subscribe(env->db, env->catalog, &c->name, c->source,
                                     env->partitions, env->ids,
                                     clock_now(env->clock), &c->row, diag);
-    if (status == STATUS_OK &&
-        strcmp(c->name.type, CONSUMER_TYPE_PROJECTION) == 0 &&
-        !(before.exists && strcmp(before.id, c->row.id) == 0))
-        status = former_read(env->db, env->catalog, c->name.name, &arena,
-                             &successor, diag);
-    if (status == STATUS_OK && successor != NULL) {
+    if (status != STATUS_OK ||
+        strcmp(c->name.type, CONSUMER_TYPE_PROJECTION) != 0)
+        return status;
+    registered = before.exists && strcmp(before.id, c->row.id) == 0;
+    if (registered && (known || gains_source(c)))
+        return STATUS_OK;
+    status = former_read(env->db, env->catalog, c->name.name, &arena,
+                         &successor, diag);
+    if (status == STATUS_OK && successor != NULL &&
+        (!registered || strcmp(successor, c->name.name) == 0)) {
         c->row = before;
         status = diag_set(
             diag, STATUS_REFUSED,

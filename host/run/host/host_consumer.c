@@ -367,7 +367,8 @@ enum status host_step_consumer(struct host *host, struct host_consumer *hosted,
         status = run_consumer(host, hosted, &applied, &hosted->error);
     *worked |= applied;
     if (status == STATUS_OK && applied) {
-        hosted->stall_logged = hosted->failed_in_rebuild = false;
+        hosted->stall_logged = STATUS_OK;
+        hosted->failed_in_rebuild = false;
         backoff_reset(&hosted->stall_backoff);
     }
     return status;

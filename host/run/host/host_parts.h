@@ -52,7 +52,7 @@ struct host_consumer {
     struct diag error;          /* error of the last step */
     /* stalled by `error`, which a quick retry cannot fix */
     bool stalled;
-    bool stall_logged;
+    enum status stall_logged; /* the kind of error that was logged, or OK */
     struct deployment_absence
         absence; /* tracks the absence of hosts that run the owning version */
     /* failed during a rebuild, with no progress since */
@@ -117,8 +117,8 @@ struct host {
     struct host_progress before; /* counters of freed consumers */
 };
 
-/** Stalls one consumer after a lasting error. Logs it once, and lets other
- * instances take its partitions until it is retried. */
+/** Stalls one consumer after a lasting error. Logs each new kind of error, and
+ * lets other instances take its partitions until it is retried. */
 void host_stall(struct host *host, struct host_consumer *hosted);
 /** Handles the status of a consumer's step; hosted->error has the details. A
  * transient error is returned with the consumer's name. Any other error stalls

@@ -27,13 +27,13 @@ void host_stall(struct host *host, struct host_consumer *hosted)
     hosted->stalled_until = clock_monotonic() +
                             backoff_next(&hosted->stall_backoff);
     stay_away(host, hosted, true);
-    if (!hosted->stall_logged)
+    if (hosted->stall_logged != hosted->error.status)
         log_write(&host->app->log,
                   consumer->declaration.superseded ? LOG_WARN : LOG_ERROR,
                   &(struct log_about){.consumer = consumer->name.name,
                                       .topic = consumer->source},
                   "is stalled: %s", hosted->error.message);
-    hosted->stall_logged = true;
+    hosted->stall_logged = hosted->error.status;
 }
 
 enum status host_handle_error(struct host *host, struct host_consumer *hosted,
