@@ -345,6 +345,13 @@ dialect.each(function(database)
       assert.equal("1 1", column "n")
     end)
 
+    it("needs them also when a test host restarts" .. slow, function()
+      rig:script((handlers():gsub("reset = [^\n]*", "")))
+      rig:reopen()
+      rig.host:unsubscribe("models", { force = true })
+      assert.error_matches(function() rig.host:restart() end, "table models still holds rows")
+    end)
+
     it("is refused if a type or the primary key differs" .. slow, function()
       rig.app:write("t.sql", tables "id VARCHAR(9) PRIMARY KEY, n DOUBLE PRECISION")
       assert.matches("column n of table models is %w+.* instead of DOUBLE PRECISION", refused(handlers()))
