@@ -140,12 +140,13 @@ static bool mentions(struct text text, const char *placeholder)
 static bool name_is_used(const struct sql_dialect *dialect,
                          const char *placeholder)
 {
-    for (size_t i = 0; dialect->statements[i].name != NULL; i++) {
-        if (mentions(dialect->statements[i].text, placeholder))
-            return true;
-    }
+    /* The scripts are few, and name every table. */
     for (size_t i = 0; i < dialect->nscripts; i++) {
         if (mentions(dialect->scripts[i].text, placeholder))
+            return true;
+    }
+    for (size_t i = 0; dialect->statements[i].name != NULL; i++) {
+        if (mentions(dialect->statements[i].text, placeholder))
             return true;
     }
     return false;

@@ -222,15 +222,21 @@ enum status fill_query(struct db *db, const struct names *names,
     return status;
 }
 
+bool fill_creates(struct text raw, enum table_id id)
+{
+    char part[TABLE_NAME_MAX + 32];
+
+    snprintf(part, sizeof(part), "IF NOT EXISTS ${%s}", names_placeholder(id));
+    return contains(raw, part);
+}
+
 const char *fill_script_of(const char *dialect, enum table_id id)
 {
     size_t count = 0;
     const struct catalog_script *scripts = catalog_scripts(dialect, &count);
-    char part[TABLE_NAME_MAX + 32];
 
-    snprintf(part, sizeof(part), "IF NOT EXISTS ${%s}", names_placeholder(id));
     for (size_t i = 0; i < count; i++)
-        if (contains(scripts[i].text, part))
+        if (fill_creates(scripts[i].text, id))
             return scripts[i].name;
     return NULL;
 }

@@ -283,16 +283,13 @@ static enum status apply_one(void *arg, struct text filled, const char *table,
 /* Whether to apply the script. The core scripts are applied together. They are
  * skipped if only an optional table is missing, because even with IF NOT EXISTS
  * they lock tables that running hosts use. */
-static bool is_needed(const char *dialect, const char *script, uint64_t tables)
+static bool is_needed(struct text script, uint64_t tables)
 {
     uint64_t creates = 0;
 
-    for (int id = TABLE_FIRST_OPTIONAL; id < TABLE_COUNT; id++) {
-        const char *own = fill_script_of(dialect, (enum table_id)id);
-
-        if (own != NULL && strcmp(own, script) == 0)
+    for (int id = TABLE_FIRST_OPTIONAL; id < TABLE_COUNT; id++)
+        if (fill_creates(script, (enum table_id)id))
             creates |= TABLE_BIT(id);
-    }
     return (tables & (creates != 0 ? creates : TABLES_CORE)) != 0;
 }
 
@@ -306,7 +303,7 @@ static enum status apply_scripts(struct db *db, const struct names *names,
     for (size_t i = 0; i < count; i++) {
         enum status status;
 
-        if (!is_needed(db_dialect(db), scripts[i].name, tables))
+        if (!is_needed(scripts[i].text, tables))
             continue;
         status = fill_each(scripts[i].text, names, apply_one, db, diag);
         if (status != STATUS_OK)
@@ -514,10 +511,11 @@ enum status schema_verify(struct db *db, const struct schema_options *options,
 enum status schema_has_table(struct db *db, const struct names *names,
                              enum table_id id, bool *exists, struct diag *diag)
 {
-    struct columns columns = COLUMNS_EMPTY;
-    enum status status = columns_read(db, &columns, diag);
+    const struct db_sql sql = db_sql_make(
+        catalog_raw(db_dialect(db), SQL_SCHEMA_TABLE), DB_HOST);
+    const struct db_value table = db_string(names->table[id]);
+    int64_t one;
 
-    *exists = columns_has(&columns, names->table[id], NULL);
-    columns_free(&columns);
-    return status;
+    *exists = false;
+    return db_query_int64(db, &sql, &table, 1, &one, exists, diag);
 }
