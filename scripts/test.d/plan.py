@@ -15,7 +15,7 @@ from outcome import Outcome, count_cmocka, count_summary, count_tap
 DIALECTS = ("sqlite", "postgres", "mysql")
 FAULT_CASES = ("flow", "delivery", "hosts", "sagas", "compaction", "outage", "messaging", "jobs",
                "shadow", "changes", "decisions", "forget")
-QUICK_FAULTS = ("hosts postgres", "messaging postgres", "jobs sqlite", "changes sqlite")
+QUICK_FAULTS = ("hosts postgres", "jobs sqlite", "changes sqlite")
 MYSQL_SPECS = ("spec/storage/mysql_spec.lua", "spec/storage/guard_spec.lua")
 FUZZ_SECONDS = 10  # per target
 WITHOUT_CONDA = not shutil.which("micromamba") and not os.environ.get("CI")
@@ -200,6 +200,8 @@ def all_jobs(slow: bool) -> Iterator[Job]:
                   quick=path.name not in ("delays.test.js", "lists.test.js", "unhealthy.test.js"))
         yield Job("console-postgres", path.name, partial(console, path.name, "postgres"),
                   quick=False)
+    yield Job("bank-dialects", "", steps.bank_dialects)
+    yield Job("orders-dialects", "", steps.orders_dialects)
     yield Job("tour", "", steps.tour)
     yield Job("demo", "", steps.demo)
     yield Job("demo", "orders", partial(script, "scripts/demo orders 80"))
@@ -211,8 +213,6 @@ def all_jobs(slow: bool) -> Iterator[Job]:
     yield from spec_jobs(slow)
     for path in sorted(ROOT.glob("spec/fuzz/*_fuzz.c")):
         yield Job("fuzz", path.stem, partial(fuzz, path.stem), "fuzz", quick=False)
-    yield Job("bank-dialects", "", steps.bank_dialects)
-    yield Job("orders-dialects", "", steps.orders_dialects)
     for path in sorted(ROOT.glob("examples/*/spec")):
         name = path.parent.name
         for preset in ("release", "asan"):
