@@ -105,7 +105,7 @@ dialect.servers(function(database)
     wait(host)
     thaw()
     applied(2)
-    assert.equal(0, app:count "CONSUMER_UNDELIVERED_MESSAGES")
+    assert.equal(0, app:count "CONSUMER_UNDELIVERED_MESSAGES", host:err())
   end
 
   it("uses no attempt when the server hangs during a handler's statement #slow", function()

@@ -16,6 +16,10 @@
  * waiting for a lock or for its cancellation. */
 #define WAIT_GRACE_US (8 * CLOCK_SECOND)
 
+/* Time allowed after a wait was last seen. A waiting process also runs briefly,
+ * to probe the server and to handle the answer. */
+#define WAKE_GRACE_US CLOCK_SECOND
+
 /* A longer gap between two checks means that the supervisor itself stalled. */
 #define BLINK_US CLOCK_SECOND
 
@@ -84,9 +88,12 @@ static enum worker_life judge_call(struct worker_watch *watch, pid_t pid,
         watch->stopped += gap;
     if (stopped) /* it may hold the database's only write lock */
         return watch->stopped > limits->hung ? LIFE_HUNG : LIFE_SILENT;
+    if (waits)
+        watch->waited_at = now;
     ran = now - watch->called_at - watch->excused;
     if (ran <= limit + HANDLER_GRACE_US ||
-        (waits && ran <= limit + HANDLER_GRACE_US + WAIT_GRACE_US))
+        (now - watch->waited_at <= WAKE_GRACE_US &&
+         ran <= limit + HANDLER_GRACE_US + WAIT_GRACE_US))
         return LIFE_WELL;
     return LIFE_HANDLER;
 }
@@ -111,7 +118,7 @@ enum worker_life worker_watch_poll(struct worker_watch *watch, pid_t pid,
     if (first || started != watch->started_at || ticked != watch->ticked_at) {
         if (first || started != watch->started_at) {
             watch->called_at = call_began(started, watch->moved_at, now);
-            watch->excused = watch->stopped = 0;
+            watch->excused = watch->stopped = watch->waited_at = 0;
             watch->cpu = -1;
         }
         watch->started_at = started;

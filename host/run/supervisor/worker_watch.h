@@ -32,6 +32,7 @@ struct worker_watch {
     int64_t moved_at;              /* monotonic: when the slot last changed */
     int64_t ticked_at, started_at; /* the slot's values at `moved_at` */
     int64_t called_at;             /* monotonic: when the call began */
+    int64_t waited_at;             /* monotonic: when it last waited, or 0 */
     int64_t excused; /* microseconds in which that call could not run */
     int64_t stopped; /* microseconds for which the process has been stopped */
     int64_t cpu;     /* CPU ticks used as of the last check */

@@ -165,6 +165,24 @@ static void a_handler_that_waits_has_the_time_of_a_lock(void **state)
     end(pid);
 }
 
+static void a_handler_has_time_to_return_after_a_long_wait(void **state)
+{
+    struct watched w;
+    pid_t pid = child(false);
+
+    (void)state;
+    begin(&w, pid);
+    wait_until_it_sleeps(pid);
+    assert_int_equal(look_for(&w, POLL_US), LIFE_WELL);
+    w.memory.slot.started_at = w.now;
+    w.memory.slot.waits = 1;
+    assert_int_equal(look_for(&w, 2 * CLOCK_SECOND), LIFE_WELL);
+    w.memory.slot.waits = 0;
+    assert_int_equal(look_for(&w, CLOCK_SECOND / 2), LIFE_WELL);
+    assert_int_equal(look_for(&w, CLOCK_SECOND), LIFE_HANDLER);
+    end(pid);
+}
+
 static void a_handler_that_waits_for_anything_else_hangs(void **state)
 {
     struct watched w;
@@ -273,6 +291,7 @@ int main(void)
         cmocka_unit_test(one_that_does_not_is_silent_and_then_hung),
         cmocka_unit_test(a_handler_that_burns_its_time_hangs),
         cmocka_unit_test(a_handler_that_waits_has_the_time_of_a_lock),
+        cmocka_unit_test(a_handler_has_time_to_return_after_a_long_wait),
         cmocka_unit_test(a_handler_that_waits_for_anything_else_hangs),
         cmocka_unit_test(
             a_stopped_process_is_silent_and_its_handler_does_not_hang),
