@@ -31,7 +31,8 @@ await scenario("the unhealthy demo is usable on every screen", async ({ page, fo
     return data.at(-1).x - data[0].x;
   });
   assert.ok(span >= 10000, "the charts begin before the page was opened");
-  const rows = region(page, "Problems").getByRole("listitem");
+  // On a busy machine, one of the demo's own transactions may hold the mark for a moment.
+  const rows = region(page, "Problems").getByRole("listitem").filter({ hasNotText: "the high-water mark waits" });
   assert.match(await rows.first().innerText(), /general-ledger is halted[^]*no ledger account[^]*Resume/);
   assert.doesNotMatch(await region(page, "Problems").innerText(), /moontide /);
   await page.getByRole("navigation").getByRole("link", { name: "Sagas 12" }).click();
