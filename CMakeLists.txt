@@ -15,6 +15,8 @@ option(MOONTIDE_ASAN "Build with AddressSanitizer and UBSan" OFF)
 option(MOONTIDE_FUZZ "Build the libFuzzer targets (clang)" OFF)
 # A newer compiler's warnings must not stop an installation.
 option(MOONTIDE_WERROR "Treat warnings as errors" $ENV{CI})
+set(MOONTIDE_AUTO_INIT "" CACHE STRING
+  "Initial value of local variables: zero, pattern or uninitialized; empty selects by build type")
 option(MOONTIDE_TESTS "Build the C unit tests (cmocka)" ON)
 
 include(GNUInstallDirs)
@@ -40,6 +42,21 @@ add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wstrict-prototypes
   -Wmissing-prototypes -Wvla -Wformat=2 -Wconversion -Wsign-conversion
   -Wno-sign-conversion $<$<BOOL:${MOONTIDE_WERROR}>:-Werror>
   -fno-strict-aliasing)
+# Sanitizers do not see the read of an uninitialized variable. A pattern makes it fail in tests,
+# and zeros make it harmless and repeatable in releases.
+include(CheckCCompilerFlag)
+check_c_compiler_flag(-ftrivial-auto-var-init=zero HAS_ZERO_INIT)
+check_c_compiler_flag(-ftrivial-auto-var-init=pattern HAS_PATTERN_INIT)
+if(NOT MOONTIDE_AUTO_INIT)
+  if(CMAKE_BUILD_TYPE STREQUAL Debug)
+    set(MOONTIDE_AUTO_INIT pattern)
+  elseif(HAS_ZERO_INIT) # clang has it from version 16
+    set(MOONTIDE_AUTO_INIT zero)
+  endif()
+endif()
+if(MOONTIDE_AUTO_INIT AND HAS_PATTERN_INIT)
+  add_compile_options(-ftrivial-auto-var-init=${MOONTIDE_AUTO_INIT})
+endif()
 if(MOONTIDE_ASAN)
   add_compile_options(-fsanitize=address,undefined -fno-omit-frame-pointer
     -fno-sanitize-recover=undefined)
