@@ -264,6 +264,21 @@ dialect.each(function(database)
       assert.equal("inside good kept lost inside good kept", steps())
     end)
 
+    it("catches the failure of a queued statement in ctx:try, whatever ran before it", function()
+      start [[
+        ["spec.Put"] = function(event, ctx)
+          for _, before in ipairs { tostring, error, function() ctx:query "SELECT nonsense" end } do
+            ctx:try(function() before "raised" end)
+            local good, problem = ctx:try(function() ctx:execute "INSERT INTO steps (what) VALUES (NULL)" end)
+            ctx:execute("INSERT INTO steps (what) VALUES (?)", not good and problem:find "what" and "caught")
+          end
+        end,]]
+      rig:append("A", "spec.Put", {})
+      local _, failed = rig:run()
+      assert.equal(0, failed)
+      assert.equal("caught caught caught", steps())
+    end)
+
     it("undoes a successful ctx:try when the handler fails later", function()
       start [[
         ["spec.Put"] = function(event, ctx)

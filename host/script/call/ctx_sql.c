@@ -459,12 +459,11 @@ int ctx_sql_try(lua_State *L)
         handler_code_close_rows(code);
         return give_up(code, L, &asked, &failure);
     }
-    status = send_queue(sql, &failure.host);
+    status = send_queue(sql, &diag);
     waited(code, L);
     if (status != STATUS_OK) {
-        failure.outcome = LUA_CALL_HOST;
-        snprintf(failure.message, sizeof(failure.message), "%s",
-                 failure.host.message);
+        failure = (struct lua_failure){.outcome = LUA_CALL_HOST, .host = diag};
+        snprintf(failure.message, sizeof(failure.message), "%s", diag.message);
         return give_up(code, L, &asked, &failure);
     }
     if (handler_sql_try_end(sql, true, &diag) != STATUS_OK)
