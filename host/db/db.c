@@ -87,6 +87,14 @@ enum status db_reopen(struct db *db, struct diag *diag)
     return status;
 }
 
+enum status db_lose(struct db *db, struct diag *diag)
+{
+    diag = db_core_diag(db, diag);
+    diag->status = STATUS_LOST;
+    db_core_lost(db, diag);
+    return STATUS_LOST;
+}
+
 const char *db_dialect(const struct db *db)
 {
     return db->dialect->name;

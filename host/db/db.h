@@ -102,6 +102,10 @@ void db_close(struct db *db); /* NULL is allowed; rolls back */
  * returns UNAVAILABLE here; call again later. */
 enum status db_reopen(struct db *db, struct diag *diag) MUST_CHECK;
 
+/** Makes every call return LOST with the reason in `diag`, until db_reopen. For
+ * a caller whose memory may come from another server. Returns LOST. */
+enum status db_lose(struct db *db, struct diag *diag);
+
 /** For tests: creates an empty database on the URL's server and appends its URL
  * to `scratch`. For a file database, it appends the same URL. */
 enum status db_scratch(const char *url, struct buffer *scratch,

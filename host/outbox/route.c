@@ -27,7 +27,7 @@ struct suspect {
 
 /* The messages of one unit. An event that is split can have several. */
 struct entry {
-    struct text name; /* position and key */
+    struct text name; /* message id, position and key */
     struct part *parts;
     int attempt;
     uint64_t step; /* the last step that applied this unit */
@@ -199,9 +199,12 @@ static enum status map_unit(struct route *route, const struct unit *unit,
 
 /* --- the applier ---------------------------------------------------------- */
 
+/* After a failover, another message may have the same position and key. */
 static struct text name_of(struct route *route, const struct unit *unit)
 {
     buffer_clear(&route->scratch);
+    buffer_append(&route->scratch, &unit->message->id,
+                  sizeof(unit->message->id));
     buffer_append(&route->scratch, &unit->message->position,
                   sizeof(unit->message->position));
     buffer_append_text(&route->scratch, unit->key);

@@ -30,6 +30,14 @@ void checkpoint_cache_pass(struct consumer *c, int64_t position)
             c->checkpoints.reached.position[c->leases.mine[i]] = position;
 }
 
+void checkpoint_cache_forget(struct consumer *c)
+{
+    copy_positions(&c->checkpoints.reached, &c->checkpoints.stored);
+    event_page_forget(&c->page);
+    applier_drop_cache(&c->applier);
+    c->declaration.unchecked = true;
+}
+
 void checkpoint_cache_forget_last_batch(struct consumer *c)
 {
     copy_positions(&c->checkpoints.stored, &c->checkpoints.before);

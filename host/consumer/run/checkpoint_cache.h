@@ -24,6 +24,11 @@ void checkpoint_cache_begin_page(struct consumer *consumer);
 /** Advances all partitions of this process to `position`, in memory only. */
 void checkpoint_cache_pass(struct consumer *consumer, int64_t position);
 
+/** Drops unsaved progress, pages and states, which may come from a server whose
+ * latest commits are lost. The consumer must be reloaded before its next step.
+ */
+void checkpoint_cache_forget(struct consumer *consumer);
+
 /** For the testing kit: restores the cache to before the latest batch, as if
  * the reply to its commit had been lost. */
 void checkpoint_cache_forget_last_batch(struct consumer *consumer);

@@ -427,6 +427,7 @@ void mysql_connect_close(struct db_session *session)
  * which would add two statements to each transaction. */
 void mysql_connect_revive(struct db_session *session)
 {
+    const uint64_t server_id = session->server_id;
     struct diag unseen;
     bool alive;
 
@@ -441,7 +442,9 @@ void mysql_connect_revive(struct db_session *session)
     if (alive)
         return;
     mysql_connect_close(session);
-    session->broken = mysql_connect_open(session, &unseen) != STATUS_OK;
+    /* The caller must learn of a failover, which outdates its memory. */
+    session->broken = mysql_connect_open(session, &unseen) != STATUS_OK ||
+                      session->server_id != server_id;
 }
 
 /* --- the time limit of scripts -------------------------------------------- */

@@ -248,6 +248,9 @@ const char *postgres_connect_settings(struct db_session *session);
 #define PG_SERVER_IDENTITY                                                     \
     "extract(epoch FROM pg_catalog.pg_postmaster_start_time())::text"
 
+/* A transaction on another server fails by casting this text to a number. */
+#define PG_OTHER_SERVER_MARK "moontide: another server"
+
 enum postgres_finding {
     PG_FOUND_WORKING,
     PG_FOUND_REPLICATING, /* a commit waits for a synchronous replica */

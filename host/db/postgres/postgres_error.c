@@ -207,6 +207,11 @@ enum status postgres_error(struct db_session *session, const PGresult *result,
         return diag_set(diag, STATUS_FAILED,
                         "the statement ran past its time limit and was "
                         "interrupted");
+    if (session->origin == DB_HOST && strcmp(sqlstate, "22P02") == 0 &&
+        strstr(field(result, PG_DIAG_MESSAGE_PRIMARY),
+               "\"" PG_OTHER_SERVER_MARK "\"") != NULL)
+        return lost("the server behind the pooler was restarted or replaced",
+                    diag);
     if (wrong_count(result, diag))
         return STATUS_CONFLICT;
     /* A table was altered after the statement was prepared. The retry prepares

@@ -100,6 +100,22 @@ static enum status send_settings(struct db_session *session, struct diag *diag)
     return postgres_pipe_text(session, PG_SENT_SETTING, settings, diag);
 }
 
+/* A pooler keeps the connection open during a failover. The caller must not
+ * write to the new primary what it has derived from the former one. */
+static enum status send_server_check(struct db_session *session,
+                                     struct diag *diag)
+{
+    const char *identity = session->server_identity;
+    int sent_ok = PQsendQueryParams(session->conn,
+                                    "SELECT CAST(CASE WHEN " PG_SERVER_IDENTITY
+                                    " <> $1 THEN '" PG_OTHER_SERVER_MARK
+                                    "' END AS integer)",
+                                    1, NULL, &identity, NULL, NULL, 0);
+
+    return postgres_pipe_note(session, PG_SENT_SETTING, -1, PG_NO_ITEM, sent_ok,
+                              diag);
+}
+
 static enum status send_steps(struct db_session *session, struct diag *diag)
 {
     enum status status = STATUS_OK;
@@ -137,6 +153,9 @@ static enum status send_first(struct db_session *session, bool idle,
         status = send_begin(session, diag);
     if (status == STATUS_OK && (session->begin_pending || idle))
         status = send_settings(session, diag);
+    if (status == STATUS_OK && session->begin_pending && session->writes &&
+        session->pooled)
+        status = send_server_check(session, diag);
     return status == STATUS_OK ? send_steps(session, diag) : status;
 }
 

@@ -68,6 +68,7 @@ enum status host_open(struct application *app,
 
     host->app = app;
     host->wakeup = -1;
+    host->server_id = db_server_id(app->db);
     if (options != NULL)
         host->options = *options;
     host->env = declared_consumer_env(app);
@@ -124,39 +125,22 @@ static int64_t close_timeout(const struct host *host)
     return limit > 0 ? limit / 2 : CLOSE_TIMEOUT_US;
 }
 
-/* After a lost connection, the checkpoints are read again to learn the result
- * of the last commit. */
-static enum status leave_again(struct host *host, bool *lost, struct diag *diag)
-{
-    enum status status = STATUS_OK;
-
-    if (*lost)
-        status = db_reopen(host->app->db, diag);
-    if (*lost && status == STATUS_OK)
-        status = host_reload_all(host, diag);
-    if (status == STATUS_OK) {
-        *lost = false;
-        status = leave(host, diag);
-    }
-    *lost |= status == STATUS_LOST;
-    return status;
-}
-
 /* Retries after a brief lock or a lost connection, because other hosts would
  * otherwise wait for the leases to expire. Gives up if the server is
  * unreachable. */
 enum status host_close(struct host *host, struct diag *diag)
 {
     int64_t until = clock_monotonic() + close_timeout(host);
-    bool lost = false;
     enum status status;
 
     host_tasks_close(host, close_timeout(host) / 2, close_timeout(host) / 2);
-    status = leave_again(host, &lost, diag);
+    status = leave(host, diag);
     while ((status == STATUS_CONFLICT || status == STATUS_LOST) &&
            clock_monotonic() < until) {
         host_pause(host, backoff_next(&host->backoff));
-        status = leave_again(host, &lost, diag);
+        status = status == STATUS_LOST ? host_reconnect(host, diag) : STATUS_OK;
+        if (status == STATUS_OK)
+            status = leave(host, diag);
     }
     host_free(host);
     return status;

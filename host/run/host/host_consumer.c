@@ -64,21 +64,9 @@ static enum status check_checkpoint(const struct host *host,
     return STATUS_OK;
 }
 
-static enum status read_marks(struct host *host, struct diag *diag)
-{
-    enum status status = STATUS_OK;
-
-    for (size_t i = 0; status == STATUS_OK && i < host->ntopics; i++)
-        if (host->topics[i]->table == NULL)
-            status = high_water_mark_read(host->app->db, host->app->catalog,
-                                          host->topics[i]->name,
-                                          &host->topics[i]->watch.mark, diag);
-    return status;
-}
-
 static enum status check_checkpoints(struct host *host, struct diag *diag)
 {
-    enum status status = read_marks(host, diag);
+    enum status status = host_read_marks(host, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < host->nconsumers; i++)
         status = check_checkpoint(host, &host->consumers[i], diag);
@@ -215,7 +203,7 @@ enum status host_start_late(struct host *host, struct host_consumer *hosted,
 
     if (status != STATUS_OK || !hosted->added || !hosted->started)
         return status;
-    status = read_marks(host, diag);
+    status = host_read_marks(host, diag);
     if (status == STATUS_OK)
         status = check_checkpoint(host, hosted, diag);
     hosted->started = status == STATUS_OK;
@@ -254,22 +242,6 @@ enum status host_save(struct host *host, struct diag *diag)
     return first;
 }
 
-enum status host_reload_all(struct host *host, struct diag *diag)
-{
-    enum status status = STATUS_OK;
-
-    for (size_t i = 0; status == STATUS_OK && i < host->nconsumers; i++) {
-        struct host_consumer *hosted = &host->consumers[i];
-
-        if (!hosted->started)
-            continue;
-        status = checkpoint_cache_reload(&hosted->declared.consumer,
-                                         &hosted->error);
-        status = host_handle_error(host, hosted, status, diag);
-    }
-    return status;
-}
-
 /* Testing kit: treats the finished commit as if its reply had been lost. */
 static enum status drop_answer(struct host *host, struct diag *diag)
 {
@@ -280,11 +252,7 @@ static enum status drop_answer(struct host *host, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     host_forget_last_batch(host);
-    host_lease_poll_soon(host);
-    status = db_reopen(host->app->db, diag);
-    if (status == STATUS_OK)
-        status = host_reload_all(host, diag);
-    return status;
+    return host_reconnect(host, diag);
 }
 
 static void log_fenced(struct host *host, struct host_consumer *hosted,

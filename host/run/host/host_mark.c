@@ -40,6 +40,32 @@ void host_topics_free(struct host *host)
     mem_free(host->topics);
 }
 
+void host_topics_forget(struct host *host)
+{
+    for (size_t i = 0; i < host->ntopics; i++) {
+        struct host_topic *topic = host->topics[i];
+
+        if (topic->table != NULL) {
+            host_table_forget(topic->table);
+            continue;
+        }
+        mark_watch_forget(&topic->watch);
+        topic->marked_at = topic->served = 0;
+    }
+}
+
+enum status host_read_marks(struct host *host, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < host->ntopics; i++)
+        if (host->topics[i]->table == NULL)
+            status = high_water_mark_read(host->app->db, host->app->catalog,
+                                          host->topics[i]->name,
+                                          &host->topics[i]->watch.mark, diag);
+    return status;
+}
+
 struct host_topic *host_topic_of(struct host *host, const char *source)
 {
     const char *name = high_water_mark_of(host->app->db, source);
@@ -175,13 +201,15 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
             status = mark_watch_poll(&topic->watch, host->app, diag);
         topic->marked_at = clock_monotonic();
         host->marked_at = topic->marked_at;
-        /* A mark that moves back reveals a failover, even if a pooler has kept
+        /* A mark that moves back reveals a failover, even if a proxy has kept
          * the connection open. */
-        if (status == STATUS_OK && topic->watch.mark.mark < previous)
-            status = diag_set(diag, STATUS_LOST,
-                              "the high-water mark of topic %s moved back, as "
-                              "after a failover; reloading the checkpoints",
-                              topic->name);
+        if (status == STATUS_OK && topic->watch.mark.mark < previous) {
+            (void)diag_set(diag, STATUS_LOST,
+                           "the high-water mark of topic %s moved back, as "
+                           "after a failover; reloading the checkpoints",
+                           topic->name);
+            status = db_lose(host->app->db, diag);
+        }
     }
     if (!host->options.supervised)
         wal_growth_watch_poll(&host->wal_growth, host->app);

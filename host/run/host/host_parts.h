@@ -110,7 +110,7 @@ struct host {
     struct wake *wake;      /* during host_run, unless options.wait is set */
     struct backoff backoff; /* after conflicts and lost connections */
     int64_t refreshed_at;   /* monotonic */
-    uint64_t server_id;     /* db_server_id; 0 before the first reconnect */
+    uint64_t server_id;     /* the server that has the registrations */
     bool lose_answer;
     bool error_logged;
     int64_t conflicted_at; /* monotonic start of consecutive conflicts, or 0 */
@@ -166,11 +166,10 @@ void host_start_consumers(struct host *host);
 /** Frees the consumers, and adds their counters to the host's. */
 void host_free_consumers(struct host *host);
 void host_free_consumer(struct host *host, struct host_consumer *hosted);
-/** Opens a lost connection again, possibly to another primary. */
+/** Opens a lost connection again, possibly to another primary, and replaces all
+ * that was read from the database. After an error, the connection stays lost.
+ */
 enum status host_reconnect(struct host *host, struct diag *diag) MUST_CHECK;
-/** Reloads every checkpoint cache, which may be ahead of the database after a
- * lost connection. */
-enum status host_reload_all(struct host *host, struct diag *diag) MUST_CHECK;
 /** Saves the checkpoints that are held in memory. */
 enum status host_save(struct host *host, struct diag *diag) MUST_CHECK;
 
@@ -208,6 +207,10 @@ int64_t host_next_due(struct host *host, int64_t us);
 
 void host_topics_init(struct host *host);
 void host_topics_free(struct host *host);
+/** Forgets the marks. host_read_marks must follow. */
+void host_topics_forget(struct host *host);
+/** Reads the stored marks, without advancing them. */
+enum status host_read_marks(struct host *host, struct diag *diag) MUST_CHECK;
 /** Finds or creates the entry that tracks the source's mark. It lives as long
  * as the host. */
 struct host_topic *host_topic_of(struct host *host, const char *source);

@@ -2,6 +2,8 @@
  * Reconnects a host. After a failover, the new primary may lack the latest
  * commits, so nothing in memory is trusted.
  */
+#include "consumer/run/checkpoint_cache.h"
+#include "db/traits.h"
 #include "run/host/host_parts.h"
 
 /* On the same server, a missing row means that an operator has unsubscribed the
@@ -20,7 +22,8 @@ static enum status restore_registrations(struct host *host, struct diag *diag)
         if (!hosted->started || hosted->stalled)
             continue;
         status = registry_read(app->db, app->catalog, name, &row, diag);
-        if (status == STATUS_OK && row.exists)
+        if (status == STATUS_OK && row.exists &&
+            strcmp(row.id, hosted->declared.consumer.row.id) == 0)
             continue;
         if (status == STATUS_OK && !has_tables)
             status = application_tables(app, app->script, NULL, diag);
@@ -40,20 +43,55 @@ static enum status restore_registrations(struct host *host, struct diag *diag)
     return STATUS_OK;
 }
 
+/* It cannot fail, so no later error leaves a part of the old memory in use. */
+static void forget(struct host *host)
+{
+    (void)!host_wait_commit(host, NULL, NULL);
+    for (size_t i = 0; i < host->nconsumers; i++)
+        checkpoint_cache_forget(&host->consumers[i].declared.consumer);
+    page_cache_clear(&host->pages);
+    host_topics_forget(host);
+    host_lease_poll_soon(host);
+    host_shadow_forget(host);
+    host_fill_forget(host);
+    host->tags = (struct host_tags){.poll_at = 0};
+    retainer_forget(&host->retainer);
+    compactor_forget(&host->compactor);
+    traits_expire(host->app->db);
+}
+
+static enum status reload_consumers(struct host *host, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < host->nconsumers; i++) {
+        struct host_consumer *hosted = &host->consumers[i];
+
+        if (!hosted->started)
+            continue;
+        status = checkpoint_cache_reload(&hosted->declared.consumer,
+                                         &hosted->error);
+        status = host_handle_error(host, hosted, status, diag);
+    }
+    return status;
+}
+
 enum status host_reconnect(struct host *host, struct diag *diag)
 {
     struct db *db = host->app->db;
-    enum status status;
+    enum status status = db_reopen(db, diag);
 
-    if (host->server_id == 0)
-        host->server_id = db_server_id(db);
-    status = db_reopen(db, diag);
-    host_lease_poll_soon(host);
-    page_cache_clear(&host->pages); /* positions may be assigned again */
-    if (status == STATUS_OK && db_server_id(db) != host->server_id)
-        status = restore_registrations(host, diag);
+    forget(host);
     if (status != STATUS_OK)
         return status;
-    host->server_id = db_server_id(db);
-    return host_reload_all(host, diag);
+    if (db_server_id(db) != host->server_id)
+        status = restore_registrations(host, diag);
+    if (status == STATUS_OK) {
+        host->server_id = db_server_id(db);
+        status = host_read_marks(host, diag);
+    }
+    if (status == STATUS_OK)
+        status = reload_consumers(host, diag);
+    /* No round may run until all of this has succeeded. */
+    return backoff_helps(status) ? db_lose(db, diag) : status;
 }

@@ -121,6 +121,12 @@ void host_shadow_notice(struct host *host, uint64_t consumers)
     all->consumers = consumers;
 }
 
+void host_shadow_forget(struct host *host)
+{
+    for (size_t i = 0; i < host->shadow->count; i++)
+        host->shadow->watches[i].known = false;
+}
+
 static bool is_shadow(const struct host_consumer *hosted)
 {
     const struct declaration *d = hosted->declared.declaration;

@@ -24,6 +24,9 @@ void host_shadow_free(struct host *host);
 /** Takes a hash of the ids and epochs of all consumers; a change causes a poll.
  */
 void host_shadow_notice(struct host *host, uint64_t consumers);
+/** Holds the projections until the state of their rebuilds is read again. */
+void host_shadow_forget(struct host *host);
+
 /** Whether the consumer may start or apply now. */
 bool host_shadow_allows(const struct host_consumer *hosted);
 /** Whether a switch can replace the consumer at any moment. Its start must then

@@ -46,6 +46,11 @@ void host_table_free(struct host_table *table)
     mem_free(table);
 }
 
+void host_table_forget(struct host_table *table)
+{
+    table->saved = (struct source_stored){.mark = 0};
+}
+
 /* --- marks ---------------------------------------------------------------- */
 
 static bool is_read(const struct host *host, const struct host_topic *topic)

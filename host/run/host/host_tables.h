@@ -26,6 +26,9 @@ struct host_table *host_table_new(const char *topic);
 /** Frees the table and stops the source's wakeups. NULL is allowed. */
 void host_table_free(struct host_table *table);
 
+/** Makes the next refresh store the source's mark and anchor again. */
+void host_table_forget(struct host_table *table);
+
 /** Takes the source's latest mark. Returns only errors of the host's
  * database. */
 enum status host_table_refresh(struct host *host, struct host_topic *topic,

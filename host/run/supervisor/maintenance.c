@@ -178,29 +178,23 @@ static void tell_loop(struct maintenance *maintenance, unsigned moved,
 
 /* --- the thread's work --------------------------------------------------- */
 
-/* Drops all cached state after the database file was replaced. The workers have
- * restarted with the new file. */
-static void forget(struct maintenance *maintenance)
-{
-    mark_keeper_forget(&maintenance->marks);
-    compactor_free(&maintenance->compactor);
-    maintenance->compactor = (struct compactor){.phase = COMPACTOR_RESTS};
-    maintenance->retainer = (struct retainer){.polled = false};
-    maintenance->sagas = (struct saga_retainer){.polled = false};
-    application_close(&maintenance->app);
-}
-
 static enum status connect_now(struct maintenance *maintenance,
                                struct diag *diag)
 {
     struct application *app = &maintenance->app;
     enum status status;
 
+    mark_keeper_forget(&maintenance->marks);
+    retainer_forget(&maintenance->retainer);
+    compactor_forget(&maintenance->compactor);
     if (app->db != NULL) {
         status = db_reopen(app->db, diag);
         if (status == STATUS_OK || backoff_helps(status))
             return status;
-        forget(maintenance);
+        /* The file was replaced. The workers have restarted with the new one.
+         */
+        maintenance->sagas = (struct saga_retainer){.polled = false};
+        application_close(app);
     }
     return application_open(maintenance->settings, APPLICATION_ROWS, app, diag);
 }

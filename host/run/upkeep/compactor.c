@@ -264,6 +264,17 @@ enum status compactor_step(struct compactor *compactor, struct application *app,
     return status;
 }
 
+void compactor_forget(struct compactor *compactor)
+{
+    compactor_free(compactor);
+    *compactor = (struct compactor){
+        .phase = COMPACTOR_RESTS,
+        .begun = compactor->begun,
+        .due_at = compactor->due_at,
+        .messages = compactor->messages,
+    };
+}
+
 void compactor_free(struct compactor *compactor)
 {
     for (size_t i = 0; i < compactor->nswept; i++)

@@ -59,6 +59,10 @@ enum status compactor_step(struct compactor *compactor, struct application *app,
 void compactor_finish(struct compactor *compactor,
                       const struct application *app);
 
+/** Forgets the progress in all topics; an interrupted run starts again. Call it
+ * after each reconnect, because a failover reuses positions. */
+void compactor_forget(struct compactor *compactor);
+
 void compactor_free(struct compactor *compactor);
 
 #endif

@@ -24,7 +24,8 @@ void mark_keeper_init(struct mark_keeper *keeper,
 void mark_keeper_forget(struct mark_keeper *keeper)
 {
     for (size_t i = 0; i < HIGH_WATER_MARK_KINDS; i++)
-        keeper->watches[i].mark = (struct high_water_mark){.end = -1};
+        mark_watch_forget(&keeper->watches[i]);
+    keeper->due_at = 0;
 }
 
 void mark_keeper_set_consumers(struct mark_keeper *keeper, size_t count)

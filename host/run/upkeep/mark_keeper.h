@@ -22,7 +22,7 @@ struct mark_keeper {
 void mark_keeper_init(struct mark_keeper *keeper,
                       const struct settings *settings, const char *owner);
 
-/** Forgets the marks of a database that was replaced. */
+/** Forgets the marks. Call it after each reconnect. */
 void mark_keeper_forget(struct mark_keeper *keeper);
 
 /** Sets the number of consumers. Each move of a mark makes the workers run a

@@ -29,6 +29,16 @@ void mark_watch_log(struct mark_watch *watch, const struct log *log)
     log_write(log, LOG_WARN, &about, "%s", detector->blocked);
 }
 
+void mark_watch_forget(struct mark_watch *watch)
+{
+    watch->mark = (struct high_water_mark){.end = -1};
+    watch->detector = (struct mark_detector){
+        .may_repair = watch->detector.may_repair,
+        .owner = watch->detector.owner,
+        .lease_us = watch->detector.lease_us,
+    };
+}
+
 enum status mark_watch_poll(struct mark_watch *watch, struct application *app,
                             struct diag *diag)
 {

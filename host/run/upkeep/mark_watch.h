@@ -26,6 +26,10 @@ struct mark_watch {
 enum status mark_watch_poll(struct mark_watch *watch, struct application *app,
                             struct diag *diag) MUST_CHECK;
 
+/** Forgets all that earlier polls found, because another server may answer the
+ * next one. */
+void mark_watch_forget(struct mark_watch *watch);
+
 /** Logs what watch->detector reports. mark_watch_poll calls it. */
 void mark_watch_log(struct mark_watch *watch, const struct log *log);
 

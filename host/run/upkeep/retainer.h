@@ -33,6 +33,13 @@ struct retainer {
 bool retainer_is_due(const struct retainer *retainer,
                      const struct application *app, int64_t now, bool busy);
 
+/** Forgets the positions that earlier batches found. Call it after each
+ * reconnect, because a failover reuses positions. */
+static inline void retainer_forget(struct retainer *retainer)
+{
+    *retainer = (struct retainer){.once = retainer->once};
+}
+
 /** Deletes one batch of the rows that are due. */
 enum status retainer_step(struct retainer *retainer, struct application *app,
                           int64_t now, struct diag *diag) MUST_CHECK;
