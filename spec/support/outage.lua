@@ -19,6 +19,21 @@ function outage.freeze(server)
   return function() server.process:signal_all "CONT" end
 end
 
+--- Dumps the application's database, as a replica that stops following. Returns a function that restores the dump.
+function outage.copy(app)
+  local db = app.db
+  local dump
+  if db.name == "postgres" then
+    dump = app:exec("pg_dump", db.url, "--clean", "--schema=" .. db.schema)
+  else
+    dump = app:exec("mariadb-dump", "--no-defaults", "--single-transaction", "--hex-blob", "--no-tablespaces",
+      "--user=" .. db.server.user, "--host=" .. db.server.host, "--port=" .. db.server.port, db.database,
+      { env = { MYSQL_PWD = db.password } })
+  end
+  if dump.code ~= 0 then error(dump.err, 2) end
+  return function() db:client(dump.out) end
+end
+
 --- Waits for a condition, and shows the host's log on a timeout.
 function outage.await(host, condition)
   return process.wait_until(condition, 90, function() return host:err() end)

@@ -1,0 +1,168 @@
+-- A failover to a lagging replica: the database goes back to an earlier copy while the host keeps its memory, and new
+-- messages reuse the lost positions.
+local application = require "spec.support.application"
+local dialect = require "spec.support.dialect"
+local folder = require "spec.support.folder"
+local ledger = require "spec.support.ledger"
+local outage = require "spec.support.outage"
+local process = require "spec.support.process"
+local proxy = require "spec.support.proxy"
+local webhook_sink = require "spec.support.webhook_sink"
+
+local await = outage.await
+local CONFIG = 'partitions = 1, reload = { watch = false }, lease = { duration = "10m", heartbeat = "200ms" }, '
+local OTHER = { type = "thing.Ignored" }
+
+local function set_mark(app, topic, position)
+  app.db:execute(("UPDATE HIGH_WATER_MARK_STORE SET high_water_mark = %d WHERE topic_name = '%s'")
+    :format(position, topic))
+end
+
+local function checkpoint(app, topic)
+  return tonumber(app.db:value(("SELECT max(position) FROM CONSUMER_CHECKPOINTS WHERE source_name = '%s'")
+    :format(topic)))
+end
+
+local function finish(app, host)
+  host:signal "TERM"
+  assert.equal(0, host:wait().code, host:err())
+  app:ok("run", "--until-idle")
+  assert.same({}, ledger.faults(app))
+end
+
+dialect.each(function(database)
+  it("the manual's repair of a checkpoint beyond the last position applies each event once", function()
+    local app = application.new { database = database }
+    finally(function() app:close() end)
+    app:write("ledger.sql", ledger.TABLE)
+    app:write("handlers/ledger.lua",
+      (ledger.HANDLER:gsub("on = {", 'reset = function(ctx) ctx:execute "DELETE FROM ledger" end, on = {')))
+    app:append { {}, {} }
+    app:ok("run", "--until-idle")
+    app:append { {} } -- the checkpoint skips this event
+    app.db:execute "UPDATE CONSUMER_CHECKPOINTS SET position = 9"
+    local last = app:refuses({ {} }, 3):match "has reached position 9 .* is at (%d+):"
+    local manual = process.read_file(folder.source "docs/failover.md"):gsub("900", last)
+    local list, repair = manual:match "```sql(.-)```.-```sql(.-)```"
+
+    assert.equal("ledger", app.db:value(list))
+    app.db:execute(repair)
+    app:append { {} }
+    app:ok("run", "--until-idle")
+    assert.equal(3, ledger.count(app))
+    app:ok("rebuild", "ledger")
+    app:ok("run", "--until-idle")
+    assert.same({}, ledger.faults(app))
+  end)
+end)
+
+dialect.servers(function(database)
+  describe("after commits are lost", function()
+    local app
+
+    before_each(function()
+      app = application.new { database = database, config = CONFIG }
+      ledger.add(app)
+    end)
+
+    after_each(function() app:close() end)
+
+    it("a worker that reconnects before its supervisor does not trust the former marks", function()
+      app:write("handlers/captured.lua", [[return require("moontide").projection "captured" { source = "event-capture",
+        fields = { n = require("moontide").types.integer() }, key = function() return "all" end,
+        on = { Seen = function(state) state.n = (state.n or 0) + 1 end } }]])
+      local function store(count)
+        for _ = 1, count do app:ok("emit", { stdin = '{"type":"Seen","payload":{}}' }) end
+        for _ = 1, count do app:append { {} } end
+      end
+      local function applied(count)
+        return ledger.count(app) == count and tonumber(app.db:value "SELECT n FROM captured") == count
+      end
+      local function start(...) return app:start("run", "--workers", "1", ...) end
+      store(1)
+      app:ok("run", "--until-idle")
+      local restore = outage.copy(app)
+      store(3)
+      app:ok("run", "--until-idle")
+      store(1)
+      set_mark(app, "event-store", 5)
+      set_mark(app, "event-capture", 5)
+      -- Only the supervisor's announcement makes this worker read a mark again.
+      app:configure(CONFIG .. 'poll = { max_interval = "1h" }')
+      local proxied = proxy.start(app, {})
+      local host = start("--database", proxied.url)
+      await(host, function() return applied(5) end)
+
+      host:signal "STOP"
+      proxied:leave()
+      restore()
+      store(1)
+      set_mark(app, "event-store", 2)
+      set_mark(app, "event-capture", 2)
+      proxied:come_back()
+      await(host, function() return applied(2) end)
+      host:signal "CONT"
+      assert.same({ 2, 2 }, { checkpoint(app, "event-store"), checkpoint(app, "event-capture") })
+      store(1)
+      finish(app, host)
+      assert.is_true(applied(3))
+    end)
+
+    it("a route sends the event that reuses the position and key of one that it has sent", function()
+      local sink = webhook_sink(app)
+      app:write("handlers/route.lua", ([[local m = require "moontide"
+        return { m.publisher "out" { to = %q, timeout = "5m" }, m.route "feed" { to = "out", start = "beginning" } }]])
+        :format(sink.url))
+      app:ok("run", "--until-idle")
+      local restore = outage.copy(app)
+      local proxied = proxy.start(app, {})
+      sink:answer { ["*"] = "hang" }
+      app:append { { payload = '{"n":1}' } }
+      local host = app:start("run", "--workers", "0", "--database", proxied.url)
+      sink:wait(1)
+
+      proxied:leave()
+      restore()
+      app:append { { payload = '{"n":2}' } }
+      proxied:come_back()
+      await(host, function() return ledger.count(app) == 1 end)
+      sink:answer {}
+      finish(app, host)
+      local requests = sink:requests()
+      assert.equal("2", tostring(requests[#requests].n))
+    end)
+  end)
+end)
+
+dialect.only("postgres", function()
+  it("a host behind a pooler does not trust its unsaved progress on another server", function()
+    local app = application.new {}
+    finally(function() app:close() end)
+    local server = outage.server(app, "postgres", CONFIG .. "prepare = false")
+    app:write("ledger.sql", ledger.TABLE)
+    app:write("handlers/ledger.lua", ledger.HANDLER)
+    app:write("handlers/other.lua", [[return require("moontide").projection "other" {
+      on = { ["thing.Ignored"] = function(state) state.seen = true end } }]])
+    local host = app:start("run", "--workers", "0", "--database", server:pooler "transaction")
+    app:append { {} }
+    await(host, function() return ledger.count(app) == 1 end)
+    local restore = outage.copy(app)
+    app:append { OTHER, OTHER }
+    await(host, function() return app:count "other" == 1 end)
+
+    -- The pooler keeps the connection only if the host stops between two transactions.
+    await(host, function()
+      host:signal "STOP"
+      if server:value "SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'client backend' \z
+        AND state <> 'idle' AND pid <> pg_backend_pid()" == "0" then return true end
+      host:signal "CONT"
+    end)
+    server:crash()
+    server:start()
+    restore()
+    app:append { {}, {}, {} }
+    host:signal "CONT"
+    await(host, function() return checkpoint(app, "event-store") == 4 end)
+    finish(app, host)
+  end)
+end)
