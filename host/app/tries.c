@@ -2,9 +2,8 @@
 
 #include "base/backoff.h"
 #include "base/clock.h"
+#include "base/system.h"
 #include "db/db_yield.h"
-
-#include <time.h>
 
 #define TRY_FOR (10 * CLOCK_SECOND)
 /* Retry time for a read-only server. It is short, because the server may stay
@@ -12,16 +11,6 @@
 #define FENCED_FOR  (3 * CLOCK_SECOND)
 #define FIRST_PAUSE (CLOCK_SECOND / 200)
 #define PAUSE_CAP   (CLOCK_SECOND / 4)
-
-static void pause_for(int64_t us)
-{
-    struct timespec time = {
-        .tv_sec = us / CLOCK_SECOND,
-        .tv_nsec = us % CLOCK_SECOND * 1000,
-    };
-
-    nanosleep(&time, NULL);
-}
 
 enum status tries_run(struct db *db, tries_fn *once, void *arg,
                       struct diag *diag)
@@ -48,6 +37,6 @@ enum status tries_run(struct db *db, tries_fn *once, void *arg,
         }
         if (clock_monotonic() - started > limit)
             return status;
-        pause_for(backoff_next(&backoff));
+        system_sleep(backoff_next(&backoff));
     }
 }

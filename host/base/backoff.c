@@ -1,9 +1,7 @@
 #include "base/backoff.h"
 
 #include "base/clock.h"
-
-#include <sys/random.h>
-#include <unistd.h>
+#include "base/system.h"
 
 /* Returns a random seed, so that backoffs created at the same moment, even in
  * different processes, get different delays. Early in boot, a weaker fallback
@@ -12,10 +10,9 @@ static uint64_t seed(void)
 {
     uint64_t random;
 
-    if (getrandom(&random, sizeof(random), GRND_NONBLOCK) ==
-        (ssize_t)sizeof(random))
+    if (system_try_random(&random, sizeof(random)))
         return random;
-    return (uint64_t)clock_monotonic() ^ (uint64_t)getpid() << 32;
+    return (uint64_t)clock_monotonic() ^ (uint64_t)system_process_id() << 32;
 }
 
 struct backoff backoff_make(int64_t first_us, int64_t cap_us)

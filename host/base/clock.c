@@ -1,18 +1,15 @@
 #include "base/clock.h"
 
+#include "base/system.h"
+
 #include <assert.h>
 #include <stdio.h>
-#include <time.h>
 
 #define DAY_SECONDS INT64_C(86400)
 
 int64_t clock_now(const struct clock *clock)
 {
-    struct timespec now;
-
-    clock_gettime(CLOCK_REALTIME, &now);
-    return clock_shift(clock,
-                       (int64_t)now.tv_sec * CLOCK_SECOND + now.tv_nsec / 1000);
+    return clock_shift(clock, system_time(SYSTEM_WALL));
 }
 
 int64_t clock_shift(const struct clock *clock, int64_t time_us)
@@ -37,10 +34,7 @@ void clock_stand(struct clock *clock, bool stands)
 
 int64_t clock_monotonic(void)
 {
-    struct timespec now;
-
-    clock_gettime(CLOCK_MONOTONIC, &now);
-    return (int64_t)now.tv_sec * CLOCK_SECOND + now.tv_nsec / 1000;
+    return system_time(SYSTEM_MONOTONIC);
 }
 
 /*

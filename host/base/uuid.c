@@ -1,38 +1,19 @@
 #include "base/uuid.h"
 
-#include <errno.h>
+#include "base/system.h"
+
 #include <sha1.h>
-#include <stdlib.h>
-#include <sys/random.h>
-#include <unistd.h>
 
 #define COUNTER_BITS 18
 #define COUNTER_MAX  ((UINT32_C(1) << COUNTER_BITS) - 1)
 #define POOL_WORDS   (sizeof((struct uuid_source *)NULL)->pool / sizeof(uint64_t))
 
-static void fill_pool(struct uuid_source *source)
-{
-    static const char line[] =
-        "moontide: cannot get random numbers from the system\n";
-    ssize_t got;
-
-    /* getrandom never returns a short read of up to 256 bytes once the kernel's
-     * pool is ready. */
-    do {
-        got = getrandom(source->pool, sizeof(source->pool), 0);
-    } while (got < 0 && errno == EINTR);
-    if (got != (ssize_t)sizeof(source->pool)) {
-        got = write(STDERR_FILENO, line, sizeof(line) - 1);
-        (void)got;
-        abort();
-    }
-    source->left = POOL_WORDS;
-}
-
 static uint64_t next_random(struct uuid_source *source)
 {
-    if (source->left == 0)
-        fill_pool(source);
+    if (source->left == 0) {
+        system_random(source->pool, sizeof(source->pool));
+        source->left = POOL_WORDS;
+    }
     return source->pool[--source->left];
 }
 

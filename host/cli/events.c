@@ -1,12 +1,11 @@
 #include "app/tagging.h"
+#include "base/system.h"
 #include "cli/event_print.h"
 #include "cli/operator.h"
 #include "cli/stop.h"
 #include "ops/op_events.h"
 
-#include <time.h>
-
-#define FOLLOW_PAUSE INT64_C(250000000) /* nanoseconds */
+#define FOLLOW_PAUSE_US (CLOCK_SECOND / 4)
 
 /* Prints the messages after request->after, up to the current end of the
  * topic. */
@@ -35,7 +34,6 @@ static enum status print_events(struct cli *cli, struct application *app,
                                 struct diag *diag)
 {
     const volatile sig_atomic_t *stop = stop_on_signals();
-    struct timespec pause = {.tv_nsec = FOLLOW_PAUSE};
     struct event_page page = {.arena = ARENA_EMPTY};
     struct event_print print;
     enum status status;
@@ -47,7 +45,7 @@ static enum status print_events(struct cli *cli, struct application *app,
         if (status != STATUS_OK || !cli_given(cli, "follow") ||
             request->limit == 0 || *stop)
             break;
-        nanosleep(&pause, NULL);
+        system_sleep(FOLLOW_PAUSE_US);
     }
     event_print_end(&print);
     event_page_free(&page);

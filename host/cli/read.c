@@ -1,11 +1,10 @@
+#include "base/system.h"
 #include "cli/operator.h"
 #include "cli/read_history.h"
 #include "cli/read_materialize.h"
 #include "cli/read_table.h"
 #include "ops/live_fields.h"
 #include "ops/op_read_models.h"
-
-#include <time.h>
 
 struct reader {
     struct cli *cli;
@@ -116,8 +115,6 @@ static enum status wait_for_position(struct reader *reader,
 
     for (;;) {
         int64_t waited = clock_monotonic() - began;
-        const struct timespec pause = {
-            .tv_nsec = read_progress_interval(waited) * 1000};
         bool ready = false;
         enum status status = read_progress_load(
             &reader->progress, app, reader->declaration, &reader->arena, diag);
@@ -128,7 +125,7 @@ static enum status wait_for_position(struct reader *reader,
         if (status != STATUS_OK || ready)
             return status;
         arena_reset(&reader->arena);
-        nanosleep(&pause, NULL);
+        system_sleep(read_progress_interval(waited));
     }
 }
 

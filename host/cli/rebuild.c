@@ -2,6 +2,7 @@
 #include "app/side_by_side.h"
 #include "base/encoding.h"
 #include "base/key_list.h"
+#include "base/system.h"
 #include "cli/operator.h"
 #include "cli/output.h"
 #include "cli/progress.h"
@@ -10,7 +11,6 @@
 
 #include <errno.h>
 #include <inttypes.h>
-#include <time.h>
 
 /* Interval at which --wait polls the replay's progress. */
 #define POLL_EVERY_US (CLOCK_SECOND / 5)
@@ -210,7 +210,6 @@ static enum status read_progress(struct cli *cli, struct application *app,
 static enum status wait_for_end(struct cli *cli, struct application *app,
                                 const char *consumer, struct diag *diag)
 {
-    const struct timespec pause = {.tv_nsec = POLL_EVERY_US * 1000};
     const volatile sig_atomic_t *stop = stop_on_signals();
     struct rebuild_progress now = {.replaying = true};
     struct waiting waiting = {.done = -1, .moved_at = clock_monotonic()};
@@ -236,7 +235,7 @@ static enum status wait_for_end(struct cli *cli, struct application *app,
             report_no_host(cli, &waiting, &shown, &now, consumer);
             report_no_move(cli, &waiting, &shown, &now, consumer);
         }
-        nanosleep(&pause, NULL);
+        system_sleep(POLL_EVERY_US);
     }
     progress_end(&shown);
     if (status == STATUS_OK && !*stop && now.failed > 0)

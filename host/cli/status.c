@@ -1,3 +1,4 @@
+#include "base/system.h"
 #include "cli/cli.h"
 #include "cli/status_print.h"
 #include "cli/stop.h"
@@ -5,8 +6,6 @@
 
 #include "base/backoff.h"
 #include "ops/status/status_rate.h"
-
-#include <time.h>
 
 #define WATCH_DEFAULT (2 * CLOCK_SECOND)
 #define WATCH_MIN     (CLOCK_SECOND / 10)
@@ -26,12 +25,8 @@ static void sleep_us(int64_t us, const volatile sig_atomic_t *stop)
     int64_t end = clock_monotonic() + us;
     int64_t left;
 
-    while (!*stop && (left = end - clock_monotonic()) > 0) {
-        struct timespec pause = {.tv_nsec = (long)(left < NAP ? left : NAP) *
-                                            1000};
-
-        nanosleep(&pause, NULL);
-    }
+    while (!*stop && (left = end - clock_monotonic()) > 0)
+        system_sleep(left < NAP ? left : NAP);
 }
 
 static enum status print_report(struct cli *cli,

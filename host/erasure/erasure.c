@@ -1,6 +1,7 @@
 #include "erasure/erasure.h"
 
 #include "app/tagging.h"
+#include "base/system.h"
 #include "erasure/erasure_announce.h"
 #include "erasure/erasure_copies.h"
 #include "erasure/erasure_events.h"
@@ -13,7 +14,6 @@
 #include "erasure/erasure_streams.h"
 
 #include <stdio.h>
-#include <time.h>
 
 #define TRIES      20 /* of a transaction that conflicts with others */
 #define ECHO_TURNS 5
@@ -120,7 +120,7 @@ static enum status transact(struct run *r,
         if ((status != STATUS_CONFLICT && status != STATUS_BUSY) ||
             try == TRIES)
             return status;
-        nanosleep(&(struct timespec){.tv_nsec = try * 10000000L}, NULL);
+        system_sleep(try * CLOCK_SECOND / 100);
     }
 }
 

@@ -1,12 +1,11 @@
 #include "ops/op_consumers.h"
 
 #include "app/side_by_side.h"
+#include "base/system.h"
 #include "job/job_view.h"
 #include "ops/operate_json.h"
 #include "ops/status/status_json.h"
 #include "ops/status/status_rate.h"
-
-#include <time.h>
 
 #define CONSUMER OP_PARAM_REQUIRED("consumer", "the name of the consumer")
 
@@ -104,9 +103,7 @@ static enum status run_status(struct op_call *call, struct diag *diag)
 
         if (us == 0)
             break;
-        nanosleep(
-            &(struct timespec){us / CLOCK_SECOND, us % CLOCK_SECOND * 1000},
-            NULL);
+        system_sleep(us);
         before = report;
         status = status_read(app, &request, &report, diag);
         status_report_free(&before);

@@ -1,9 +1,9 @@
 #include "ops/op_topics.h"
 
 #include "base/json_member.h"
+#include "base/system.h"
 
 #include <inttypes.h>
-#include <time.h>
 
 /* Switching a topic off is retried for this long after conflicts with a
  * host. */
@@ -149,15 +149,6 @@ static enum status switch_off(const struct operate_env *env, const char *name,
     return status;
 }
 
-/* Pauses between batches, which leaves half of the time to the consumers. */
-static void rest(int64_t us)
-{
-    const struct timespec pause = {.tv_sec = us / CLOCK_SECOND,
-                                   .tv_nsec = us % CLOCK_SECOND * 1000};
-
-    nanosleep(&pause, NULL);
-}
-
 static enum status empty(const struct op_call *call, const char *name,
                          int64_t *deleted, struct diag *diag)
 {
@@ -187,8 +178,9 @@ static enum status empty(const struct op_call *call, const char *name,
         if (call->context.progress != NULL)
             call->context.progress(call->context.arg, *deleted);
         end = clock_monotonic() + TRY_FOR_US;
+        /* The pause leaves half of the time to the consumers. */
         if (left)
-            rest(clock_monotonic() - began);
+            system_sleep(clock_monotonic() - began);
     }
     if (status == STATUS_OK)
         return status;

@@ -1,10 +1,10 @@
 #include "outbox/outbox_stamp.h"
 
 #include "base/json.h"
+#include "base/system.h"
 #include "sql_statements.h"
 
 #include <inttypes.h>
-#include <unistd.h>
 
 #define NODE_KEYS 64
 #define RESEND    "resend"
@@ -59,7 +59,8 @@ enum status outbox_stamp_end(const struct outbox *outbox,
                           params, 1, DB_ANY_ROWS, -1, diag);
     if (status != STATUS_OK)
         return status;
-    snprintf(text, sizeof(text), "moontide-%d", (int)(getpid() % NODE_KEYS));
+    snprintf(text, sizeof(text), "moontide-%d",
+             system_process_id() % NODE_KEYS);
     params[0] = db_string(text);
     params[1] = db_integer(outbox->hlc->last);
     return db_queue(outbox->db, catalog_sql(outbox->catalog, SQL_HLC_ADVANCE),

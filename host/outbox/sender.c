@@ -3,6 +3,7 @@
 #include "base/backoff.h"
 #include "base/map.h"
 #include "base/memory.h"
+#include "base/system.h"
 #include "connector/connector_thread.h"
 #include "connector/headers.h"
 #include "outbox/suspects.h"
@@ -13,7 +14,6 @@
 #include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <time.h>
 
 #define BACKOFF_FIRST_US (CLOCK_SECOND / 4)
 #define BACKOFF_MAX_US   (10 * CLOCK_SECOND)
@@ -146,10 +146,8 @@ bool sender_busy(const struct sender *sender)
 
 void sender_stop(struct sender *sender, int64_t until)
 {
-    const struct timespec pause = {.tv_nsec = 1000000};
-
     while (sender_busy(sender) && clock_monotonic() < until)
-        nanosleep(&pause, NULL);
+        system_sleep(CLOCK_SECOND / 1000);
     sender->stopped = true;
     if (!sender_busy(sender))
         return;

@@ -1,10 +1,9 @@
 /* A source's connection, mark and searches for late rows. */
 #include "base/backoff.h"
+#include "base/system.h"
 #include "db/url.h"
 #include "source/source_parts.h"
 #include "source/source_store.h"
-
-#include <time.h>
 
 /* A source sends no notifications, so it is polled at least this often unless
  * poll.min_interval is longer. */
@@ -16,7 +15,7 @@
 /* How long a subcommand waits for a gap to become final. */
 #define HOLDERS_WAIT_US (CLOCK_SECOND / 2)
 #define SETTLE_WAIT_US  (11 * CLOCK_SECOND)
-#define GAP_PAUSE_NS    20000000
+#define GAP_PAUSE_US    (CLOCK_SECOND / 50)
 
 /* The result of a search is dropped if its owner does not take it within this
  * duration. */
@@ -155,7 +154,6 @@ enum status source_poll(struct source *source, int64_t wait_us,
 enum status source_mark(void *self, bool waits, struct high_water_mark *mark,
                         struct diag *diag)
 {
-    static const struct timespec pause = {.tv_nsec = GAP_PAUSE_NS};
     struct source *source = self;
     struct source_state state = source->report.state;
     const int64_t began = clock_monotonic();
@@ -168,7 +166,7 @@ enum status source_mark(void *self, bool waits, struct high_water_mark *mark,
             clock_monotonic() - began >
                 (state.settles ? SETTLE_WAIT_US : HOLDERS_WAIT_US))
             break;
-        (void)nanosleep(&pause, NULL);
+        system_sleep(GAP_PAUSE_US);
     }
     if (status == STATUS_OK && state.rule == NULL)
         return source_fail(source, &source->report.error, diag);

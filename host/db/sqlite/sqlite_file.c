@@ -2,21 +2,22 @@
 
 #include "base/clock.h"
 #include "base/memory.h"
+#include "base/system.h"
 #include "db/sqlite/sqlite_decimal.h"
 
 #include <errno.h>
 #include <sys/stat.h>
 
-#define LOCK_RETRY_MS 5
+#define LOCK_RETRY_US 5000
 
 /* Pause between attempts to get the write lock. A host under load releases the
  * lock only briefly. SQLite's own pauses grow to 100 ms and can miss those
  * moments for seconds. */
-#define BUSY_RETRY_MS 1
+#define BUSY_RETRY_US 1000
 /* After this many tries, a long transaction must be holding the lock, so retry
  * less often to save CPU. */
 #define BUSY_QUICK_TRIES     100
-#define BUSY_LONG_TIMEOUT_MS 10
+#define BUSY_LONG_TIMEOUT_US 10000
 
 /*
  * The log may grow to 64 MB before a checkpoint. Compared with SQLite's default
@@ -168,7 +169,7 @@ static enum status switch_to_log(struct db_session *session, struct diag *diag)
         status = run_setting(session, "PRAGMA journal_mode = WAL", diag);
         if (status != STATUS_CONFLICT || clock_monotonic() >= until)
             return status;
-        (void)sqlite3_sleep(LOCK_RETRY_MS);
+        system_sleep(LOCK_RETRY_US);
     } while (true);
 }
 
@@ -199,8 +200,8 @@ static int wait_for_lock(void *arg, int tries)
         session->busy_until = now + session->busy_timeout;
     if (now >= session->busy_until)
         return 0;
-    (void)sqlite3_sleep(tries < BUSY_QUICK_TRIES ? BUSY_RETRY_MS
-                                                 : BUSY_LONG_TIMEOUT_MS);
+    system_sleep(tries < BUSY_QUICK_TRIES ? BUSY_RETRY_US
+                                          : BUSY_LONG_TIMEOUT_US);
     return 1;
 }
 

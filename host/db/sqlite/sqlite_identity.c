@@ -3,12 +3,13 @@
 #include "base/buffer.h"
 #include "base/clock.h"
 #include "base/memory.h"
+#include "base/system.h"
 
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define RETRY_MS 2
+#define RETRY_US 2000
 
 #define HEADER_WRITE_VERSION 18 /* offset in the database file */
 #define VERSION_WAL          2
@@ -194,7 +195,7 @@ enum status sqlite_identity_await_complete(sqlite3 *handle, int64_t timeout_us,
                             "missing; put that file back if it was moved, or "
                             "stop the other program",
                             path, path, missing);
-        (void)sqlite3_sleep(RETRY_MS);
+        system_sleep(RETRY_US);
     }
     return STATUS_OK;
 }

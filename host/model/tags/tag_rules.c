@@ -1,6 +1,7 @@
 #include "model/tags/tag_rules.h"
 
 #include "base/json.h"
+#include "base/system.h"
 #include "sql_statements.h"
 
 #include <sodium.h>
@@ -317,7 +318,7 @@ static enum status write_key(const struct tag_index *index, struct diag *diag)
                            .paths = {key, TAG_DIGEST_LEN},
                            .pending_tag = TEXT_LITERAL("")};
 
-    randombytes_buf(bytes, sizeof(bytes));
+    system_random(bytes, sizeof(bytes));
     sodium_bin2hex(key, sizeof(key), bytes, sizeof(bytes));
     return tag_rules_write(index, DB_UPSERT, &(struct tag_rules){&row, 1},
                            diag);

@@ -1,29 +1,27 @@
 #include "ops/status/status_table_source.h"
 
+#include "base/system.h"
 #include "ops/status/status_consumer.h"
 #include "ops/status/status_word.h"
 #include "source/source.h"
-
-#include <time.h>
 
 #define ANSWER_WAIT_US (3 * CLOCK_SECOND)
 
 /* A mark is reported as held back only if it stays held for this many polls,
  * because short transactions constantly hold it back briefly. */
 #define HELD_POLLS    10
-#define HELD_PAUSE_NS 50000000
+#define HELD_PAUSE_US (CLOCK_SECOND / 20)
 
 static enum status poll_source(struct source *source,
                                struct source_state *state, struct diag *diag)
 {
-    static const struct timespec pause = {.tv_nsec = HELD_PAUSE_NS};
     enum status status = source_poll(source, ANSWER_WAIT_US, state, diag);
     const int64_t goal = state->mark.end;
 
     for (int i = 0; status == STATUS_OK && i < HELD_POLLS &&
                     state->blocked[0] != '\0' && state->mark.mark < goal;
          i++) {
-        (void)nanosleep(&pause, NULL);
+        system_sleep(HELD_PAUSE_US);
         status = source_poll(source, ANSWER_WAIT_US, state, diag);
     }
     if (state->mark.mark >= goal)

@@ -1,8 +1,7 @@
 #include "script/value/json_tags.h"
 
+#include "base/system.h"
 #include "script/vm/lua_call.h"
-
-#include <pthread.h>
 
 /* C stack space reserved for the innermost value, an error message and a signal
  * handler. */
@@ -147,16 +146,7 @@ bool json_tags_stack_is_full(lua_State *L)
 {
     struct json_tags *tags = json_tags_get(L);
 
-    if (tags->stack_floor == 0) {
-        pthread_attr_t attributes;
-        void *lowest = NULL;
-        size_t size;
-
-        if (pthread_getattr_np(pthread_self(), &attributes) == 0) {
-            pthread_attr_getstack(&attributes, &lowest, &size);
-            pthread_attr_destroy(&attributes);
-        }
-        tags->stack_floor = (uintptr_t)lowest + STACK_RESERVE;
-    }
+    if (tags->stack_floor == 0)
+        tags->stack_floor = system_stack_end() + STACK_RESERVE;
     return (uintptr_t)__builtin_frame_address(0) < tags->stack_floor;
 }

@@ -1,13 +1,13 @@
 #include "script/vm/limits.h"
 
 #include "base/clock.h"
+#include "base/system.h"
 #include "script/vm/compiler.h"
 
 #include <lauxlib.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/resource.h>
-#include <time.h>
 
 /* Instructions between clock checks. One instruction may copy megabytes or add
  * a level to the C stack. */
@@ -198,21 +198,12 @@ static void expire(lua_State *L, struct limits *limits)
     set_hook(limits, 1);
 }
 
-static int64_t cpu_time(void)
-{
-    struct timespec used;
-
-    if (clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used) != 0)
-        return 0;
-    return (int64_t)used.tv_sec * CLOCK_SECOND + used.tv_nsec / 1000;
-}
-
 /* Reading the CPU time costs a system call, so it is cached. */
 static void note_cpu(struct limits *limits, int64_t now)
 {
     if (now - limits->cpu_seen < CPU_AGE)
         return;
-    limits->cpu = cpu_time();
+    limits->cpu = system_time(SYSTEM_THREAD_CPU);
     limits->cpu_seen = now;
 }
 
@@ -225,7 +216,7 @@ static void check_clock(struct limits *limits, int64_t now)
 
     limits->seen = now;
     if (gap >= STALL && limits->stalls < STALLS_MAX) {
-        int64_t idle = gap - (cpu_time() - limits->cpu);
+        int64_t idle = gap - (system_time(SYSTEM_THREAD_CPU) - limits->cpu);
 
         if (idle >= STALL && idle <= gap &&
             idle < INT64_MAX - limits->deadline) {
