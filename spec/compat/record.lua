@@ -22,10 +22,18 @@ local QUESTIONS = {
   "dead-letters list", "dead-letters show --consumer blocked", "outbox list", "topics list", "status",
 }
 
-local QUESTIONS_SINCE_2 = {
+local QUESTIONS_OF_2 = {
   "jobs list", "jobs list --status done", "jobs counts", "jobs check", "jobs events --type parcel.Moved",
   "jobs events --type parcel.Weighed", "outbox list --status parked", "inbox list", "read note-totals",
   "status note-totals", "schema names",
+}
+
+local QUESTIONS_OF_3 = {
+  "events --aggregate student", "events --tag course=C-1", "events --topic table:shop", "tags", "forget --export",
+  "read students", "read rosters", "read sales", "read strikes", "read workload", "read first-agents",
+  "schedules", "jobs list", "jobs list --status scheduled", "jobs counts", "job-requests",
+  "outbox list --status scheduled", "sagas list --type shipping --association parcel=P-1", "sagas show shipping O-1",
+  "dead-letters list", "status",
 }
 
 local DETAIL = [[{"label":"Zoë's \\ 茶 🍵","ratio":0.25,"price":"12.5","good":true,"day":"2019-02-28",]]
@@ -83,7 +91,7 @@ local function receive_letters(app)
 end
 
 -- Runs before the history of version 1, whose last event must stay unprocessed.
-local function write_history_since_2(app)
+local function write_history_of_2(app)
   local function run() app:moontide("run", "--until-idle") end -- exits with 75 once a job waits for its retry
   local current = app:read "handlers/note_totals.lua"
   app:write("handlers/note_totals.lua", process.read_file(scenario.fixture(2, "previous/note_totals.lua")))
@@ -104,10 +112,74 @@ local function write_history_since_2(app)
   receive_letters(app)
 end
 
-local function leave_work_since_2(app)
+local function leave_work_of_2(app)
   scenario.note(app, 4)
   app:ok("emit", { stdin = '{"type":"parcel.Weighed","payload":{"n":7}}\n' })
 end
+
+local function write_history_of_3(app, database)
+  local function run() app:ok("run", "--until-idle") end
+  local function decide(name, args) app:ok("decide", name, json.encode(args)) end
+  app.db:execute [[CREATE TABLE shop_events
+    (seq BIGINT PRIMARY KEY, stream VARCHAR(20), kind VARCHAR(20), body VARCHAR(100))]]
+  scenario.configure(app, -9000, true) -- three hours begin before the recording ends
+  run()
+  app:ok("schedules", "pause", "nightly")
+  scenario.configure(app, 0, true)
+
+  decide("register", { student = "S-1", name = "Ada Lovelace", email = "ada@example.com" })
+  app:append { scenario.ERASED }
+  for _, student in ipairs { "S-1", "S-2" } do decide("join", { course = "C-1", student = student }) end
+
+  scenario.remind(app, 1, '"after":"2h","unique":"kept"')
+  scenario.remind(app, 2, '"after":"2h","unique":"replaced"')
+  scenario.remind(app, 3, '"after":"2h","unique":"cancelled"')
+  scenario.remind(app, 4, '"at":"2020-01-01T17:00:00Z","priority":5')
+  scenario.remind(app, 5, '"at":"2020-01-01T17:00:00Z","priority":-5')
+  scenario.remind(app, 9, '"key":"failing"')
+  app:ok("emit", { stdin = '{"type":"desk.Survey","payload":{"n":1}}\n' })
+  scenario.enqueue(app, database, "reminder.Unknown", 0)
+
+  scenario.happen(app,
+    { "order.Placed", "O-1", { order = "O-1" } }, { "order.Placed", "O-2", { order = "O-2" } },
+    { "order.Packed", "O-1", { order = "O-1", parcel = "P-1" } },
+    { "order.Packed", "O-1", { order = "O-1", parcel = "P-3" } },
+    { "order.Unpacked", "O-1", { order = "O-1", parcel = "P-3" } },
+    { "parcel.Scanned", "P-1", { parcel = "P-1", n = 1 } },
+    { "parcel.Scanned", "P-2", { parcel = "P-2", n = 2 } }, { "parcel.Scanned", "P-2", { parcel = "P-2", n = 3 } },
+    { "ticket.Assigned", "T-1", { agent = "ann" } }, { "ticket.Assigned", "T-2", { agent = "ann" } })
+  scenario.sell(app, 1)
+  scenario.sell(app, 2, "no JSON")
+  scenario.sell(app, 3)
+  run()
+  app:ok("forget", "student=S-2") -- stays partial, because the address is in an unsent message
+  run()
+
+  -- Left unprocessed. Where hosts index the tags, the event is not indexed either.
+  scenario.happen(app, { "student.Registered", "S-3", { student = "S-3", name = "Alan", email = "alan@example.com" } })
+  scenario.sell(app, 4)
+  scenario.enqueue(app, database, "reminder.Due", 6)
+end
+
+-- Each writes a version's history, and returns the questions about it.
+local HISTORIES = {
+  function(app)
+    write_history(app)
+    return QUESTIONS
+  end,
+  function(app)
+    write_history_of_2(app)
+    write_history(app)
+    leave_work_of_2(app)
+    local questions = { unpack(QUESTIONS) }
+    for _, line in ipairs(QUESTIONS_OF_2) do questions[#questions + 1] = line end
+    return questions
+  end,
+  function(app, database)
+    write_history_of_3(app, database)
+    return QUESTIONS_OF_3
+  end,
+}
 
 local DUMP = {}
 
@@ -142,13 +214,7 @@ dialect.each(function(database)
       process.write_file(scenario.fixture(VERSION, database.name .. extension), text)
     end
     scenario.configure(app, 0, true)
-    local questions = { unpack(QUESTIONS) }
-    if VERSION >= 2 then write_history_since_2(app) end
-    write_history(app)
-    if VERSION >= 2 then
-      leave_work_since_2(app)
-      for _, line in ipairs(QUESTIONS_SINCE_2) do questions[#questions + 1] = line end
-    end
+    local questions = HISTORIES[VERSION](app, database)
     save(".sql", DUMP[database.name](app))
     local answers = {}
     for i, line in ipairs(questions) do

@@ -4,18 +4,16 @@ local folder = require "spec.support.folder"
 local process = require "spec.support.process"
 
 local scenario = {
-  VERSIONS = { 1, 2 },
+  VERSIONS = { 1, 2, 3 },
   COMMAND_ID = "00000000-0000-4000-8000-0000000000c1",
   WEBHOOK_KEY = ("abc"):rep(8),
 }
 
 local START = 1577880000 -- 2020-01-01T12:00:00Z
 
--- The application of a version extends those of the earlier ones.
-local PARTS = {
-  "v1/bank/handlers v1/bank/sql v1/orders/handlers v1/handlers",
-  "v2/handlers v2/sql",
-}
+-- The folders of each version's application. Version 2 extends version 1, and version 3 has only its new features.
+local FIRST = "v1/bank/handlers v1/bank/sql v1/orders/handlers v1/handlers"
+local PARTS = { FIRST, FIRST .. " v2/handlers v2/sql", "v3/courses/handlers v3/handlers v3/sql" }
 
 --- The path of a file that was recorded for a version.
 function scenario.fixture(version, name)
@@ -27,7 +25,7 @@ function scenario.new(database, version)
   local app = application.new { database = database }
   app.version = version
   local copied = app:shell(("for part in %s; do cp -R %s/$part .; done")
-    :format(table.concat(PARTS, " ", 1, version), process.quote(folder.source "spec/compat")))
+    :format(PARTS[version], process.quote(folder.source "spec/compat")))
   assert(copied.err == "", copied.err)
   app:write("sql/seen.sql", "CREATE TABLE IF NOT EXISTS seen (name VARCHAR(20) PRIMARY KEY, digits BIGINT)")
   return app
@@ -46,15 +44,17 @@ end
 --- `more` adds settings.
 function scenario.configure(app, seconds, create, more)
   local schema, settings = "", ""
-  if app.version >= 2 then
-    schema = 'sagas = { ["delivery-watch"] = "watch_sagas" },'
+  if app.version <= 2 then
+    schema = [[tables = { SAGA_STEPS = "renamed_steps" },
+      aggregates = { meter = { events = "meter_events", snapshots = "meter_snapshots" } },]]
+  end
+  if app.version == 2 then
+    schema = schema .. 'sagas = { ["delivery-watch"] = "watch_sagas" },'
     settings = ('outbox = { relay = true }, inbox = { keep = "none" }, secrets = { letters = "whsec_%s" },')
       :format(("YWJj"):rep(8))
   end
   app:configure(([[partitions = 2, workers = 0, lease = {}, clock_offset = %d,
-    compaction = { schedule = "none" },
-    schema = { create = %s, tables = { SAGA_STEPS = "renamed_steps" }, %s
-      aggregates = { meter = { events = "meter_events", snapshots = "meter_snapshots" } } }, %s %s]])
+    compaction = { schedule = "none" }, schema = { create = %s, %s }, %s %s]])
     :format(seconds and START + seconds - os.time() or 0, tostring(create), schema, settings, more or ""))
 end
 
@@ -78,6 +78,40 @@ function scenario.reply(app, order, ...)
       payload = ('{"order_id":"%s","authorization":"auth-%s"}'):format(order, order) }
   end
   app:append(events)
+end
+
+--- The registration of version 3 that is erased.
+scenario.ERASED = { id = "00000000-0000-4000-8000-0000000000e1", aggregate_type = "student", aggregate_id = "S-2",
+  type = "student.Registered", payload = '{"student":"S-2","name":"Grace Hopper","email":"grace@example.com"}' }
+
+--- Appends events of version 3, each given as { type, stream, payload }. The type begins with the aggregate type.
+function scenario.happen(app, ...)
+  local events = {}
+  for i, event in ipairs { ... } do
+    events[i] = { type = event[1], aggregate_type = event[1]:match "%a+", aggregate_id = event[2],
+      payload = application.json.encode(event[3]) }
+  end
+  app:append(events)
+end
+
+--- Emits a job of version 3. `options` are further members, as JSON text.
+function scenario.remind(app, n, options)
+  app:ok("emit", { stdin = ('{"type":"reminder.Due","payload":{"n":%d},%s}\n'):format(n, options) })
+end
+
+--- Inserts a row into the source of version 3.
+function scenario.sell(app, position, body)
+  app.db:execute(("INSERT INTO shop_events VALUES (%d, 'C-1', 'Sold', '%s')")
+    :format(position, body or ('{"n":%d}'):format(position)))
+end
+
+--- Requests a job of version 3 from SQL.
+function scenario.enqueue(app, database, event_type, n)
+  app.db:execute(({
+    sqlite = "INSERT INTO MOONTIDE_JOB_REQUESTS (event_type, payload, options) VALUES (%s)",
+    postgres = "SELECT moontide_enqueue(%s)",
+    mysql = "CALL moontide_enqueue(%s)",
+  })[database.name]:format(([['%s', '{"n":%d}', '{"priority":-1}']]):format(event_type, n)))
 end
 
 --- Runs a command line with --json. Returns the exit status and the printed documents.

@@ -6,7 +6,7 @@ local scenario = require "spec.compat.scenario"
 local DAY = 86400
 
 -- Values that depend on the time of the run, or are prose. Only their keys must remain.
-local VOLATILE = { seconds = true, behind_seconds = true, notes = true, problems = true }
+local VOLATILE = { seconds = true, behind_seconds = true, notes = true, problems = true, findings = true }
 
 -- Objects may gain keys. Everything else must be equal.
 local function assert_includes(old, new, path)
@@ -64,13 +64,6 @@ local function describe_version(database, version)
     assert.equal(9 + 2, app:count "OUTBOX WHERE event_type NOT LIKE 'note.%'")
   end
 
-  it("gives the answers that this version gave", function()
-    for line in io.lines(scenario.fixture(version, database.name .. ".ndjson")) do
-      local old = json.decode(line)
-      assert_includes(old, scenario.ask(app, old.line), old.line)
-    end
-  end)
-
   for _, case in ipairs {
     { name = "with schema.create off, and adds no table", create = false },
     { name = "with schema.create on, and after schema upgrade" .. slow, create = true },
@@ -105,6 +98,16 @@ end
 dialect.each(function(database)
   if database.oracle then return end -- the dumps are MariaDB's
   for _, version in ipairs(scenario.VERSIONS) do
+    it(("a database of version %d gives the answers that this version gave"):format(version), function()
+      local app = scenario.restore(database, version)
+      finally(function() app:close() end)
+      for line in io.lines(scenario.fixture(version, database.name .. ".ndjson")) do
+        local old = json.decode(line)
+        assert_includes(old, scenario.ask(app, old.line), old.line)
+      end
+    end)
+  end
+  for version = 1, 2 do
     describe("a database of version " .. version, function() describe_version(database, version) end)
   end
 end)

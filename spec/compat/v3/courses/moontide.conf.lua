@@ -1,0 +1,4 @@
+return {
+  database = env("DATABASE_URL", "sqlite:courses.db"),
+  outbox = { relay = true },
+}
