@@ -1,0 +1,83 @@
+--- Performs the steps of a plan on a test host, and prints one line of JSON for each observation.
+-- Usage: moontide lua driver.lua FOLDER [DATABASE]. With a database, it only observes that one.
+local moontide = require "moontide"
+local testing = require "moontide.testing"
+
+local folder, existing = arg[1], arg[2]
+
+---@param path string
+---@param text string
+local function write(path, text)
+  local file = assert(io.open(folder .. "/" .. path, "w"))
+  assert(file:write(text))
+  file:close()
+end
+
+local plan = moontide.json.decode(assert(io.open(folder .. "/plan.json")):read "*a")
+local database = existing or testing.database()
+write("database.txt", database)
+local host = testing.host { app = folder, database = database }
+local errors = moontide.array()
+local steps = {}
+
+function steps.run() host:run { failures = true } end
+
+function steps.restart() host:restart() end
+
+function steps.redeliver() host:redeliver() end
+
+--- The host's clock moves, but the database's clock cannot, so waiting requests are backdated.
+---@param minutes integer
+---@param backdate string?
+function steps.advance(minutes, backdate)
+  host:advance(minutes * 60)
+  if backdate then host:query(backdate) end
+end
+
+---@param files table<string, string>
+function steps.deploy(files)
+  for path, text in pairs(files) do write(path, text) end
+  host:reload()
+end
+
+--- Calls a method of the host for a consumer. An error is a result, unless the model allows it.
+---@param consumer string
+---@param may_fail boolean
+---@param method string
+---@param ... any
+function steps.call(consumer, may_fail, method, ...)
+  local succeeded, reason = pcall(host[method], host, ...)
+  if not succeeded and not may_fail then errors[#errors + 1] = { consumer = consumer, reason = tostring(reason) } end
+end
+
+---@param aggregate string
+---@param stream string
+---@param event_type string
+---@param payload table
+function steps.append(aggregate, stream, event_type, payload)
+  host:append(aggregate, stream, { moontide.event(event_type, payload) })
+end
+
+--- The trial refuses a SQL projection whose messages all fail.
+---@param consumer string
+---@param name string
+function steps.rebuild(consumer, name)
+  if not pcall(host.rebuild, host, name, { restart = true }) then
+    steps.call(consumer, false, "rebuild", name, { restart = true, force = true })
+  end
+end
+
+---@param queries table<string, string>
+function steps.observe(queries)
+  local tables = { errors = errors }
+  for name, sql in pairs(queries) do tables[name] = moontide.array(host:query(sql)) end
+  io.stdout:write(moontide.json.encode(tables), "\n")
+  errors = moontide.array()
+end
+
+local succeeded, reason = xpcall(function()
+  for i = existing and #plan or 1, #plan do steps[plan[i][1]](unpack(plan[i], 2)) end
+end, debug.traceback)
+host:close()
+os.remove(folder .. "/database.txt")
+assert(succeeded, reason)

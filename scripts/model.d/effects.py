@@ -1,0 +1,99 @@
+"""The effects of listeners, sagas and jobs, and the declarations that they need."""
+
+import dataclasses
+
+from facts import OneOf
+from operations import Body, Operation, flatten
+from state import Call, Failure, Message
+
+BROKEN_AMOUNT = 13
+
+
+@dataclasses.dataclass(frozen=True)
+class Emit(Operation):
+    kind: int
+
+    def run(self, call: Call) -> None:
+        call.data.emitted.append(Message(self.kind, call.message.number, call.message.value))
+
+    def lua(self) -> str:
+        return (f'ctx:emit(NAME .. ".{self.kind}", {{ number = number, value = value }}, '
+                "{ key = key })")
+
+
+@dataclasses.dataclass(frozen=True)
+class Publish(Operation):
+    label: int
+
+    def run(self, call: Call) -> None:
+        call.data.published.append([str(self.label), call.message.number])
+
+    def lua(self) -> str:
+        return (f'ctx:publish(NAME .. "_out", "{self.label}", {{ number = number }}, '
+                "{ ordering_key = key })")
+
+
+@dataclasses.dataclass(frozen=True)
+class Dispatch(Operation):
+    """Adds to a total that must not become negative, in an aggregate or by a decision."""
+
+    decision: bool
+    amount: int
+    has_id: bool
+
+    def run(self, call: Call) -> None:
+        data = call.data
+        command_id = f"{self.decision}/{call.message.value}"
+        if self.has_id and command_id in data.outcomes:
+            call.notes.append(data.outcomes[command_id])
+            return
+        outcome = add_to(data.decided if self.decision else data.totals, self.amount)
+        if self.has_id:
+            data.outcomes[command_id] = outcome
+        call.notes.append(outcome)
+
+    def lua(self) -> str:
+        target = 'NAME .. "_decision"' if self.decision else 'NAME .. "_total", key, "add"'
+        options = (f', {{ command_id = support.id(NAME, key, value, "{self.decision}") }}'
+                   if self.has_id else "")
+        return (f"support.outcome(notes, ctx:dispatch({target}, "
+                f"{{ account = key, amount = {self.amount} }}{options}))")
+
+    def failure_classes(self) -> tuple[str, ...]:
+        return ("error",) if self.amount == BROKEN_AMOUNT else ()
+
+
+def add_to(totals: list[int], amount: int) -> int | str:
+    """The command of support.total and support.decision."""
+    if amount == BROKEN_AMOUNT:
+        raise Failure("error")
+    total = amount + (totals[-1] if totals else 0)
+    if total < 0:
+        return "rejected"
+    totals.append(total)
+    return total
+
+
+@dataclasses.dataclass(frozen=True)
+class Read(Operation):
+    """The projection may lag, so any of its totals since the start of the run is right."""
+
+    needs: str
+
+    def run(self, call: Call) -> None:
+        totals = call.world.readable.get((self.needs, call.key), [None])
+        call.notes.append(OneOf(tuple("none" if total is None else total for total in totals)))
+
+    def lua(self) -> str:
+        return f'support.note(notes, (ctx:read("{self.needs}", key) or {{}}).total or "none")'
+
+
+def declarations(body: Body) -> list[str]:
+    """The Lua code of the publishers, aggregates and decisions that the operations use."""
+    found = set()
+    for operation in flatten(body):
+        if isinstance(operation, Publish):
+            found.add("support.publisher(NAME)")
+        elif isinstance(operation, Dispatch):
+            found.add("support.decision(NAME)" if operation.decision else "support.total(NAME)")
+    return sorted(found)

@@ -1,0 +1,103 @@
+"""Plays an application's history on the model, and lists the same steps for the product."""
+
+import dataclasses
+import sys
+
+import jobs
+import observation
+from application import Action, Append, Application, Case, EmitJob, Operate, Tick
+from consumers import Event, Step
+from facts import Facts, Undefined
+from state import Message, World
+
+HOUR = 60
+
+
+@dataclasses.dataclass
+class Prediction:
+    steps: list[Step]
+    # The facts of each case after each run. They end where the manual leaves the result open.
+    runs: list[dict[str, Facts]]
+
+
+class CaseModel:
+    def __init__(self, case: Case, dialect: str) -> None:
+        self.name = case.name
+        self.dialect = dialect
+        self.world = World()
+        self.models = {item.name: item.start(self.world) for item in case.consumers}
+        self.actions = list(enumerate(case.actions, 1))
+
+    def publish(self, event: Event) -> None:
+        for model in self.models.values():
+            model.receive(event)
+
+    def act(self, number: int, action: Action) -> list[Step]:
+        if isinstance(action, Append):
+            self.publish(Event(self.name, action.stream, Message(action.kind, number, action.value),
+                               action.first, action.second))
+            payload = {"number": number, "value": action.value, "first": action.first,
+                       "second": action.second}
+            return [["append", self.name, action.stream, f"{self.name}.{action.kind}", payload]]
+        assert isinstance(action, (EmitJob, Operate))
+        model = self.models.get(action.consumer)
+        if isinstance(action, Operate):
+            return model.act(action.name, action.key) if model else []
+        if not isinstance(model, jobs.JobModel):
+            return []
+        return model.emit(action.key, Message(action.kind, number, action.value), action.options,
+                          self.dialect if action.from_sql else None)
+
+    def act_until(self, time: int) -> list[Step]:
+        steps = []
+        while self.actions and self.actions[0][1].time <= time:
+            steps += self.act(*self.actions.pop(0))
+        return steps
+
+    def tick(self, name: str) -> None:
+        self.world.now += HOUR * (name == "advance")
+        self.world.version += name == "deploy"
+        for model in self.models.values():
+            if name == "restart":
+                model.restart()
+            elif name == "deploy":
+                model.deploy()
+            elif name != "advance":
+                # A consumer reads only from those that are declared before it.
+                for event in model.run():
+                    self.publish(event)
+
+    def facts(self) -> Facts:
+        facts: Facts = {}
+        for model in self.models.values():
+            model.predict(facts)
+        return {name: value for name, value in facts.items() if value}
+
+
+def scripts(application: Application, version: int) -> dict[str, str]:
+    return {f"handlers/{item.name}.lua": item.script(version) for item in application.consumers()}
+
+
+def predict(application: Application, dialect: str) -> Prediction:
+    cases = [CaseModel(case, dialect) for case in application.cases]
+    has_jobs = any(isinstance(item, jobs.JobListener) for item in application.consumers())
+    prediction = Prediction([["run"]], [])
+    steps, version = prediction.steps, 0
+    for tick in (*application.ticks, Tick(sys.maxsize, "run")):
+        for case in list(cases):
+            steps += case.act_until(tick.time)
+            try:
+                case.tick(tick.name)
+            except Undefined:
+                cases.remove(case)
+        if tick.name == "advance":
+            steps.append(["advance", HOUR, has_jobs and jobs.backdate(dialect, HOUR)])
+        elif tick.name == "deploy":
+            version += 1
+            steps.append(["deploy", scripts(application, version)])
+        else:
+            steps.append([tick.name])
+        if tick.name in ("run", "redeliver"):
+            steps.append(["observe", observation.queries(application, version)])
+            prediction.runs.append({case.name: case.facts() for case in cases})
+    return prediction

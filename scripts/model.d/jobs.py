@@ -1,0 +1,212 @@
+"""Deferred listeners (docs/jobs.md, docs/delays.md and docs/jobs-from-sql.md)."""
+
+import dataclasses
+import json
+from collections.abc import Iterator
+
+from consumers import Consumer, Event, Model, Step
+from facts import Facts, Tables, add
+from operations import Operation, block, handler, literal
+from state import Call, Data, Failure, Job, Message, World
+
+REQUESTS = {
+    "sqlite": "INSERT INTO MOONTIDE_JOB_REQUESTS (event_type, payload, options) VALUES (?, ?, ?)",
+    "postgres": "SELECT moontide_enqueue(?::text, ?::text::json, ?::text::json)::text",
+    "mysql": "CALL moontide_enqueue(?, ?, ?)",
+}
+BACKDATED = {
+    "sqlite": "strftime('%Y-%m-%dT%H:%M:%f000Z', requested_at, '-{} minutes')",
+    "postgres": "requested_at - interval '{} minutes'",
+    "mysql": "requested_at - INTERVAL {} MINUTE",
+}
+WAITING = ("pending", "delayed", "held", "scheduled")
+
+
+def backdate(dialect: str, minutes: int) -> str:
+    return f"UPDATE MOONTIDE_JOB_REQUESTS SET requested_at = {BACKDATED[dialect].format(minutes)}"
+
+
+@dataclasses.dataclass(frozen=True)
+class Options:
+    """The options of an emit. A unique text belongs to one key of one listener."""
+
+    after: int
+    unique: int | None
+    replace: bool
+    priority: int
+
+    def table(self, unique: str) -> dict[str, object]:
+        options = {"after": self.after and f"{self.after}m", "priority": self.priority,
+                   "unique": self.unique is not None and f"{unique}/{self.unique}",
+                   "replace": self.unique is not None and self.replace}
+        return {name: value for name, value in options.items() if value}
+
+    def enqueue(self, data: Data, message: Message, now: int) -> None:
+        if self.replace:
+            cancel(data, self.unique)
+        if not any(waits_with(job, self.unique) for job in data.jobs):
+            due = now + self.after
+            data.jobs.append(Job(message, due, due, self.priority, self.unique))
+
+
+def waits_with(job: Job, unique: int | None) -> bool:
+    return unique is not None and job.unique == unique and job.status == "pending"
+
+
+def cancel(data: Data, unique: int | None) -> None:
+    data.jobs = [job for job in data.jobs if not waits_with(job, unique)]
+
+
+@dataclasses.dataclass(frozen=True)
+class Enqueue(Operation):
+    kind: int
+    options: Options
+
+    def run(self, call: Call) -> None:
+        self.options.enqueue(call.data, call.message._replace(kind=self.kind), call.world.now)
+
+    def lua(self) -> str:
+        options = literal(self.options.table("@")).replace('"@', 'NAME .. key .. "')
+        return (f'support.enqueue(ctx, NAME .. ".T{self.kind}", key, '
+                f"{{ number = number, value = value }}, {options})")
+
+
+@dataclasses.dataclass(frozen=True)
+class CancelJobs(Operation):
+    unique: int
+
+    def run(self, call: Call) -> None:
+        cancel(call.data, self.unique)
+
+    def lua(self) -> str:
+        return f'ctx:cancel_jobs(NAME .. key .. "/{self.unique}")'
+
+
+@dataclasses.dataclass(frozen=True)
+class JobListener(Consumer):
+    """It handles the typed events of kinds 0 to 2."""
+
+    ordered: bool
+    max_age: int | None
+    batch: int | None
+    has_hook: bool
+
+    def start(self, world: World) -> "JobModel":
+        return JobModel(self, world)
+
+    def is_valid(self) -> bool:
+        return len(self.handlers) == 3
+
+    def declarations(self, version: int) -> list[str]:
+        on = [f'[NAME .. ".T{item.kind}"] = '
+              f'{handler("event, ctx", "event.key", item.body, self.store_notes())},'
+              for item in self.handlers]
+        options = literal({"delivery": "deferred", "ordered": self.ordered, "batch": self.batch,
+                           "max_age": self.max_age and f"{self.max_age}m"})
+        hook = "on_failed = support.on_failed(NAME)," if self.has_hook else ""
+        lines = [options[2:-2] + ",", *self.common_options(), hook, block("on = {", on, "},")]
+        return [*(f"support.typed(NAME, {item.kind})" for item in self.handlers),
+                block("moontide.listener(NAME) {", lines, "}")]
+
+    def queries(self, version: int) -> Iterator[tuple[str, str]]:
+        yield from super().queries(version)
+        yield self.name, " UNION ALL ".join(
+            f"SELECT {item.kind} AS kind, e.event_key, e.number, j.status, j.attempts "
+            f"FROM MOONTIDE_JOBS j JOIN typed_{self.name}_t{item.kind} e ON e.event_id = j.event_id"
+            for item in self.handlers)
+
+    def observed(self, tables: Tables, facts: Facts) -> None:
+        """The time of on_failed among the other jobs is not defined, so its events are sorted."""
+        super().observed(tables, facts)
+        for row in tables[self.name]:
+            status = "pending" if row["status"] in WAITING else row["status"]
+            add(facts, (self.name, "jobs", row["event_key"]),
+                [row["kind"], row["number"], status, row["attempts"]])
+        for (name, subject, _), values in facts.items():
+            if name == self.name and subject in ("jobs", "emitted"):
+                values.sort()
+
+
+class JobModel(Model):
+    def __init__(self, listener: JobListener, world: World) -> None:
+        super().__init__(listener, world)
+        self.listener = listener
+        self.requests: list[tuple[str, Message, Options, int]] = []
+        self.paused = False
+
+    def emit(self, key: str, message: Message, options: Options, dialect: str | None) -> list[Step]:
+        """Emits a typed event, or requests it in SQL if there is a dialect."""
+        event_type = f"{self.name}.T{message.kind}"
+        payload = {"number": message.number, "value": message.value}
+        table = options.table(self.name + key) | {"key": key}
+        if dialect:
+            self.requests.append((key, message, options, self.world.now))
+            return self.request("query", REQUESTS[dialect], event_type, json.dumps(payload),
+                                json.dumps(table))
+        options.enqueue(self.data.setdefault(key, Data()), message, self.world.now)
+        return self.request("emit", event_type, payload, table)
+
+    def run(self) -> list[Event]:
+        for key, message, options, time in self.requests:
+            options.enqueue(self.data.setdefault(key, Data()), message, time)
+        self.requests = []
+        for key in self.data:
+            while not self.paused and (index := self.next_job(self.data[key].jobs)) is not None:
+                self.attempt(key, index)
+        return []
+
+    def next_job(self, jobs: list[Job]) -> int | None:
+        now = self.world.now
+        unfinished = [(index, job) for index, job in enumerate(jobs)
+                      if job.status != "done" and job.created <= now]
+        if self.listener.ordered:
+            unfinished = sorted(unfinished, key=lambda item: item[1].created)[:1]
+        due = [(job.priority, job.due, index) for index, job in unfinished
+               if job.status == "pending" and job.due <= now]
+        return min(due)[2] if due else None
+
+    def attempt(self, key: str, index: int) -> None:
+        jobs, now = self.data[key].jobs, self.world.now
+        job = jobs[index]
+        if self.listener.max_age and now - max(job.created, job.renewed) > self.listener.max_age:
+            self.give_up(key, index, job, "expired")
+            return
+        job = jobs[index] = job._replace(status="done", attempts=job.attempts + 1)
+        try:
+            self.data[key] = self.call(self.bodies[job.message.kind], key, job.message,
+                                       job.attempts, self.data[key])
+        except Failure as failure:
+            if failure.permanent or job.attempts >= self.listener.retry.attempts:
+                self.give_up(key, index, job, "other")
+            else:
+                due = now + self.listener.retry.delay(job.attempts)
+                jobs[index] = job._replace(status="pending", due=due)
+
+    def give_up(self, key: str, index: int, job: Job, reason: str) -> None:
+        self.data[key].jobs[index] = job._replace(status="failed")
+        if self.listener.has_hook:
+            self.data[key].emitted.append(job.message._replace(value=int(reason == "expired")))
+
+    def act(self, action: str, key: str) -> list[Step]:
+        jobs = self.data.get(key, Data()).jobs
+        failed = [index for index, job in enumerate(jobs) if job.status == "failed"]
+        filters = {"listener": self.name, "key": key}
+        if action in ("pause", "resume") and self.paused != (action == "pause"):
+            self.paused = not self.paused
+            return self.request("call", f"jobs.{action}", {"listener": self.name})
+        if action == "delete" and failed:
+            jobs[:] = [job for job in jobs if job.status != "failed"]
+            return self.request("call", "jobs.delete", filters)
+        if action in ("retry", "retry key") and failed:
+            for index in failed:
+                jobs[index] = jobs[index]._replace(status="pending", attempts=0,
+                                                   due=self.world.now, renewed=self.world.now)
+            return self.request("call", "jobs.retry", filters)
+        return []
+
+    def predict(self, facts: Facts) -> None:
+        super().predict(facts)
+        for key, data in self.data.items():
+            facts[self.name, "emitted", key].sort()
+            facts[self.name, "jobs", key] = sorted(
+                [*job.message[:2], job.status, job.attempts] for job in data.jobs)

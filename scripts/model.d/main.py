@@ -1,0 +1,131 @@
+"""The command line of scripts/model."""
+
+import argparse
+import dataclasses
+import itertools
+import os
+import pathlib
+import shlex
+import sys
+
+import generate
+import product
+import shrink
+from application import Application
+
+PROGRAM = pathlib.Path(__file__).resolve().parents[2] / "build/release/moontide"
+# In the other areas, the model and the product still differ; see docs/proof.md.
+AGREED = ["listener", "sql_projection", "keyed_projection"]
+SERVERS = {"sqlite": "", "postgres": "POSTGRES_URL", "mysql": "MARIADB_URL"}
+
+
+def parse(description: str | None) -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=description)
+    option = parser.add_argument
+    option("--seed", type=int, default=1, help="default 1")
+    option("--consumers", type=int, default=600, help="check at least this many; default 600")
+    option("--database", choices=SERVERS, default="sqlite",
+           help="the servers need POSTGRES_URL or MARIADB_URL")
+    option("--areas", nargs="+", choices=generate.AREAS, default=AGREED,
+           help="the kinds of consumers; default " + " ".join(AGREED))
+    option("--program", metavar="FILE", help="default build/release/moontide")
+    option("--shrink", type=int, default=1, metavar="N",
+           help="shrink the first N failures; default 1")
+    option("--application", type=int, metavar="N", help="check only this application")
+    option("--cases", metavar="NAMES", help="only these of its cases, separated by commas")
+    option("--parts", metavar="MASK", help="only these parts of the cases, as printed by a failure")
+    option("--write", type=pathlib.Path, metavar="FOLDER",
+           help="also write the application and its history to this folder")
+    arguments = parser.parse_args()
+    variable = SERVERS[arguments.database]
+    if variable and not os.environ.get(variable):
+        parser.error(f"{variable} is not set; see scripts/servers")
+    if arguments.application is None and (arguments.cases or arguments.parts or arguments.write):
+        parser.error("--cases, --parts and --write need --application")
+    return arguments
+
+
+def only(application: Application, names: list[str]) -> Application:
+    cases = tuple(case for case in application.cases if case.name in names)
+    return dataclasses.replace(application, cases=cases)
+
+
+class Session:
+    def __init__(self, arguments: argparse.Namespace) -> None:
+        self.arguments = arguments
+        self.target = product.Target(os.path.abspath(arguments.program or PROGRAM),
+                                     arguments.database,
+                                     os.environ.get(SERVERS[arguments.database], ""))
+        self.passed = self.failed = self.consumers = self.undefined = self.shrunk = 0
+
+    def differences(self, application: Application, case: str) -> list[str]:
+        return product.check(application, self.target).differences.get(case, [])
+
+    def command(self, number: int, *options: str) -> str:
+        words = ["scripts/model", "--seed", str(self.arguments.seed)]
+        if self.arguments.database != "sqlite":
+            words += ["--database", self.arguments.database]
+        words += ["--areas", *self.arguments.areas]
+        if self.arguments.program:
+            words += ["--program", self.arguments.program]
+        return shlex.join([*words, "--application", str(number), *options])
+
+    def reduce(self, application: Application, case: str) -> tuple[Application, list[str]]:
+        """Returns a small application in which the case still fails, and its options."""
+        names = [item.name for item in application.cases]
+        if case and self.differences(only(application, [case]), case):
+            names = [case]
+        else:
+            def chosen(mask: int) -> list[str]:
+                return [name for bit, name in enumerate(names) if mask >> bit & 1]
+
+            names = chosen(shrink.smallest(len(names), lambda mask: mask > 0 and bool(
+                self.differences(only(application, chosen(mask)), case))))
+        application = only(application, names)
+        mask = shrink.shrink(application, lambda small: bool(self.differences(small, case)))
+        options = ["--cases", ",".join(names), "--parts", f"{mask:x}"]
+        return shrink.masked(application, mask), options
+
+    def report(self, number: int, application: Application, case: str, lines: list[str]) -> None:
+        options = ["--cases", self.arguments.cases] if self.arguments.cases else []
+        if self.arguments.parts:
+            options += ["--parts", self.arguments.parts]
+        elif self.shrunk < self.arguments.shrink:
+            self.shrunk += 1
+            application, options = self.reduce(application, case)
+            lines = self.differences(application, case) or lines
+        print(f"FAIL application {number} {case}".rstrip(), *lines, sep="\n  ")
+        print("  repeat:", self.command(number, *options), flush=True)
+
+    def check(self, number: int) -> None:
+        application = generate.application(self.arguments.seed, number, self.arguments.areas)
+        if self.arguments.cases:
+            application = only(application, self.arguments.cases.split(","))
+        if self.arguments.parts:
+            application = shrink.masked(application, int(self.arguments.parts, 16))
+        if self.arguments.write:
+            product.write(application, self.target.dialect, self.arguments.write)
+        verdict = product.check(application, self.target)
+        count = len(application.consumers())
+        self.consumers += count
+        self.undefined += len(verdict.undefined)
+        for case, lines in verdict.differences.items():
+            self.failed += 1
+            self.report(number, application, case, lines)
+        if not verdict.differences:
+            self.passed += 1
+            print(f"pass application {number}: {count} consumers, batch {application.batch}, "
+                  f"{application.partitions} partitions", flush=True)
+
+
+def main(description: str | None) -> None:
+    arguments = parse(description)
+    session = Session(arguments)
+    for number in itertools.count(arguments.application or 0):
+        session.check(number)
+        if arguments.application is not None or session.consumers >= arguments.consumers:
+            break
+    print(f"checked {session.consumers} consumers on {arguments.database}; "
+          f"the manual leaves the end of {session.undefined} cases open")
+    print(f"{session.passed} passed, {session.failed} failed")
+    sys.exit(1 if session.failed else 0)

@@ -1,0 +1,99 @@
+"""Writes an application to a folder, runs it on the product, and judges the result."""
+
+import dataclasses
+import json
+import os
+import pathlib
+import subprocess
+import tempfile
+
+import history
+import observation
+from application import Application
+from facts import Facts, Tables
+
+HERE = pathlib.Path(__file__).resolve().parent
+TIME_LIMIT = 300
+# Slow machines must not change a result, and completed sagas must outlast the history.
+SETTINGS = 'limits = { time = "1m" }, lease = { duration = "1h" }, reload = { watch = false }'
+DROP = 'require("moontide.core").drop_scratch(io.open(arg[1]):read "*a")'
+
+
+@dataclasses.dataclass(frozen=True)
+class Target:
+    program: str
+    dialect: str = "sqlite"
+    server: str = ""  # the URL of the server on which the driver makes a private database
+
+
+@dataclasses.dataclass
+class Verdict:
+    # The first differences of each case. The name "" stands for the whole application.
+    differences: dict[str, list[str]]
+    undefined: set[str]  # the cases that were judged only in part
+
+
+def write(application: Application, dialect: str, folder: pathlib.Path) -> history.Prediction:
+    """Writes the scripts, and the steps of the history as plan.json."""
+    prediction = history.predict(application, dialect)
+    files = history.scripts(application, 0)
+    files |= {f"sql/{item.name}.sql": item.ddl(dialect) for item in application.consumers()}
+    files["handlers/lib/support.lua"] = (HERE / "support.lua").read_text()
+    files["moontide.conf.lua"] = (f"return {{ batch = {application.batch}, "
+                                  f"partitions = {application.partitions}, {SETTINGS} }}\n")
+    files["plan.json"] = "[\n" + ",\n".join(map(json.dumps, prediction.steps)) + "\n]\n"
+    for name, text in files.items():
+        if text:
+            (folder / name).parent.mkdir(parents=True, exist_ok=True)
+            (folder / name).write_text(text)
+    return prediction
+
+
+def drive(target: Target, folder: pathlib.Path, *database: str) -> tuple[list[Tables], str]:
+    """Returns the observations, and the end of the log if the driver failed."""
+    environment = {name: value for name, value in os.environ.items()
+                   if not name.startswith("MOONTIDE_")} | {"DATABASE_URL": target.server}
+    command = [target.program, "lua", str(HERE / "driver.lua"), str(folder), *database]
+    try:
+        done = subprocess.run(command, capture_output=True, text=True, env=environment,
+                              cwd=folder, timeout=TIME_LIMIT)
+    except subprocess.TimeoutExpired:
+        return [], f"no result after {TIME_LIMIT} seconds"
+    finally:
+        if target.server and not database and (folder / "database.txt").exists():
+            (folder / "drop.lua").write_text(DROP)
+            subprocess.run([target.program, "lua", "drop.lua", "database.txt"], cwd=folder)
+    if done.returncode != 0:
+        return [], f"exit status {done.returncode}: {done.stderr[-1500:]}"
+    return [json.loads(line) for line in done.stdout.splitlines()], ""
+
+
+def compare(expected: Facts, seen: Facts) -> list[str]:
+    return [f"{' '.join(name)}\n    model:   {expected.get(name)}\n    product: {seen.get(name)}"
+            for name in sorted(expected.keys() | seen.keys())
+            if expected.get(name) != seen.get(name)]
+
+
+def judge(application: Application, runs: list[dict[str, Facts]], seen: list[Tables]) -> Verdict:
+    verdict = Verdict({}, {case.name for case in application.cases} - runs[-1].keys())
+    for number, (expected, tables) in enumerate(zip(runs, seen, strict=True), 1):
+        observed = observation.read(application, tables)
+        for case, facts in expected.items():
+            if case not in verdict.differences and (lines := compare(facts, observed[case])):
+                verdict.differences[case] = [f"after run {number}: {line}" for line in lines]
+    return verdict
+
+
+def judge_database(application: Application, target: Target, folder: pathlib.Path,
+                   database: str) -> Verdict:
+    """Judges a database on which another program has performed the folder's plan."""
+    seen, error = drive(target, folder, database)
+    runs = history.predict(application, target.dialect).runs
+    return Verdict({"": [error]}, set()) if error else judge(application, runs[-1:], seen)
+
+
+def check(application: Application, target: Target) -> Verdict:
+    with tempfile.TemporaryDirectory(prefix="moontide-model-") as name:
+        prediction = write(application, target.dialect, pathlib.Path(name))
+        seen, error = drive(target, pathlib.Path(name))
+    return Verdict({"": [error]}, set()) if error else judge(application, prediction.runs, seen)

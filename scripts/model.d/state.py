@@ -1,0 +1,95 @@
+"""The data that handlers change, and one call of a handler."""
+
+import copy
+import dataclasses
+from typing import Any, NamedTuple
+
+
+class Failure(Exception):
+    """A failed call, with its class from docs/failures.md."""
+
+    def __init__(self, kind: str, *, permanent: bool = False, catchable: bool = False) -> None:
+        super().__init__(kind)
+        self.kind = kind
+        self.permanent = permanent
+        self.catchable = catchable  # by pcall; ctx:try catches every failure
+
+
+class Message(NamedTuple):
+    """The fields of an event that handlers use. `number` identifies it within its case."""
+
+    kind: int
+    number: int
+    value: int
+
+
+class Deadline(NamedTuple):
+    due: int
+    message: Message
+    failures: int = 0
+    dead: bool = False
+
+
+class Job(NamedTuple):
+    message: Message
+    created: int
+    due: int
+    priority: int
+    unique: int | None
+    status: str = "pending"
+    attempts: int = 0
+    renewed: int = 0  # when an operator retried it
+
+
+@dataclasses.dataclass(frozen=True)
+class Table:
+    """The constraints of a consumer's table, beside its primary key and NOT NULL."""
+
+    unique: bool
+    check: bool
+
+
+@dataclasses.dataclass
+class Data:
+    """Everything that the handlers of one consumer have stored for one key."""
+
+    notes: list[Any] = dataclasses.field(default_factory=list)
+    rows: dict[int, tuple[int, int | None]] = dataclasses.field(default_factory=dict)
+    tally: int = 0
+    emitted: list[Message] = dataclasses.field(default_factory=list)
+    published: list[Any] = dataclasses.field(default_factory=list)
+    totals: list[int] = dataclasses.field(default_factory=list)
+    decided: list[int] = dataclasses.field(default_factory=list)
+    outcomes: dict[str, int | str] = dataclasses.field(default_factory=dict)
+    total: int = 0
+    ended: bool = False
+    deadlines: dict[int, Deadline] = dataclasses.field(default_factory=dict)
+    claims: list[tuple[str, bool]] = dataclasses.field(default_factory=list)
+    jobs: list[Job] = dataclasses.field(default_factory=list)
+
+    def copy(self) -> "Data":
+        """The members hold only values that are never changed in place."""
+        return Data(**{name: copy.copy(value) for name, value in vars(self).items()})
+
+
+@dataclasses.dataclass
+class World:
+    """What the consumers of one case share. Times are minutes."""
+
+    now: int = 0
+    version: int = 0
+    # The totals that each read model has had since the current run began.
+    readable: dict[tuple[str, str], list[int | None]] = dataclasses.field(default_factory=dict)
+
+
+@dataclasses.dataclass
+class Call:
+    """A running handler. It changes a copy of the data, which its caller keeps or drops."""
+
+    world: World
+    table: Table | None
+    key: str
+    message: Message
+    attempt: int
+    data: Data
+    notes: list[Any] = dataclasses.field(default_factory=list)

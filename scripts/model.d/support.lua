@@ -1,0 +1,160 @@
+--- Functions that the generated scripts share.
+local moontide = require "moontide"
+
+local support = {}
+
+local BROKEN_AMOUNT = 13
+
+---@param notes any[]
+---@param value any
+function support.note(notes, value)
+  notes[#notes + 1] = value
+end
+
+--- A failed try keeps no notes, because the place at which a queued statement fails is not defined.
+---@param ctx table
+---@param notes any[]
+---@param body function
+function support.try(ctx, notes, body)
+  local count = #notes
+  local succeeded = ctx:try(body)
+  while not succeeded and #notes > count do notes[#notes] = nil end
+  support.note(notes, succeeded)
+end
+
+---@param notes any[]
+---@param body function
+function support.pcall(notes, body)
+  support.note(notes, (pcall(body)))
+end
+
+---@param notes any[]
+---@param events table[]?
+---@param reason string?
+function support.outcome(notes, events, reason)
+  support.note(notes, events and events[1].payload.total or reason)
+end
+
+---@param ctx table
+---@param name string
+---@param key string
+---@param notes any[]
+function support.store(ctx, name, key, notes)
+  ctx:execute("INSERT INTO " .. name .. "_notes (k, note) VALUES (?, ?)", key, moontide.json.encode(notes))
+end
+
+---@param ctx table
+---@param name string
+---@param key string
+---@return string
+function support.rows(ctx, name, key)
+  local texts = {}
+  for i, row in ipairs(ctx:query("SELECT slot, amount, tag FROM " .. name .. " WHERE k = ? ORDER BY slot", key)) do
+    texts[i] = ("%d:%d:%s"):format(row.slot, row.amount, tostring(row.tag))
+  end
+  return table.concat(texts, " ")
+end
+
+---@param ... string|number
+---@return string
+function support.id(...)
+  return (moontide.sha256(table.concat({ ... }, "/")):gsub("^(........)(....)(....)(....)(............).*",
+    "%1-%2-%3-%4-%5"))
+end
+
+---@param sign integer
+---@return function
+function support.count(sign)
+  return function(state, event)
+    state.count, state.total = state.count + sign, state.total + sign * event.payload.total
+    if state.count == 0 then return moontide.delete end
+  end
+end
+
+---@param name string
+---@param kind integer
+---@return table
+function support.typed(name, kind)
+  local fields = { number = moontide.types.integer(), value = moontide.types.integer() }
+  return moontide.event_type(name .. ".T" .. kind) {
+    store = "typed", table = ("typed_%s_t%d"):format(name, kind), fields = fields,
+  }
+end
+
+---@param ctx table
+---@param event_type string
+---@param key string
+---@param payload table
+---@param options table
+function support.enqueue(ctx, event_type, key, payload, options)
+  options.key = key
+  ctx:emit(event_type, payload, options)
+end
+
+---@param name string
+---@return function
+function support.on_failed(name)
+  return function(event, failure, ctx)
+    local payload = { number = event.payload.number, value = failure.class == "expired" and 1 or 0 }
+    ctx:emit(name .. "." .. event.type:sub(-1), payload, { key = event.key })
+  end
+end
+
+--- A saga cannot declare tables, so an idle listener creates them.
+---@param name string
+---@return table
+function support.table_owner(name)
+  return moontide.listener(name .. "_tables") {
+    start = "now", tables = "sql/" .. name .. ".sql", on = { unused = function() end },
+  }
+end
+
+---@param name string
+---@return table
+function support.publisher(name)
+  return moontide.publisher(name .. "_out") { to = "stdout:", relay = false }
+end
+
+---@param state table
+---@param event table
+local function apply(state, event)
+  state.total = (state.total or 0) + event.payload.amount
+end
+
+---@param event_type string
+---@param stream string?
+---@return function
+local function add(event_type, stream)
+  return function(state, args)
+    if args.amount == BROKEN_AMOUNT then error "planned" end
+    local total = (state.total or 0) + args.amount
+    if total < 0 then return moontide.reject "rejected" end
+    return moontide.event(event_type, { account = args.account, amount = args.amount, total = total },
+      stream and { aggregate_type = stream, aggregate_id = args.account })
+  end
+end
+
+---@param name string
+---@return table
+function support.total(name)
+  return moontide.aggregate(name .. "_total") {
+    commands = { add = add(name .. ".Added") },
+    apply = { [name .. ".Added"] = apply },
+    snapshot = { every = 2 },
+  }
+end
+
+---@param name string
+---@return table[]
+function support.decision(name)
+  return {
+    moontide.event_type(name .. ".Decided") { tags = { [name] = "account" } },
+    moontide.decision(name .. "_decision") {
+      query = function(args) return { { tags = { [name] = args.account } } } end,
+      apply = { [name .. ".Decided"] = apply },
+      run = add(name .. ".Decided", name .. "_decided"),
+    },
+  }
+end
+
+return support
