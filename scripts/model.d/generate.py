@@ -195,7 +195,7 @@ class Generator:
         handlers = tuple(
             Handler(kind, self.with_failures(body + self.body(makers, 0.2, 2), failing))
             for kind, body in enumerate(usual))
-        reader = self.reader(follows=False) | {
+        reader: dict[str, Any] = self.reader(follows=False) | {
             "key_rule": "first", "on_error": self.pick("dead_letter_key", "dead_letter", "skip")}
         self.add(AssociatingSaga(**reader, handlers=handlers, deadlines=(), table=None,
                                  keeps_notes=False, unknown="ignore",

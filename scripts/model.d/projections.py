@@ -173,7 +173,9 @@ class KeyedModel(ProjectionModel):
         # After a halt, the checkpoint up to which the key is rebuilt depends on the batch.
         if self.replay_end is not None or self.projection.on_error == "halt":
             return []
-        options = {"key": key} if action == "rebuild key" else {"keys": [key, "unused"]}
+        options: dict[str, object] = {"key": key}
+        if action == "rebuild keys":
+            options = {"keys": [key, "unused"]}
         return self.request("rebuild", self.projection.name_in(self.world.version), options,
                             may_fail=not self.rebuild_key(key))
 
