@@ -195,6 +195,7 @@ endif()
 
 if(MOONTIDE_TESTS)
   enable_testing()
+  include(spec/simulator/simulator.cmake)
   pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)
   file(GLOB_RECURSE UNIT_TESTS CONFIGURE_DEPENDS
     ${CMAKE_SOURCE_DIR}/spec/unit/*_test.c)

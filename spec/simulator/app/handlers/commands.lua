@@ -1,0 +1,37 @@
+local moontide = require "moontide"
+
+---Returns a command whose event tells how many events the aggregate had.
+---@param event_type string
+---@return function
+local function counted(event_type)
+  return function(state, args) return moontide.event(event_type, { n = args.n, before = state.count }) end
+end
+
+---@param state { count: integer }
+local function count(state) state.count = state.count + 1 end
+
+return {
+  moontide.aggregate "account" {
+    initial = function() return { count = 0 } end,
+    commands = {
+      deposit = counted "Deposited",
+      credit = counted "Credited",
+      reserve = function(state, args)
+        if args.n % 2 == 0 then return moontide.reject("sold out") end
+        return counted "Reserved" (state, args)
+      end,
+    },
+    apply = { Deposited = count, Credited = count, Reserved = count },
+    snapshot = { every = 2 },
+  },
+
+  moontide.event_type "Claimed" { tags = { "seat" } },
+  moontide.decision "claim" {
+    query = function(args) return { { tags = { seat = args.seat } } } end,
+    apply = { Claimed = function(state) state.taken = true end },
+    run = function(state, args)
+      if state.taken then return moontide.reject("the seat is taken") end
+      return moontide.event("Claimed", args, { aggregate_type = "claim", aggregate_id = tostring(args.n) })
+    end,
+  },
+}

@@ -1,0 +1,36 @@
+local moontide = require "moontide"
+local common = require "common"
+local t = moontide.types
+
+return {
+  moontide.listener "relay" { start = "beginning", tables = "notes.sql", on = { Added = function(event, ctx)
+    local n = event.payload.n
+    common.note(ctx, "relay", event.key, n)
+    ctx:emit("Echoed", { n = n }, { key = event.key })
+    ctx:emit("Wanted", event.payload, { key = event.key })
+    ctx:publish("mail", "Mailed", { n = n })
+    if n % 2 == 0 then ctx:dispatch("account", event.key, "credit", { n = n }) end
+    if n % 3 == 0 then ctx:dispatch("claim", { n = n, seat = "seat" .. n % 4 }) end
+    if n % 4 == 0 then ctx:emit("Delayed", { n = n }, { after = "300ms" }) end
+    common.stumble(event, ctx)
+  end } },
+
+  moontide.event_type "Wanted" { store = "typed",
+    fields = { n = t.integer(), flaky = t.boolean(), needs = t.integer() } },
+  moontide.listener "work" { delivery = "deferred", ordered = true, on = { Wanted = function(event, ctx)
+    common.note(ctx, "work", event.key, event.payload.n)
+    common.stumble(event, ctx)
+  end } },
+
+  moontide.event_type "Delayed" { store = "typed", fields = { n = t.integer() } },
+  moontide.listener "chore" { delivery = "deferred", on = { Delayed = function(event, ctx)
+    common.note(ctx, "chore", event.payload.n, event.payload.n)
+  end } },
+
+  moontide.schedule "tick" { every = "2s", emit = "Tick", missed = "all" },
+
+  moontide.publisher "mail" { to = "redis:mail", timeout = "1s" },
+  moontide.publisher "partner" { to = "redis:partner", timeout = "1s" },
+  moontide.route "feed" { to = "partner", start = "beginning", types = { "Added" } },
+  moontide.inbox "post" { from = "redis:post", aggregate = "thing" },
+}

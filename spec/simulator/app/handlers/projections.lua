@@ -1,0 +1,44 @@
+local moontide = require "moontide"
+local common = require "common"
+local RELEASE = require "release"
+
+---@param state { seen: integer[]? }
+---@param event { payload: table }
+local function remember(state, event)
+  state.seen = state.seen or {}
+  table.insert(state.seen, event.payload.n)
+end
+
+return {
+  moontide.projection "lists" { on = { Added = function(state, event, ctx)
+    remember(state, event)
+    common.stumble(event, ctx)
+  end } },
+
+  moontide.projection "mirror" { source = "read-model:lists", on = {
+    ["read-model.Changed"] = function(_, event) return event.payload end,
+    ["read-model.Deleted"] = function() return moontide.delete end,
+  } },
+
+  -- Each event has two keys, and each release rebuilds the projection.
+  moontide.projection "teams" { revision = RELEASE, on_change = "side-by-side",
+    key = function(event) return "all", "team" .. event.payload.n % 3 end,
+    on = { Added = remember } },
+
+  moontide.projection "echoes" { source = "event-capture", on = { Echoed = remember } },
+
+  -- Its query gives each call a savepoint, and a fault can occur inside the handler.
+  moontide.sql_projection "journal" { tables = "journal.sql", on_error = "halt",
+    reset = function(ctx) ctx:execute("DELETE FROM journal") end,
+    on = { Added = function(event, ctx)
+      local place = ctx:query("SELECT count(*) AS rows FROM journal WHERE key = ?", event.key)[1].rows
+      ctx:execute("INSERT INTO journal VALUES (?, ?, ?)", event.key, place, event.payload.n)
+      common.stumble(event, ctx)
+    end } },
+
+  moontide.sql_projection "tally" { tables = "tally.sql", revision = RELEASE, on_change = "rebuild",
+    reset = function(ctx) ctx:execute("DELETE FROM tally") end,
+    on = { Added = function(event, ctx)
+      ctx:upsert("tally", { n = event.payload.n }, { times = moontide.add(1) })
+    end } },
+}

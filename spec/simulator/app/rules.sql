@@ -1,0 +1,124 @@
+-- A rule is a view of the rows that break it. An "always" rule holds at any moment,
+-- and a "finally" rule holds soon after the last fault.
+
+-- The outside world, which a failover does not undo.
+CREATE TEMP TABLE confirmed (n INTEGER);
+CREATE TEMP TABLE offered (place INTEGER PRIMARY KEY, id TEXT, delivered INTEGER);
+CREATE TEMP TABLE received (
+  place INTEGER PRIMARY KEY, destination TEXT, id TEXT, type TEXT, key TEXT, payload TEXT);
+CREATE TEMP TABLE failovers (place INTEGER PRIMARY KEY);
+
+CREATE TEMP VIEW events AS
+SELECT global_position AS place, event_type AS type, aggregate_id AS key, payload ->> 'n' AS n,
+  payload, metadata ->> 'message_id' AS message_id, sequence_no
+FROM event_store;
+
+-- A failover may lose the latest writes. The trigger runs while the database is stopped.
+CREATE TEMP TRIGGER forget_lost_writes AFTER INSERT ON failovers BEGIN
+  DELETE FROM confirmed WHERE n NOT IN (SELECT n FROM events);
+  DELETE FROM offered WHERE delivered AND id NOT IN (SELECT message_id FROM events WHERE message_id NOT NULL);
+END;
+
+-- The numbers that each consumer must apply. `place` orders those of one key.
+CREATE TEMP VIEW expected (consumer, key, n, place) AS
+WITH added AS MATERIALIZED (SELECT key, n, place FROM events WHERE type = 'Added')
+SELECT value, added.key, n, place
+  FROM added, json_each('["lists", "mirror", "echoes", "journal", "relay", "work", "mail", "partner"]')
+UNION ALL SELECT 'teams', 'all', n, place FROM added
+UNION ALL SELECT 'teams', 'team' || (n % 3), n, place FROM added
+UNION ALL SELECT value, '' || n, n, place FROM added, json_each('["tally", "timer"]')
+UNION ALL SELECT 'credit', key, n, place FROM added WHERE n % 2 = 0
+UNION ALL SELECT 'chore', '' || n, n, place FROM added WHERE n % 4 = 0
+UNION ALL SELECT 'order', '' || n, n, place FROM events WHERE type = 'Ordered'
+UNION ALL SELECT 'parcel', '' || p.n, s.n, s.place
+  FROM events p JOIN events s ON s.n / 2 = p.n / 2 WHERE p.type = 'Packed' AND s.type = 'Scanned';
+
+CREATE TEMP VIEW applied (consumer, key, n, place) AS
+SELECT consumer, key, n, place FROM notes
+UNION ALL SELECT 'lists', read_model_id, value, key FROM lists, json_each(state, '$.seen')
+UNION ALL SELECT 'mirror', read_model_id, value, key FROM mirror, json_each(state, '$.seen')
+UNION ALL SELECT 'teams', read_model_id, value, key FROM teams, json_each(state, '$.seen')
+UNION ALL SELECT 'echoes', read_model_id, value, key FROM echoes, json_each(state, '$.seen')
+UNION ALL SELECT 'journal', key, n, place FROM journal
+UNION ALL SELECT 'tally', '' || n, n, 0 FROM tally
+UNION ALL SELECT 'tally', '' || n, n, 1 FROM tally WHERE times <> 1
+UNION ALL SELECT 'credit', key, n, place FROM events WHERE type = 'Credited'
+-- Only first deliveries are ordered. A destination keeps the messages that a failover has lost.
+UNION ALL SELECT destination, key, payload ->> 'n', min(place) FROM received
+  WHERE destination <> 'payments'
+    AND (NOT EXISTS (SELECT 1 FROM failovers) OR payload ->> 'n' IN (SELECT n FROM events))
+  GROUP BY 1, 2, 3, iif(EXISTS (SELECT 1 FROM failovers), '', id);
+
+-- Pairs the nth expected number of each key with the nth applied number.
+CREATE TEMP VIEW pairs AS
+SELECT consumer, key, nth, max(iif(side = 0, n, NULL)) AS expected, max(iif(side = 1, n, NULL)) AS applied
+FROM (
+  SELECT *, row_number() OVER (PARTITION BY side, consumer, key ORDER BY place) AS nth
+  FROM (SELECT 0 AS side, * FROM expected UNION ALL SELECT 1, * FROM applied))
+GROUP BY consumer, key, nth;
+
+CREATE TEMP VIEW "always: no event is skipped, repeated or reordered" AS
+SELECT * FROM pairs WHERE applied NOT NULL AND applied IS NOT expected;
+
+CREATE TEMP VIEW "always: a confirmed write is stored" AS
+SELECT n FROM confirmed EXCEPT SELECT n FROM events;
+
+CREATE TEMP VIEW "always: a write is stored once" AS
+SELECT type, n FROM events GROUP BY type, n, message_id HAVING count(*) > 1;
+
+CREATE TEMP VIEW "always: a command sees its whole stream" AS
+SELECT * FROM events WHERE payload ->> 'before' <> sequence_no;
+
+CREATE TEMP VIEW "always: a seat is claimed once" AS
+SELECT payload ->> 'seat' AS seat FROM events WHERE type = 'Claimed' GROUP BY 1 HAVING count(*) > 1;
+
+CREATE TEMP VIEW "always: a message id has one content" AS
+SELECT id FROM received GROUP BY destination, id HAVING count(DISTINCT payload) > 1;
+
+CREATE TEMP VIEW "always: an order is completed only if it is paid and reserved" AS
+SELECT payload ->> 'n' AS n FROM event_capture_records
+WHERE event_type LIKE 'order.%' AND (event_type = 'order.Completed') <> (
+  SELECT count(DISTINCT type) = 2 FROM events
+  WHERE n = event_capture_records.payload ->> 'n' AND type IN ('Paid', 'Reserved'));
+
+CREATE TEMP VIEW "always: a schedule fires once for each due time" AS
+SELECT * FROM (
+  SELECT occurred_at, unixepoch(occurred_at) - lag(unixepoch(occurred_at)) OVER (ORDER BY global_position) AS gap
+  FROM event_capture_records WHERE event_type = 'Tick')
+WHERE gap <> 2;
+
+-- A scan waits for ever if a failover has lost its parcel.
+CREATE TEMP VIEW "finally: no work is left" AS
+SELECT consumer_name AS kind, resolved_key || ' ' || status || ' ' || ifnull(failure_reason, '') AS item
+  FROM consumer_undelivered_messages JOIN consumers ON consumers.id = consumer_id
+  WHERE resolved_key NOT IN (
+    SELECT 'association:label=' || (n / 2) FROM events WHERE type = 'Scanned'
+    EXCEPT SELECT 'association:label=' || (n / 2) FROM events WHERE type = 'Packed')
+UNION ALL SELECT 'deadline', saga_type || ' ' || saga_id || ' ' || status FROM saga_deadlines
+UNION ALL SELECT 'job', listener || ' ' || status FROM moontide_jobs WHERE status <> 'done'
+UNION ALL SELECT 'outbox', outbox_route || ' ' || status FROM outbox WHERE status NOT IN ('published', 'cancelled')
+UNION ALL SELECT 'inbox', reason FROM moontide_inbox_letters
+UNION ALL SELECT 'consumer', consumer_name || ' ' || state FROM consumers
+  WHERE state <> 'RUNNING' AND consumer_name NOT LIKE '%@%'
+UNION ALL SELECT 'replay', consumer_name FROM consumer_checkpoints JOIN consumers ON id = consumer_id
+  WHERE replay_through > position AND consumer_name NOT LIKE '%@%';
+
+CREATE TEMP VIEW "finally: the inbox stores every message" AS
+SELECT id FROM offered EXCEPT SELECT message_id FROM events;
+
+CREATE TEMP VIEW "finally: every event is applied" AS
+SELECT * FROM pairs WHERE applied IS NULL;
+
+CREATE TEMP VIEW "finally: every wanted seat is claimed" AS
+SELECT 'seat' || (n % 4) AS seat FROM events WHERE type = 'Added' AND n % 3 = 0
+EXCEPT SELECT payload ->> 'seat' FROM events WHERE type = 'Claimed';
+
+CREATE TEMP VIEW "finally: a payment is voided unless its order is completed" AS
+SELECT n FROM events WHERE type = 'Paid' AND n IN (SELECT n FROM events WHERE type = 'Ordered')
+EXCEPT SELECT n FROM events WHERE type IN ('Reserved', 'Voided');
+
+CREATE TEMP VIEW "finally: the schedule is not late" AS
+SELECT next_at FROM moontide_schedules WHERE unixepoch(next_at) < unixepoch() - 1;
+
+CREATE TEMP VIEW "finally: each side-by-side rebuild has switched" AS
+SELECT projection, phase FROM moontide_rebuilds WHERE phase IN ('BUILDING', 'SWITCHING', 'SYNCING');

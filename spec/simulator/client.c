@@ -1,0 +1,166 @@
+#include "client.h"
+
+#include "app/append_batch.h"
+#include "app/command_run.h"
+#include "base/backoff.h"
+#include "broker.h"
+#include "chance.h"
+#include "observer.h"
+#include "trace.h"
+
+#define KEYS       5
+#define EVENTS_MAX 24
+
+struct draft {
+    int n;
+    char key[16];
+    char payload[96];
+};
+
+/* With `flaky`, the first attempt of a handler fails. Releases before `needs`
+ * fail permanently. */
+static void draft_event(struct client *client, struct draft *draft)
+{
+    bool poison = client->plan->deploys && chance_one_in(8);
+
+    draft->n = ++client->numbers;
+    (void)snprintf(draft->key, sizeof(draft->key), "k%d", chance_below(KEYS));
+    (void)snprintf(draft->payload, sizeof(draft->payload),
+                   "{\"n\":%d,\"flaky\":%s,\"needs\":%d}", draft->n,
+                   chance_one_in(5) ? "true" : "false",
+                   poison ? 2 + chance_below(PLAN_RELEASES - 1) : 1);
+}
+
+static void note_result(struct client *client, enum status status,
+                        const struct draft *drafts, int count,
+                        struct diag *diag)
+{
+    for (int i = 0; status == STATUS_OK && i < count; i++)
+        observer_record("INSERT INTO confirmed VALUES (%d)", drafts[i].n);
+    if (status == STATUS_OK)
+        return;
+    if (!backoff_helps(status))
+        trace_fail("a request failed: %s", diag->message);
+    trace_log("a request failed: %s", diag->message);
+    (void)!db_reopen(client->app.db, diag);
+}
+
+static void append(struct client *client, const char *type, int count)
+{
+    struct draft drafts[EVENTS_MAX];
+    struct append_event events[EVENTS_MAX];
+    struct append_result results[EVENTS_MAX];
+    struct append_batch batch = {
+        .events = events, .results = results, .count = (size_t)count};
+    struct diag diag;
+    size_t bad;
+
+    for (int i = 0; i < count; i++) {
+        draft_event(client, &drafts[i]);
+        events[i] = (struct append_event){
+            .aggregate_type = TEXT_LITERAL("thing"),
+            .aggregate_id = text_of(drafts[i].key),
+            .type = text_of(type),
+            .payload = text_of(drafts[i].payload),
+        };
+    }
+    note_result(client, append_batch_write(&batch, &client->app, &bad, &diag),
+                drafts, count, &diag);
+}
+
+static void add_things(struct client *client)
+{
+    append(client, "Added", 1 + chance_below(3));
+}
+
+static void place_order(struct client *client)
+{
+    append(client, "Ordered", 1);
+}
+
+/* The saga "parcel" pairs an even number with the next one, in either order. */
+static void send_parcel(struct client *client)
+{
+    bool early = chance_one_in(2);
+
+    client->numbers |= 1;
+    append(client, early ? "Scanned" : "Packed", 1);
+    append(client, early ? "Packed" : "Scanned", 1);
+}
+
+static void send_command(struct client *client)
+{
+    struct aggregate_outcome outcome;
+    struct draft draft;
+    struct diag diag;
+
+    draft_event(client, &draft);
+    const struct aggregate_command command = {
+        .aggregate = TEXT_LITERAL("account"),
+        .id = text_of(draft.key),
+        .name = TEXT_LITERAL("deposit"),
+        .args = text_of(draft.payload),
+    };
+
+    note_result(client,
+                command_run(&client->app, client->aggregates, &command,
+                            &outcome, &diag),
+                &draft, 1, &diag);
+}
+
+static void offer_message(struct client *client)
+{
+    struct draft draft;
+    char id[16];
+
+    draft_event(client, &draft);
+    (void)snprintf(id, sizeof(id), "%d", draft.n);
+    for (int copies = 1 + chance_below(2); copies > 0; copies--)
+        broker_offer(id, "Added", draft.key, draft.payload);
+}
+
+/* Every run begins with one request of each kind. */
+static void send_request(struct client *client)
+{
+    static void (*const kinds[])(struct client *) = {
+        add_things,    place_order, send_parcel, send_command,
+        offer_message, add_things,  add_things};
+    const int count = sizeof(kinds) / sizeof(*kinds);
+    int kind = client->requests++;
+
+    kinds[kind < count ? kind : chance_below(count)](client);
+}
+
+static void run(void *arg)
+{
+    struct client *client = arg;
+    const struct plan *plan = client->plan;
+
+    while (!client->stop || client->requests < plan->requests) {
+        int64_t pause = chance_below(2 * plan->duration_us / plan->requests);
+
+        if (task_wait(client->stop ? 0 : pause))
+            append(client, "Added", 1 + chance_below(EVENTS_MAX));
+        else if (client->requests < plan->requests)
+            send_request(client);
+        for (int i = 0; i < plan->nodes; i++)
+            if (!chance_one_in(4)) /* a notification may be lost */
+                task_signal(client->nodes[i].listener);
+    }
+    client->stopped = true;
+}
+
+void client_start(struct client *client, const struct plan *plan,
+                  struct node *nodes)
+{
+    struct diag diag;
+
+    *client = (struct client){.plan = plan, .nodes = nodes};
+    if (application_open(plan_settings(plan, 1),
+                         APPLICATION_DATABASE | APPLICATION_SCRIPTS |
+                             APPLICATION_TABLES,
+                         &client->app, &diag) != STATUS_OK ||
+        command_open(&client->app, &client->aggregates, &diag) != STATUS_OK)
+        trace_fail("%s", diag.message);
+    client->task = task_spawn(task_new_process("client", false), run, client);
+}

@@ -1,0 +1,26 @@
+/*
+ * Client -- another program that appends events, sends commands and offers
+ * messages to the inbox. Each payload has a unique number, `n`.
+ */
+#ifndef SPEC_SIMULATOR_CLIENT_H
+#define SPEC_SIMULATOR_CLIENT_H
+
+#include "app/application.h"
+#include "node.h"
+
+struct client {
+    const struct plan *plan;
+    struct node *nodes;
+    struct application app;
+    struct aggregates *aggregates;
+    struct task *task; /* a signal makes it append many events at once */
+    int numbers;       /* the last `n` */
+    int requests;
+    bool stop, stopped;
+};
+
+/** Creates the schema, and then starts the client's task. */
+void client_start(struct client *client, const struct plan *plan,
+                  struct node *nodes);
+
+#endif

@@ -1,0 +1,22 @@
+/*
+ * Database -- SQLite behind a driver that fails as a server does. It replaces
+ * db/driver_list.c.
+ */
+#ifndef SPEC_SIMULATOR_DATABASE_H
+#define SPEC_SIMULATOR_DATABASE_H
+
+#include <stdbool.h>
+
+/** Gives SQLite the virtual clock and the run's random numbers. */
+void database_open(void);
+
+/** Closes the connections of the current task, as the end of a process does. */
+void database_end_task(void);
+
+/** Rolls back all transactions and refuses calls until database_start. If
+ * `pooled`, connections without a transaction stay open. */
+void database_stop(bool pooled);
+/** Accepts calls again, with another server id. */
+void database_start(void);
+
+#endif

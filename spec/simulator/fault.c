@@ -1,0 +1,80 @@
+#include "fault.h"
+
+#include "chance.h"
+#include "plan.h"
+#include "task.h"
+#include "trace.h"
+
+/* Most calls are idle polls, where a fault can do little harm. */
+#define WRITE_BIAS 12
+
+static const char *const names[FAULT_KINDS] = {
+    "none",        "conflict",   "lose-before", "lose-after",
+    "kill-before", "kill-after", "freeze"};
+
+static struct fault_plan current;
+
+enum fault fault_named(const char *name)
+{
+    for (enum fault fault = 0; fault < FAULT_KINDS; fault++)
+        if (strcmp(name, names[fault]) == 0)
+            return fault;
+    return FAULT_NONE;
+}
+
+void fault_follow(struct fault_plan plan)
+{
+    current = plan;
+}
+
+static enum fault choose(bool writes)
+{
+    enum fault fault;
+
+    if (current.call != 0) {
+        trace_count("faultable calls");
+        return --current.call == 0 ? current.kind : FAULT_NONE;
+    }
+    if (current.odds == 0 ||
+        !chance_one_in(writes ? current.odds / WRITE_BIAS : current.odds))
+        return FAULT_NONE;
+    fault = (enum fault)(1 + chance_below(FAULT_KINDS - 1));
+    return (current.kinds & 1U << fault) != 0 ? fault : FAULT_NONE;
+}
+
+static void die(void)
+{
+    task_kill_process(task_process());
+    task_sleep(0);
+}
+
+enum fault fault_before(const char *call, bool writes)
+{
+    enum fault fault;
+
+    /* A rare long delay lets others complete whole transactions meanwhile. */
+    task_sleep(chance_below(chance_one_in(200) ? 30 * MILLISECOND : 300));
+    trace_mix(text_of(call));
+    fault = choose(writes);
+    if (!task_process()->mortal && fault == FAULT_KILL_BEFORE)
+        fault = FAULT_LOSE_BEFORE;
+    if (!task_process()->mortal && fault == FAULT_KILL_AFTER)
+        fault = FAULT_LOSE_AFTER;
+    if (fault == FAULT_NONE)
+        return fault;
+    trace_count(names[fault]);
+    trace_log("FAULT %s at %.*s", names[fault], (int)strcspn(call, "\n"), call);
+    if (fault == FAULT_KILL_BEFORE)
+        die();
+    if (fault == FAULT_FREEZE)
+        task_freeze_process(task_process(),
+                            PLAN_LEASE_US + chance_below(PLAN_LEASE_US));
+    return fault;
+}
+
+bool fault_after(enum fault fault)
+{
+    if (fault == FAULT_KILL_AFTER)
+        die();
+    return fault == FAULT_LOSE_AFTER;
+}

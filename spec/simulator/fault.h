@@ -1,0 +1,39 @@
+/* Fault -- decides which calls of the database and the broker fail, and how. */
+#ifndef SPEC_SIMULATOR_FAULT_H
+#define SPEC_SIMULATOR_FAULT_H
+
+#include <stdbool.h>
+
+enum fault {
+    FAULT_NONE,
+    FAULT_CONFLICT,    /* the broker rejects a message instead */
+    FAULT_LOSE_BEFORE, /* the connection breaks before the call takes effect */
+    FAULT_LOSE_AFTER,
+    FAULT_KILL_BEFORE,
+    FAULT_KILL_AFTER,
+    FAULT_FREEZE, /* the process stops for longer than a lease */
+    FAULT_KINDS,
+};
+
+struct fault_plan {
+    unsigned kinds; /* a bit for each enum fault that may occur at random */
+    int odds;       /* one in this many calls fails, and more of the writes */
+    int call;       /* if not 0: the number of a call that fails with `kind` */
+    enum fault kind;
+};
+
+/** FAULT_NONE for an unknown name. */
+enum fault fault_named(const char *name);
+
+/** Replaces the plan. A zeroed plan ends all faults. */
+void fault_follow(struct fault_plan plan);
+
+/** Lets other tasks run, and returns the fault of the next call. It does not
+ * return from FAULT_KILL_BEFORE. The caller's next sleep carries out a
+ * freeze. */
+enum fault fault_before(const char *call, bool writes);
+/** Returns whether the answer is lost. It does not return from
+ * FAULT_KILL_AFTER. */
+bool fault_after(enum fault fault);
+
+#endif

@@ -1,0 +1,145 @@
+/*
+ * The simulator makes one run: a phase with faults, then a calm phase in which
+ * all work must end. scripts/simulate calls it; see docs/proof.md.
+ *
+ *   simulator FOLDER DATABASE SEED [CALL FAULT]
+ */
+#include "chance.h"
+#include "client.h"
+#include "database.h"
+#include "observer.h"
+#include "operator.h"
+#include "trace.h"
+
+#include <stdlib.h>
+
+/* The longest time from the last fault to the end of all work. */
+#define PROGRESS_US (30 * CLOCK_SECOND)
+#define CHECK_US    (CLOCK_SECOND / 2)
+
+struct run {
+    struct plan plan;
+    struct node nodes[PLAN_NODES];
+    struct client client;
+    struct operator_state operator_state;
+    struct buffer why; /* the last broken rule */
+};
+
+static void require(struct run *run, const char *rules)
+{
+    if (!observer_check(rules, &run->why))
+        trace_fail("%s", run->why.data);
+}
+
+/* The database goes back to an earlier copy, while all processes keep their
+ * memory. New events then reuse the lost positions. */
+static void fail_over(struct run *run, int64_t lag_us)
+{
+    trace_log("COPY of the database");
+    observer_copy();
+    task_sleep(lag_us);
+    require(run, "always: ");
+    database_stop(run->plan.pooled);
+    observer_restore();
+    observer_record("INSERT INTO failovers DEFAULT VALUES");
+    trace_count("failover");
+    trace_log("FAILOVER to the copy");
+    /* Some supervisors notice the failover later than their workers. */
+    for (int i = 0; i < run->plan.nodes; i++)
+        if (run->nodes[i].supervisor != NULL && chance_one_in(2))
+            task_freeze_process(run->nodes[i].supervisor,
+                                chance_below(CLOCK_SECOND));
+    task_sleep(chance_below(50 * MILLISECOND));
+    database_start();
+    task_sleep(chance_below(300 * MILLISECOND));
+    task_signal(run->client.task);
+}
+
+static void inject_faults(struct run *run)
+{
+    const struct plan *plan = &run->plan;
+    const int64_t end = task_now() + plan->duration_us;
+
+    fault_follow(plan->faults);
+    for (int i = 0; i < plan->failovers; i++) {
+        int64_t share = plan->duration_us / plan->failovers / 2;
+
+        task_sleep(chance_below(share));
+        fail_over(run, chance_below(share));
+    }
+    task_sleep(end - task_now());
+    fault_follow((struct fault_plan){.odds = 0});
+    trace_log("CALM");
+    require(run, "always: ");
+}
+
+static bool is_finished(struct run *run)
+{
+    bool ready = run->client.stopped && run->operator_state.done;
+
+    for (int i = 0; i < run->plan.nodes; i++)
+        ready &= node_is_ready(&run->nodes[i]);
+    buffer_clear(&run->why);
+    buffer_printf(&run->why, "a host, the client or the operator still waits");
+    return ready && observer_check("finally: ", &run->why);
+}
+
+static void await_end(struct run *run)
+{
+    const int64_t deadline = task_now() + PROGRESS_US;
+
+    run->client.stop = run->operator_state.calm = true;
+    while (!is_finished(run)) {
+        if (task_now() > deadline) {
+            require(run, "always: ");
+            (void)is_finished(run);
+            trace_fail("the work did not end: %s", run->why.data);
+        }
+        task_sleep(CHECK_US);
+    }
+}
+
+static void direct(void *arg)
+{
+    struct run *run = arg;
+    const struct plan *plan = &run->plan;
+
+    trace_log("PLAN %d nodes with %d, %d and %d workers, batch %d, %d "
+              "partitions%s",
+              plan->nodes, plan->workers[0], plan->workers[1], plan->workers[2],
+              plan->batch, plan->partitions, plan->pooled ? ", a pooler" : "");
+    observer_open(plan);
+    client_start(&run->client, plan, run->nodes);
+    for (int i = 0; i < plan->nodes; i++)
+        node_start(&run->nodes[i], plan, plan->workers[i]);
+    operator_start(&run->operator_state, plan, run->nodes);
+    inject_faults(run);
+    await_end(run);
+    /* A frozen process must get its chance to repeat the work of others. */
+    task_sleep(task_last_thaw() + CHECK_US - task_now());
+    await_end(run);
+    require(run, "always: ");
+    observer_mix();
+    trace_pass();
+}
+
+int main(int argc, char **argv)
+{
+    static struct run run;
+
+    if (argc != 4 && argc != 6) {
+        (void)fputs("use scripts/simulate to run this program\n", stderr);
+        return 2;
+    }
+    run.plan = (struct plan){.folder = argv[1], .database = argv[2]};
+    chance_seed(strtoull(argv[3], NULL, 10));
+    if (argc == 6)
+        plan_short(&run.plan, (int)strtol(argv[4], NULL, 10),
+                   fault_named(argv[5]));
+    else
+        plan_draw(&run.plan);
+    trace_open();
+    database_open();
+    (void)task_spawn(task_new_process("director", false), direct, &run);
+    task_schedule(database_end_task);
+}

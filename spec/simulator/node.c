@@ -1,0 +1,227 @@
+#include "node.h"
+
+#include "base/memory.h"
+#include "chance.h"
+#include "partition/instance.h"
+#include "run/host/reload.h"
+#include "run/host/start.h"
+#include "supervision.h"
+#include "trace.h"
+
+/* --- a worker, as in run/worker/worker.c ---------------------------------- */
+
+static bool wait_for_work(void *arg, int64_t us)
+{
+    struct node_worker *worker = arg;
+    bool woken = task_wait(us);
+
+    if (worker->host != NULL && worker->moved != 0)
+        host_marks_moved(worker->host, worker->moved);
+    worker->moved = 0;
+    return woken;
+}
+
+static struct text bundle_of(const struct plan *plan, int release)
+{
+    static struct buffer bundles[PLAN_RELEASES + 1];
+    struct application app;
+    struct diag diag;
+
+    if (bundles[release].len == 0) {
+        if (application_load(plan_settings(plan, release), APPLICATION_SCRIPTS,
+                             TEXT_NONE, &app, &diag) != STATUS_OK)
+            trace_fail("%s", diag.message);
+        script_bundle(app.script, &bundles[release]);
+        application_close(&app);
+    }
+    return buffer_text(&bundles[release]);
+}
+
+struct life {
+    struct node_worker *worker;
+    struct application app;
+};
+
+static enum status switch_scripts(struct life *life, int release, bool checked,
+                                  struct diag *diag)
+{
+    const struct node *node = life->worker->node;
+    struct text instances[PLAN_WORKERS];
+    struct reload_terms terms = {.checked = checked, .instances = instances};
+    struct script *script;
+    enum status status = application_script(
+        &life->app, bundle_of(node->plan, release), &script, diag);
+
+    for (int i = 0; i < node->nworkers; i++)
+        if (node->workers[i] != NULL)
+            instances[terms.ninstances++] = text_of(node->workers[i]->instance);
+    if (status != STATUS_OK)
+        return status;
+    status = host_switch(life->worker->host, script, &terms, diag);
+    if (status != STATUS_OK)
+        script_close(script);
+    return status;
+}
+
+/* The first worker deploys the scripts, and the others follow it. */
+static enum status reload(void *arg, struct host *host, struct diag *diag)
+{
+    struct life *life = arg;
+    struct node_worker *worker = life->worker;
+    struct node *node = worker->node;
+    bool first = worker == node->workers[0];
+    int release = first ? node->release : node->deployed;
+    enum status status;
+
+    (void)host;
+    if (release == worker->release || task_now() < worker->reload_at)
+        return STATUS_OK;
+    status = switch_scripts(life, release, !first, diag);
+    if (backoff_helps(status))
+        return status;
+    if (status != STATUS_OK) {
+        trace_log("the reload was refused: %s", diag->message);
+        worker->reload_at = task_now() + CLOCK_SECOND;
+        return STATUS_OK;
+    }
+    trace_count("reload");
+    trace_log("reloaded release %d", release);
+    worker->release = release;
+    if (first)
+        node->deployed = release;
+    return STATUS_OK;
+}
+
+static void run_host(struct life *life, struct host *host)
+{
+    struct node_worker *worker = life->worker;
+    struct node *node = worker->node;
+    struct diag diag;
+    enum status status;
+
+    trace_log("started release %d", worker->release);
+    worker->host = host;
+    if (node->deployed == 0)
+        node->deployed = worker->release;
+    status = host_run(host, &node->stop, &diag);
+    if (status != STATUS_OK && status != STATUS_STOPPED)
+        trace_fail("a running host ended: %s", diag.message);
+    worker->host = NULL;
+    if (host_close(host, &diag) != STATUS_OK)
+        trace_log("the stop failed: %s", diag.message);
+}
+
+static void run_worker(void *arg)
+{
+    struct node_worker *worker = arg;
+    struct node *node = worker->node;
+    const bool supervised = node->nworkers > 0, deployed = node->deployed != 0;
+    struct life life = {.worker = worker};
+    struct start start = {
+        .stop = &node->stop, .wait = wait_for_work, .wait_arg = worker};
+    const struct host_options options = {
+        .instance_id = supervised ? worker->instance : NULL,
+        .slot = supervised ? &worker->slot : NULL,
+        .supervised = supervised,
+        .replaces = deployed,
+        .deployed = deployed,
+        .wait = wait_for_work,
+        .wait_arg = worker,
+        .between = reload,
+        .between_arg = &life,
+    };
+    struct host *host;
+    struct diag diag;
+    enum status status;
+
+    worker->release = deployed ? node->deployed : node->release;
+    status = start_application(
+        &start, plan_settings(node->plan, worker->release),
+        APPLICATION_DATABASE | APPLICATION_SCRIPTS |
+            (deployed ? APPLICATION_HOST : APPLICATION_TABLES),
+        TEXT_NONE, &life.app, &diag);
+    if (status == STATUS_OK) {
+        status = start_host(&start, &life.app, &options, &host, &diag);
+        if (status == STATUS_OK)
+            run_host(&life, host);
+        application_close(&life.app);
+    }
+    if (status == STATUS_OK || status == STATUS_STOPPED)
+        return;
+    if (!backoff_helps(status))
+        trace_fail("a host did not start: %s", diag.message);
+    trace_log("the start failed: %s", diag.message);
+}
+
+void node_spawn_worker(struct node *node, int index)
+{
+    struct node_worker *worker = mem_alloc(sizeof(*worker));
+
+    worker->node = node;
+    worker->process = task_new_process(node->nworkers > 0 ? "worker" : "host",
+                                       true);
+    worker->task = task_spawn(worker->process, run_worker, worker);
+    if (node->nworkers > 0)
+        instance_new_id(&(struct uuid_source){.left = 0}, worker->instance);
+    node->workers[index] = worker;
+}
+
+/* --- the service manager -------------------------------------------------- */
+
+static struct process *start_process(struct node *node)
+{
+    if (node->nworkers == 0) {
+        node_spawn_worker(node, 0);
+        node->listener = node->workers[0]->task;
+        return node->workers[0]->process;
+    }
+    node->supervisor = task_new_process("supervisor", true);
+    node->listener = task_spawn(node->supervisor, supervision_run, node);
+    return node->supervisor;
+}
+
+static void manage(void *arg)
+{
+    struct node *node = arg;
+
+    for (;;) {
+        const struct process *process;
+
+        task_sleep(chance_below(500 * MILLISECOND));
+        node->stop = false;
+        node->deployed = 0;
+        process = start_process(node);
+        while (process->tasks > 0)
+            task_sleep(20 * MILLISECOND);
+        /* Workers die with their supervisor. */
+        for (int i = 0; i < PLAN_WORKERS; i++) {
+            if (node->workers[i] != NULL)
+                task_kill_process(node->workers[i]->process);
+            node->workers[i] = NULL;
+        }
+    }
+}
+
+void node_start(struct node *node, const struct plan *plan, int nworkers)
+{
+    *node = (struct node){.plan = plan, .nworkers = nworkers, .release = 1};
+    (void)task_spawn(task_new_process("manager", false), manage, node);
+}
+
+bool node_is_ready(const struct node *node)
+{
+    for (int i = 0; i == 0 || i < node->nworkers; i++) {
+        const struct node_worker *worker = node->workers[i];
+
+        if (worker == NULL || worker->host == NULL || worker->process->killed ||
+            worker->release != node->release)
+            return false;
+    }
+    return !node->stop && (node->nworkers == 0 || !node->supervisor->killed);
+}
+
+void node_restart(struct node *node)
+{
+    trace_count("restart");
+    node->stop = true;
+}

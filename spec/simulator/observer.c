@@ -1,0 +1,146 @@
+#include "observer.h"
+
+#include "trace.h"
+
+#include <limits.h>
+#include <sqlite3.h>
+
+#define RULES_MAX  64
+#define ROWS_SHOWN 4
+
+static struct {
+    sqlite3 *db, *copy;
+    struct rule {
+        char *name;
+        sqlite3_stmt *offenders; /* NULL until its first use */
+    } rules[RULES_MAX];
+    int count;
+} observer;
+
+static void require(bool succeeded, const char *what)
+{
+    if (!succeeded)
+        trace_fail("the observer failed in %s: %s", what,
+                   sqlite3_errmsg(observer.db));
+}
+
+static int add_rule(void *arg, int count, char **values, char **columns)
+{
+    (void)arg, (void)count, (void)columns;
+    if (observer.count == RULES_MAX)
+        return SQLITE_FULL;
+    observer.rules[observer.count++].name = sqlite3_mprintf("%s", values[0]);
+    return SQLITE_OK;
+}
+
+void observer_open(const struct plan *plan)
+{
+    struct buffer rules = BUFFER_EMPTY;
+    char path[PATH_MAX];
+    struct diag diag;
+
+    (void)snprintf(path, sizeof(path), "%s/1/rules.sql", plan->folder);
+    if (buffer_read_file(&rules, path, SIZE_MAX, &diag) != STATUS_OK)
+        trace_fail("%s", diag.message);
+    require(sqlite3_open(plan->database, &observer.db) == SQLITE_OK &&
+                sqlite3_open(":memory:", &observer.copy) == SQLITE_OK,
+            "opening");
+    observer_record("PRAGMA journal_mode = WAL; PRAGMA temp_store = MEMORY; %s",
+                    rules.data);
+    require(sqlite3_exec(observer.db,
+                         "SELECT name FROM temp.sqlite_schema"
+                         " WHERE name LIKE '%: %' ORDER BY rowid",
+                         add_rule, NULL, NULL) == SQLITE_OK,
+            "listing the rules");
+    buffer_free(&rules);
+}
+
+void observer_record(const char *format, ...)
+{
+    va_list args;
+    char *sql;
+
+    va_start(args, format);
+    sql = sqlite3_vmprintf(format, args);
+    va_end(args);
+    require(sqlite3_exec(observer.db, sql, NULL, NULL, NULL) == SQLITE_OK,
+            format);
+    sqlite3_free(sql);
+}
+
+static void describe_row(sqlite3_stmt *row, struct buffer *out)
+{
+    for (int i = 0; i < sqlite3_column_count(row); i++) {
+        const unsigned char *value = sqlite3_column_text(row, i);
+
+        buffer_printf(out, "%s%s=%s", i == 0 ? "; " : " ",
+                      sqlite3_column_name(row, i),
+                      value != NULL ? (const char *)value : "NULL");
+    }
+}
+
+static bool holds(struct rule *rule, struct buffer *why)
+{
+    int code = SQLITE_OK, rows = 0;
+
+    if (rule->offenders == NULL) {
+        char *sql = sqlite3_mprintf("SELECT * FROM \"%w\"", rule->name);
+
+        code = sqlite3_prepare_v2(observer.db, sql, -1, &rule->offenders, NULL);
+        sqlite3_free(sql);
+    }
+    buffer_clear(why);
+    buffer_printf(why, "broken rule \"%s\"", rule->name);
+    while (rule->offenders != NULL && rows++ < ROWS_SHOWN &&
+           (code = sqlite3_step(rule->offenders)) == SQLITE_ROW)
+        describe_row(rule->offenders, why);
+    if (code != SQLITE_ROW && code != SQLITE_DONE)
+        buffer_printf(why, "; %s", sqlite3_errmsg(observer.db));
+    (void)sqlite3_reset(rule->offenders);
+    return code == SQLITE_DONE && rows == 1;
+}
+
+bool observer_check(const char *prefix, struct buffer *why)
+{
+    for (int i = 0; i < observer.count; i++)
+        if (strncmp(observer.rules[i].name, prefix, strlen(prefix)) == 0 &&
+            !holds(&observer.rules[i], why))
+            return false;
+    return true;
+}
+
+static int mix_row(void *arg, int count, char **values, char **columns)
+{
+    (void)arg, (void)columns;
+    for (int i = 0; i < count; i++)
+        trace_mix(text_of(values[i] != NULL ? values[i] : ""));
+    return SQLITE_OK;
+}
+
+void observer_mix(void)
+{
+    require(sqlite3_exec(observer.db,
+                         "SELECT * FROM event_store; SELECT * FROM notes;"
+                         "SELECT * FROM outbox; SELECT * FROM received",
+                         mix_row, NULL, NULL) == SQLITE_OK,
+            "reading the results");
+}
+
+static void copy_database(sqlite3 *from, sqlite3 *to)
+{
+    sqlite3_backup *backup = sqlite3_backup_init(to, "main", from, "main");
+
+    require(backup != NULL && sqlite3_backup_step(backup, -1) == SQLITE_DONE &&
+                sqlite3_backup_finish(backup) == SQLITE_OK,
+            "copying the database");
+}
+
+void observer_copy(void)
+{
+    copy_database(observer.db, observer.copy);
+}
+
+void observer_restore(void)
+{
+    copy_database(observer.copy, observer.db);
+}

@@ -1,0 +1,29 @@
+/*
+ * Observer -- a connection that never fails. It keeps the records of the
+ * outside world in temporary tables, checks the rules of rules.sql, and copies
+ * the database.
+ */
+#ifndef SPEC_SIMULATOR_OBSERVER_H
+#define SPEC_SIMULATOR_OBSERVER_H
+
+#include "base/buffer.h"
+#include "plan.h"
+
+void observer_open(const struct plan *plan);
+
+/** Runs SQL on the temporary tables. The format is sqlite3_mprintf's. */
+void observer_record(const char *format, ...);
+
+/** Checks the rules whose names begin with `prefix`. If one is broken, it
+ * returns false and describes the first offending rows in `why`. */
+bool observer_check(const char *prefix, struct buffer *why);
+
+/** Adds the application's results to the digest of the trace. */
+void observer_mix(void);
+
+/** Copies the committed state of the database. */
+void observer_copy(void);
+/** Puts the copy back. No transaction may be open. */
+void observer_restore(void);
+
+#endif

@@ -1,0 +1,166 @@
+#include "operator.h"
+
+#include "base/backoff.h"
+#include "chance.h"
+#include "ops/ops.h"
+#include "trace.h"
+
+#define COUNT(array) ((int)(sizeof(array) / sizeof(*(array))))
+
+/* An operation and its arguments, as pairs of a name and a value. */
+struct action {
+    const char *op;
+    const char *args[6];
+    const char *undo; /* ends the action's effect, with the same arguments */
+};
+
+static const struct action actions[] = {
+    {"consumers.pause", {"consumer", "lists"}, "consumers.resume"},
+    {"consumers.pause", {"consumer", "journal"}, "consumers.resume"},
+    {"consumers.pause", {"consumer", "relay"}, "consumers.resume"},
+    {"consumers.pause", {"consumer", "order"}, "consumers.resume"},
+    {"consumers.pause", {"consumer", "feed"}, "consumers.resume"},
+    {"jobs.pause", {"listener", "work"}, "jobs.resume"},
+    {"outbox.pause", {"publisher", "mail"}, "outbox.resume"},
+    {"inbox.pause", {"inbox", "post"}, "inbox.resume"},
+    {"consumers.rebuild", {"consumer", "lists"}, NULL},
+    {"consumers.rebuild", {"consumer", "lists", "restart", "true"}, NULL},
+    {"consumers.rebuild", {"consumer", "lists", "key", "k1"}, NULL},
+    {"consumers.rebuild", {"consumer", "lists", "side_by_side", "true"}, NULL},
+    {"consumers.rebuild", {"consumer", "mirror"}, NULL},
+    {"consumers.rebuild", {"consumer", "journal"}, NULL},
+    {"consumers.rebuild", {"consumer", "tally"}, NULL},
+    {"consumers.rebuild", {"consumer", "tally", "side_by_side", "true"}, NULL},
+    {"dead-letters.retry", {"all", "true"}, NULL},
+    {"jobs.retry", {"all", "true"}, NULL},
+};
+
+/* These follow the deployment of the release that fixes the handlers. */
+static const struct action repairs[] = {
+    {"dead-letters.retry", {"all", "true"}, NULL},
+    {"jobs.retry", {"all", "true"}, NULL},
+};
+
+static enum status open_release(struct operator_state *state, struct diag *diag)
+{
+    int release = state->nodes[0].release;
+    enum status status;
+
+    if (state->release == release)
+        return db_reopen(state->app.db, diag);
+    if (state->release != 0)
+        application_close(&state->app);
+    status = application_open(plan_settings(state->plan, release),
+                              APPLICATION_DATABASE | APPLICATION_SCRIPTS,
+                              &state->app, diag);
+    state->release = status == STATUS_OK ? release : 0;
+    return status;
+}
+
+/* An operation may be refused, or name a consumer that no host has registered
+ * yet. */
+static enum status call(struct operator_state *state, const char *op,
+                        const char *const *args)
+{
+    const struct op_context context = {.app = &state->app};
+    struct op_call call;
+    struct diag diag;
+    enum status status = open_release(state, &diag);
+
+    op_begin(&call, op_find(op));
+    for (int i = 0; args[i] != NULL; i += 2)
+        if (op_set(&call, args[i], text_of(args[i + 1]), &diag) != STATUS_OK)
+            trace_fail("%s: %s", op, diag.message);
+    if (op_check(&call, &diag) != STATUS_OK)
+        trace_fail("%s: %s", op, diag.message);
+    if (status == STATUS_OK)
+        status = op_run(&call, &context, &diag);
+    trace_log("OPERATION %s %s %s: %s", op, args[1],
+              args[2] != NULL ? args[2] : "",
+              status == STATUS_OK ? call.json.data : diag.message);
+    op_end(&call);
+    if (status == STATUS_OK)
+        trace_count(op);
+    else if (!backoff_helps(status) && status != STATUS_REFUSED &&
+             status != STATUS_USAGE && status != STATUS_FAILED)
+        trace_fail("%s failed: %s", op, diag.message);
+    return status;
+}
+
+static void insist(struct operator_state *state, const char *op,
+                   const char *const *args)
+{
+    while (backoff_helps(call(state, op, args)))
+        task_sleep(200 * MILLISECOND);
+}
+
+/* A host without a supervisor never reloads. */
+static void deploy(struct node *node, int release)
+{
+    if (node->release == release)
+        return;
+    trace_log("DEPLOYMENT of release %d", release);
+    node->release = release;
+    if (node->nworkers == 0 || chance_one_in(3))
+        node_restart(node);
+}
+
+static void await_hosts(const struct operator_state *state)
+{
+    for (int i = 0; i < state->plan->nodes; i++)
+        while (!node_is_ready(&state->nodes[i]))
+            task_sleep(50 * MILLISECOND);
+}
+
+/* The manual asks for another deployment if an old host has restarted during
+ * the first one, or if a failover has lost it. */
+static void finish_deployment(struct operator_state *state)
+{
+    for (int i = 0; i < state->plan->nodes; i++)
+        deploy(&state->nodes[i], PLAN_RELEASES);
+    await_hosts(state);
+    node_restart(&state->nodes[0]);
+    await_hosts(state);
+    for (int i = 0; i < COUNT(repairs); i++)
+        insist(state, repairs[i].op, repairs[i].args);
+}
+
+static void run(void *arg)
+{
+    struct operator_state *state = arg;
+    const struct plan *plan = state->plan;
+    const int steps = plan->actions + 3 * plan->deploys;
+    bool used[COUNT(actions)] = {false};
+
+    for (int step = 0; step < steps && !state->calm; step++) {
+        struct node *node = &state->nodes[chance_below(plan->nodes)];
+        int i = chance_below(COUNT(actions));
+        bool undoes = used[i] && actions[i].undo != NULL;
+
+        task_sleep(chance_below(2 * plan->duration_us / steps));
+        if (chance_below(steps) >= plan->actions) {
+            deploy(node, node->release + (node->release < PLAN_RELEASES));
+        } else if (chance_one_in(10)) {
+            node_restart(node);
+        } else {
+            used[i] = true;
+            (void)call(state, undoes ? actions[i].undo : actions[i].op,
+                       actions[i].args);
+        }
+    }
+    while (!state->calm)
+        task_sleep(50 * MILLISECOND);
+    if (plan->deploys)
+        finish_deployment(state);
+    for (int i = 0; i < COUNT(actions); i++)
+        if (used[i] && actions[i].undo != NULL)
+            insist(state, actions[i].undo, actions[i].args);
+    state->done = true;
+}
+
+void operator_start(struct operator_state *state, const struct plan *plan,
+                    struct node *nodes)
+{
+    *state = (struct operator_state){.plan = plan, .nodes = nodes};
+    (void)task_spawn(task_new_process("operator", false), run, state);
+}

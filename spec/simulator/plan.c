@@ -1,0 +1,69 @@
+#include "plan.h"
+
+#include "chance.h"
+#include "trace.h"
+
+#include <limits.h>
+#include <stdlib.h>
+
+void plan_draw(struct plan *plan)
+{
+    static const int batches[] = {1, 3, 8, 500};
+
+    plan->nodes = 1 + chance_below(PLAN_NODES);
+    for (int i = 0; i < plan->nodes; i++)
+        plan->workers[i] = chance_below(i == 0 ? PLAN_WORKERS + 1 : 2);
+    plan->batch = batches[chance_below(4)];
+    plan->partitions = 1 + chance_below(4);
+    plan->duration_us = 5 * CLOCK_SECOND;
+    plan->requests = 16;
+    plan->actions = chance_one_in(2) ? 6 : 0;
+    plan->failovers = chance_one_in(2) ? 1 + chance_below(2) : 0;
+    plan->pooled = chance_one_in(4);
+    plan->deploys = chance_one_in(3);
+    plan->faults.kinds = (unsigned)chance_below(1 << FAULT_KINDS);
+    plan->faults.odds = 300 << chance_below(3);
+}
+
+void plan_short(struct plan *plan, int call, enum fault kind)
+{
+    plan->nodes = 1;
+    plan->batch = 8;
+    plan->partitions = 2;
+    plan->duration_us = CLOCK_SECOND;
+    plan->requests = 5;
+    plan->faults = (struct fault_plan){.call = call, .kind = kind};
+}
+
+static void set_number(const char *variable, int64_t value, const char *unit)
+{
+    char text[32];
+
+    (void)snprintf(text, sizeof(text), "%lld%s", (long long)value, unit);
+    (void)setenv(variable, text, 1);
+}
+
+const struct settings *plan_settings(const struct plan *plan, int release)
+{
+    static struct settings loaded[PLAN_RELEASES + 1];
+    struct settings *settings = &loaded[release];
+    char path[PATH_MAX], url[PATH_MAX];
+    const struct settings_source source = {.config_path = path,
+                                           .database = url};
+    struct diag diag;
+
+    if (settings->database != NULL)
+        return settings;
+    (void)clearenv();
+    set_number("MOONTIDE_BATCH", plan->batch, "");
+    set_number("MOONTIDE_INBOX_BATCH", plan->batch, "");
+    set_number("MOONTIDE_OUTBOX_BATCH", plan->batch, "");
+    set_number("MOONTIDE_PARTITIONS", plan->partitions, "");
+    set_number("MOONTIDE_LEASE_DURATION", PLAN_LEASE_US / 1000, "ms");
+    (void)snprintf(path, sizeof(path), "%s/%d/moontide.conf.lua", plan->folder,
+                   release);
+    (void)snprintf(url, sizeof(url), "sqlite:%s", plan->database);
+    if (settings_load(&source, settings, &diag) != STATUS_OK)
+        trace_fail("%s", diag.message);
+    return settings;
+}

@@ -1,0 +1,39 @@
+/*
+ * Plan -- the shape of one run, which follows from its seed. Each run uses only
+ * some kinds of fault and step, because one kind can hide the damage of
+ * another: a rebuild restores a skipped event.
+ */
+#ifndef SPEC_SIMULATOR_PLAN_H
+#define SPEC_SIMULATOR_PLAN_H
+
+#include "config/settings.h"
+#include "fault.h"
+
+#define PLAN_NODES    3
+#define PLAN_WORKERS  2
+#define PLAN_RELEASES 3
+#define PLAN_LEASE_US (2 * CLOCK_SECOND)
+
+struct plan {
+    const char *folder; /* has the application's releases in 1/, 2/ and so on */
+    const char *database; /* the path of a new file */
+    int nodes;
+    int workers[PLAN_NODES]; /* 0: a host without a supervisor */
+    int batch, partitions;
+    int64_t duration_us; /* of the phase with faults */
+    int requests;        /* of the client, in that phase */
+    int actions;         /* of the operator */
+    int failovers;
+    bool pooled; /* a failover leaves idle connections open */
+    bool deploys;
+    struct fault_plan faults;
+};
+
+void plan_draw(struct plan *plan);
+/** A short run with a fault at one call. */
+void plan_short(struct plan *plan, int call, enum fault kind);
+
+/** The settings of a release, from 1 to PLAN_RELEASES. */
+const struct settings *plan_settings(const struct plan *plan, int release);
+
+#endif

@@ -1,0 +1,7 @@
+# The simulator's own files define every function of base/system.c, base/module.c,
+# db/driver_list.c and connector/connector_thread.c, so the linker leaves those out.
+file(GLOB SIMULATOR_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/*.c)
+add_executable(simulator ${SIMULATOR_SOURCES})
+target_link_libraries(simulator PRIVATE ${BELOW})
+# Each run is a new process, and unused client libraries would slow its start.
+target_link_options(simulator PRIVATE LINKER:--as-needed)
