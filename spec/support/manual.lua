@@ -1,0 +1,126 @@
+-- The Lua and SQL examples of the manual, and the means to run them.
+--
+-- An example is named after its page and heading, as in "sql: Catching SQL errors". Further examples under the same
+-- heading end in " (2)", " (3)" and so on.
+local assert = require "luassert"
+local folder = require "spec.support.folder"
+local kit = require "spec.support.kit"
+local lfs = require "lfs"
+local moontide = require "moontide"
+local process = require "spec.support.process"
+
+local manual = {}
+
+--- parse(page, text): the examples of one page, each { name, code }.
+function manual.parse(page, text)
+  local examples, counts, heading = {}, {}, nil
+  local fence, language, lines
+  for line in text:gmatch "([^\n]*)\n?" do
+    if not fence then
+      fence, language = line:match "^%s*(```+)%s*(%w*)"
+      heading, lines = line:match "^#+ (.*)" or heading, {}
+    elseif not line:find("^%s*" .. fence) then
+      lines[#lines + 1] = line .. "\n"
+    else
+      fence = nil
+      if language:lower() == "lua" or language:lower() == "sql" then
+        local name = ("%s: %s"):format(page, heading)
+        counts[name] = (counts[name] or 0) + 1
+        if counts[name] > 1 then name = ("%s (%d)"):format(name, counts[name]) end
+        examples[#examples + 1] = { name = name, code = table.concat(lines) }
+      end
+    end
+  end
+  return examples
+end
+
+--- examples: the code of every example of README.md and docs/, by name.
+manual.examples = {}
+
+local function add_page(path)
+  for _, example in ipairs(manual.parse(path:match "^docs/(.*)%.md" or path, process.read_file(folder.source(path)))) do
+    manual.examples[example.name] = example.code
+  end
+end
+
+add_page "README.md"
+for name in lfs.dir(folder.source "docs") do
+  if name:find "%.md$" then add_page("docs/" .. name) end
+end
+
+--- code(name): the text of an example that another one builds on.
+function manual.code(name)
+  return manual.examples[name] or error(("the manual has no example %q"):format(name), 2)
+end
+
+--- script(code): adds the lines that most examples omit.
+function manual.script(code)
+  return manual.code "scripts: Files" .. code
+end
+
+-- The context of one case. It closes everything that the case opens.
+local Case = {}
+Case.__index = Case
+
+function manual.case(database)
+  return setmetatable({ database = database, dialect = database.sql_dialect:match "%a+", opened = {} }, Case)
+end
+
+function Case:close()
+  for i = #self.opened, 1, -1 do self.opened[i]:close() end
+end
+
+--- open(scripts[, settings]): a test host with one script or a list of them. `settings.files` are further files.
+function Case:open(scripts, settings)
+  local options = { database = self.database, log = { level = "info" }, now = "2025-03-01T08:00:00Z" }
+  for key, value in pairs(settings or {}) do options[key] = value end
+  options.files = options.files or {}
+  options.files["moontide.conf.lua"] = options.files["moontide.conf.lua"] or "return {}"
+  for i, code in ipairs(type(scripts) == "table" and scripts or { scripts }) do
+    options.files[("handlers/example%d.lua"):format(i)] = manual.script(code)
+  end
+  self.rig = kit.new(options)
+  table.insert(self.opened, self.rig)
+  self.db = self.rig.app.db
+  self:run() -- listeners with start = "now" subscribe
+  return self.rig.host
+end
+
+--- deploy(code): replaces the first script and restarts the host.
+function Case:deploy(code)
+  self.rig.app:write("handlers/example1.lua", manual.script(code))
+  return self.rig:reopen()
+end
+
+--- run(): applies all messages, and raises an error if a handler failed.
+function Case:run()
+  self.rig:run()
+  self.rig.host:run()
+end
+
+--- give(aggregate, id, type[, payload[, options]]): appends one event and applies it.
+function Case:give(aggregate, id, event_type, payload, options)
+  self.rig.host:append(aggregate, id, { moontide.event(event_type, payload or {}, options) })
+  self:run()
+end
+
+--- logged(pattern): asserts that a handler logged this.
+function Case:logged(pattern)
+  assert.matches(pattern, self.rig:log())
+end
+
+--- folder(files): an application for the program itself.
+function Case:folder(files)
+  local app = folder.new()
+  table.insert(self.opened, app)
+  for name, text in pairs(files) do app:write(name, text) end
+  return app
+end
+
+--- succeeds(result): the output of a program that must exit with status 0.
+function manual.succeeds(result)
+  assert.equal(0, result.code, result.out .. result.err)
+  return result.out
+end
+
+return manual
