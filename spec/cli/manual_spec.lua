@@ -3,7 +3,7 @@
 -- A `lua` block is a configuration if its first line is "-- moontide.conf.lua",
 -- a file for --map if that line is "-- map.lua",
 -- and a script if it has an unindented `return` and uses the moontide module.
--- Other blocks are fragments, which only have to compile.
+-- Other blocks are fragments, which only have to compile here. spec/manual runs the examples.
 local folder = require "spec.support.folder"
 local process = require "spec.support.process"
 

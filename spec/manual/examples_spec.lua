@@ -2,10 +2,11 @@
 --
 -- Each file in cases/ maps the name of an example (see spec/support/manual.lua) to function(case, code).
 -- The function supplies what the page omits, runs the code, and asserts the result that the page states.
+-- A function runs on SQLite. An example that uses SQL has `manual.everywhere`, or a table of functions by dialect.
 local dialect = require "spec.support.dialect"
 local manual = require "spec.support.manual"
 
-local GROUPS = { "handlers" }
+local GROUPS = { "configuration", "declarations", "effects", "handlers", "specs", "sql" }
 
 local function sorted_keys(map)
   local keys = {}
@@ -14,14 +15,45 @@ local function sorted_keys(map)
   return keys
 end
 
+local cases = {}
+for _, group in ipairs(GROUPS) do
+  for name, run in pairs(require("spec.manual.cases." .. group)) do
+    assert(cases[name] == nil, name)
+    cases[name] = type(run) == "table" and run or { sqlite = run }
+  end
+end
+
+local function missing(wanted, present)
+  local names = {}
+  for _, name in ipairs(sorted_keys(wanted)) do
+    if not present[name] then names[#names + 1] = name end
+  end
+  return names
+end
+
+describe("the manual", function()
+  it("has a case in spec/manual/cases for every example", function()
+    assert.same({}, missing(manual.examples, cases))
+  end)
+
+  it("has an example for every case", function()
+    assert.same({}, missing(cases, manual.examples))
+  end)
+
+  it("is searched for indented and repeated examples too", function()
+    assert.same({ { name = "p: A", code = "a()\n" }, { name = "p: A (2)", code = "  b\n" } },
+      manual.parse("p", "# A\n```sh\n# comment\n```\n```lua\na()\n```\n1. Step\n  ```sql\n  b\n  ```\n"))
+  end)
+end)
+
 dialect.each(function(database)
-  for _, group in ipairs(GROUPS) do
-    local cases = require("spec.manual.cases." .. group)
-    for _, name in ipairs(sorted_keys(cases)) do
+  for _, name in ipairs(sorted_keys(cases)) do
+    local run = cases[name][database.sql_dialect:match "%a+"]
+    if run then
       it("runs the example " .. name, function()
         local case = manual.case(database)
         finally(function() case:close() end)
-        cases[name](case, manual.code(name))
+        run(case, manual.code(name))
       end)
     end
   end

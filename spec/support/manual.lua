@@ -58,6 +58,11 @@ function manual.script(code)
   return manual.code "scripts: Files" .. code
 end
 
+--- everywhere(run): a case that runs on every database.
+function manual.everywhere(run)
+  return { sqlite = run, postgres = run, mysql = run }
+end
+
 -- The context of one case. It closes everything that the case opens.
 local Case = {}
 Case.__index = Case
@@ -71,9 +76,10 @@ function Case:close()
 end
 
 --- open(scripts[, settings]): a test host with one script or a list of them. `settings.files` are further files.
+--- The clock is frozen unless `settings.now` is false.
 function Case:open(scripts, settings)
   local options = { database = self.database, log = { level = "info" }, now = "2025-03-01T08:00:00Z" }
-  for key, value in pairs(settings or {}) do options[key] = value end
+  for key, value in pairs(settings or {}) do options[key] = value or nil end
   options.files = options.files or {}
   options.files["moontide.conf.lua"] = options.files["moontide.conf.lua"] or "return {}"
   for i, code in ipairs(type(scripts) == "table" and scripts or { scripts }) do
@@ -84,6 +90,12 @@ function Case:open(scripts, settings)
   self.db = self.rig.app.db
   self:run() -- listeners with start = "now" subscribe
   return self.rig.host
+end
+
+--- stop(): closes the host and keeps its database.
+function Case:stop()
+  self.rig.host:close()
+  self.rig.host = nil
 end
 
 --- deploy(code): replaces the first script and restarts the host.

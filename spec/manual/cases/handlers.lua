@@ -18,7 +18,7 @@ local function evaluate(case, before, code, result, settings)
   return host:emitted("Result")[1].payload
 end
 
-cases["sql: Catching SQL errors"] = function(case, code)
+cases["sql: Catching SQL errors"] = manual.everywhere(function(case, code)
   -- The second call meets the row of the first.
   local host = case:open(listener(("for _ = 1, 2 do\n%s\nctx:emit('Tried', { ok = ok }) end"):format(code)))
   case.db:execute "CREATE TABLE seen (id VARCHAR(36) PRIMARY KEY)"
@@ -27,9 +27,9 @@ cases["sql: Catching SQL errors"] = function(case, code)
   assert.same({ { ok = true }, { ok = false } }, { tried[1].payload, tried[2].payload })
   assert.equal(1, #host:query "SELECT id FROM seen")
   case:logged "seen before.*why=.*example1.lua:%d+: "
-end
+end)
 
-cases["delays: Delays and unique jobs"] = function(case, code)
+cases["delays: Delays and unique jobs"] = manual.everywhere(function(case, code)
   local emits, cancel = code:match "^(.*\n)(ctx:cancel_jobs.*)$"
   local host = case:open { listener(("local id = event.key\nif event.payload.cancel then %s else %s end")
     :format(cancel, emits)), [[
@@ -55,9 +55,9 @@ cases["delays: Delays and unique jobs"] = function(case, code)
   case:give("thing", "2", "Go", { cancel = true })
   assert.equal(0, after("13d", "invoice.Overdue"))
   assert.equal(1, after("2d", "invoice.Overdue"))
-end
+end)
 
-cases["delays: Delayed messages"] = function(case, code)
+cases["delays: Delayed messages"] = manual.everywhere(function(case, code)
   local host = case:open { listener(code), 'return moontide.publisher "mail" { to = "https://mail.example/hook" }' }
   case:give("order", "O-1", "Go")
   host:advance "71h"
@@ -66,9 +66,9 @@ cases["delays: Delayed messages"] = function(case, code)
   host:advance "1h"
   local sent = case.rig:relay()[1]
   assert.same({ "mail.Survey", { order = "O-1" } }, { sent.type, sent.payload })
-end
+end)
 
-cases["erasure: The event subject.Forgotten"] = function(case, code)
+cases["erasure: The event subject.Forgotten"] = manual.everywhere(function(case, code)
   local host = case:open({ manual.code "erasure: Erasing personal data",
     ('return moontide.sql_projection "cleanup" { tables = "addresses.sql", on = { %s } }'):format(code) },
     { files = { ["addresses.sql"] = "CREATE TABLE IF NOT EXISTS addresses (customer VARCHAR(20));" } })
@@ -79,9 +79,9 @@ cases["erasure: The event subject.Forgotten"] = function(case, code)
   assert.same({ { customer = "C-18" } }, host:query "SELECT customer FROM addresses")
   assert.same(loadstring("return " .. code:match "%-%- ({.-})")(),
     host:call("events.list", { type = "subject.Forgotten" }).events[1].payload)
-end
+end)
 
-cases["jobs: Snoozing and throttling"] = function(case, code)
+cases["jobs: Snoozing and throttling"] = manual.everywhere(function(case, code)
   local host = case:open(([[return { moontide.event_type "Go" { store = "typed", fields = {} },
     moontide.listener "poll" { delivery = "deferred", retry = { attempts = 1 }, on = { Go = function(event, ctx)
       local status_url = "https://jobs.example/status"
@@ -97,9 +97,9 @@ cases["jobs: Snoozing and throttling"] = function(case, code)
   host:advance "1s"
   case:run()
   assert.same({ 2, {} }, { #host:requests(), host:jobs() })
-end
+end)
 
-cases["jobs: When a job gives up"] = function(case, code)
+cases["jobs: When a job gives up"] = manual.everywhere(function(case, code)
   local host = case:open({ 'local function charge() error "card declined" end\nreturn ' .. code,
     'return moontide.event_type "payment.Due" { store = "typed", fields = {} }' }, { retry = { attempts = 1 } })
   host:emit("payment.Due", {}, { key = "O-1" })
@@ -107,7 +107,7 @@ cases["jobs: When a job gives up"] = function(case, code)
   assert.equal("failed", host:jobs()[1].status)
   assert.emitted(host, "payment.Failed", { key = "O-1", count = 1 })
   assert.matches("card declined", host:emitted("payment.Failed")[1].payload.reason)
-end
+end)
 
 cases["hashes: Hashes and encodings"] = function(case, code)
   -- The key and the text are test case 2 of RFC 4231.
