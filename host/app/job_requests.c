@@ -13,6 +13,9 @@
 #include "model/typed/typed_emit.h"
 
 #define PAGE 500
+/* SQLite rounds the time of a request down to a millisecond. Its job must not
+ * overtake one that was emitted earlier in that millisecond. */
+#define PRECISION_US 1000
 
 bool job_requests_are_served(const struct script *script)
 {
@@ -91,6 +94,9 @@ static void fill_defaults(const struct page *p, const struct request *request,
         event->job.has_at = true;
         event->job.after_us = 0;
     }
+    /* A retry starts the age again, or the job could expire at once. */
+    if (!request->retried)
+        event->job.asked_at = time + PRECISION_US;
 }
 
 static enum status read_event(const struct page *p,

@@ -84,6 +84,9 @@ static enum status take_request(void *arg, struct db_rows *row,
         .error = arena_string(r->arena, db_get_text(row, 5)),
     };
     request.read_as = request.status;
+    request.retried = request.status == REQUEST_PENDING && !db_is_null(row, 5);
+    if (request.retried)
+        request.error = NULL;
     if (db_columns(row) > 6) {
         request.payload = arena_copy(r->arena, db_get_text(row, 6));
         request.options = arena_copy(r->arena, db_get_text(row, 7));
@@ -183,7 +186,7 @@ enum status request_store_write(const struct typed_env *env, enum db_bulk how,
             db_uuid(r->id),
             db_string(request_store_statuses[r->read_as]),
             db_string(request_store_statuses[r->status]),
-            db_string(r->error),
+            r->retried ? or_empty(r->error) : db_string(r->error),
             db_integer(r->attempts),
             r->claimed_at != 0 ? db_timestamp(r->claimed_at) : db_null()};
 

@@ -179,6 +179,7 @@ static enum status change_page(void *arg, struct diag *diag)
             continue;
         chosen.items[chosen.count] = page->items[i];
         chosen.items[chosen.count].status = REQUEST_PENDING;
+        chosen.items[chosen.count].retried = true;
         chosen.items[chosen.count++].error = NULL;
     }
     w->changed = chosen.count;

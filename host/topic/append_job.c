@@ -86,5 +86,8 @@ const char *append_job_option(const struct append_job *job)
 
 int64_t append_job_due(const struct append_job *job, int64_t now)
 {
-    return job->has_at && job->at > now ? job->at : now + job->after_us;
+    int64_t from = job->asked_at != 0 && job->asked_at < now ? job->asked_at
+                                                             : now;
+
+    return job->has_at && job->at > from ? job->at : from + job->after_us;
 }

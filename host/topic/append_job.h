@@ -14,6 +14,7 @@
 
 /** If all fields are zero, the jobs are due at once. */
 struct append_job {
+    int64_t asked_at; /* time of a job request; 0: when the event is stored */
     int64_t after_us; /* delay after the event is stored */
     int64_t at;
     bool has_at;

@@ -47,6 +47,34 @@ dialect.each(function(database)
     assert.equal("y", rig.noted "a")
   end)
 
+  it("counts max_age from the request or its due time, however late a host reads it", function()
+    rig = jobs.rig(database, 'typed "Said", listen("a", { max_age = "1h" })')
+    execute(call "plain", call("after", '{"after": "1h"}'), call("past", '{"at": "2001-01-01T00:00:00Z"}'),
+      call("at", '{"at": "2021-01-01T00:00:00Z"}'), call("future", '{"after": "30000d"}'))
+    execute(("UPDATE MOONTIDE_JOB_REQUESTS SET requested_at = '2020-01-01T00:00:00.000000%s';")
+      :format(database.name == "mysql" and "" or "Z"))
+    execute(call("fresh", '{"at": "2001-01-01T00:00:00Z"}'))
+    rig:run()
+    assert.same({ "fresh", "plain failed 0, past failed 0, after failed 0, at failed 0, future scheduled 0" },
+      { rig.noted "a", rig.jobs() })
+  end)
+
+  it("starts the age of a retried request again, and keeps its other times", function()
+    local declarations = 'typed "Said", listen("a", { max_age = "1h" }), listen("now", { delivery = "sync" }%s)'
+    rig = jobs.rig(database, declarations:format ', function() error "no" end')
+    execute(call "plain", call("after", '{"after": "1h"}'), call("future", '{"after": "30000d"}'))
+    execute(("UPDATE MOONTIDE_JOB_REQUESTS SET requested_at = '2020-01-01T00:00:00.000000%s';")
+      :format(database.name == "mysql" and "" or "Z"))
+    assert.error_matches(function() rig.host:run() end, "dead letter")
+    rig.declare(declarations:format "")
+    assert.equal(3, rig.host:call("job-requests.retry", { all = true }).changed)
+    assert.is_not.string(rig.host:job_requests()[1].last_error)
+    rig:run()
+    assert.same({ "plain after", "future scheduled 0" }, { rig.noted "a", rig.jobs() })
+    assert.matches("^2102%-02%-20", rig.host:jobs()[1].created_at)
+    assert.matches("^2020", rig.host:call("jobs.events", { type = "Said" }).events[1].occurred_at)
+  end)
+
   it("keeps requests that cannot be emitted as dead letters, and emits the others", function()
     local picky = 'listen("now", { delivery = "sync" }, function(_, _, n) assert(n ~= "refused", "no") end)'
     rig = jobs.rig(database, 'typed "Said", listen("a", {}), ' .. picky)
