@@ -37,6 +37,18 @@ dialect.each(function(database)
       assert.equal("a3 a2 a1 b1", rig.noted())
     end)
 
+    it("holds its key as soon as it is due, although no worker has queued it yet", function()
+      start 'listen("a", { ordered = true })'
+      -- A step queues 1,000 due jobs, so these keep k1 scheduled during the first claim.
+      rig.app:ok("emit", { stdin = ('{"type":"Said","payload":{"n":""},"after":"1h"}\n'):rep(1000) })
+      say("k1", { after = "2h" })
+      say("k3", { after = "9h" })
+      rig.host:advance "3h"
+      say("k2", { priority = -1 })
+      rig:run()
+      assert.same({ "k1 k2", "k3 scheduled 0" }, { rig.noted():gsub(" +", " "):match "^ ?(.-) ?$", rig.jobs() })
+    end)
+
     it("is emitted by a handler or the command line, where CSV columns stay payload", function()
       start [[listen("a", {}, function(_, ctx, n)
           if n == "x" then ctx:emit("Said", { n = "later" }, { after = "1h", id = "order-1" }) end

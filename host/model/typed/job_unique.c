@@ -7,7 +7,7 @@
 #include <stdlib.h>
 
 /* A list keeps this many finished jobs, because they can wait again: an
- * operator may retry them, and the jobs of a running batch only appear done. */
+ * operator may retry them. */
 #define FINISHED_MAX 8
 
 /* A stored list consists of UUIDs without separators. Each job's id is followed
@@ -389,17 +389,18 @@ static enum status delete_rows(const struct typed_env *env, struct jobs *jobs,
 }
 
 /* Whether other jobs may be held until this waiting job has run. */
-static bool holds_key(const struct event_types *types, const struct job *job)
+static bool holds_key(const struct event_types *types, const struct job *job,
+                      int64_t now)
 {
     const struct declaration *owner = owner_of(types, job);
 
-    return job->status != JOB_SCHEDULED && owner != NULL &&
-           job_limits_keys(owner);
+    return (job->status != JOB_SCHEDULED || job->due_at <= now) &&
+           owner != NULL && job_limits_keys(owner);
 }
 
 enum status job_unique_close(const struct typed_env *env,
-                             struct job_uniques *uniques, struct jobs *added,
-                             struct diag *diag)
+                             struct job_uniques *uniques, int64_t now,
+                             struct jobs *added, struct diag *diag)
 {
     struct jobs holders = {.count = 0};
     enum status status;
@@ -410,7 +411,7 @@ enum status job_unique_close(const struct typed_env *env,
         for (size_t j = 0; j < uniques->lists[i].added.count; j++)
             job_add(added, &uniques->lists[i].added.items[j], env->arena);
     for (size_t i = 0; i < uniques->dropped.count; i++)
-        if (holds_key(env->types, &uniques->dropped.items[i]))
+        if (holds_key(env->types, &uniques->dropped.items[i], now))
             job_add(&holders, &uniques->dropped.items[i], env->arena);
     status = delete_rows(env, &uniques->dropped, diag);
     if (status == STATUS_OK)

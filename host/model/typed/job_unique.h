@@ -39,8 +39,8 @@ void job_unique_cancel(const struct typed_env *env, struct job_uniques *uniques,
 
 /** Queues the changes, and appends the jobs to insert to `added`. */
 enum status job_unique_close(const struct typed_env *env,
-                             struct job_uniques *uniques, struct jobs *added,
-                             struct diag *diag) MUST_CHECK;
+                             struct job_uniques *uniques, int64_t now,
+                             struct jobs *added, struct diag *diag) MUST_CHECK;
 
 /** Deletes jobs with their details, and the unique texts that no other job
  * uses. */

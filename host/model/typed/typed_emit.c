@@ -212,7 +212,7 @@ static enum status plan_jobs(const struct typed_env *env,
         else if (!events[i].repeated)
             add_jobs(env, &events[i], now, &uniques, jobs);
     }
-    return job_unique_close(env, &uniques, jobs, diag);
+    return job_unique_close(env, &uniques, now, jobs, diag);
 }
 
 enum status typed_emit_write(const struct typed_env *env,

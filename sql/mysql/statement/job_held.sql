@@ -1,5 +1,6 @@
 -- Those of the jobs that must wait for another job with their key. The join with
--- the statuses keeps the search away from the key's completed jobs.
+-- the statuses keeps the search away from the key's completed jobs. Of the
+-- scheduled jobs, which may be many, only the first is read.
 -- ?1 ids
 SELECT j.id
   FROM JSON_TABLE(?1, '$[*]' COLUMNS (v @uuid_column PATH '$')) AS these
@@ -11,3 +12,7 @@ SELECT j.id
          WHERE e.ordering_key = j.ordering_key AND e.listener = j.listener
            AND (e.status = 'running' OR (e.created_at, e.id) < (j.created_at, j.id))
          LIMIT 1) = 1
+    OR (j.created_at, j.id) >
+       (SELECT d.created_at, d.id FROM ${jobs_table} AS d FORCE INDEX (idx_${jobs_table}_key)
+         WHERE d.ordering_key = j.ordering_key AND d.listener = j.listener AND d.status = 'scheduled'
+         ORDER BY d.ordering_key, d.listener, d.status, d.created_at, d.id LIMIT 1)

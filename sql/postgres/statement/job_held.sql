@@ -11,6 +11,6 @@ SELECT j.id
        (SELECT 1 FROM ${jobs_table} AS e
          WHERE e.ordering_key = j.ordering_key AND e.listener || '' = j.listener
            AND e.status <> 'done'
-           AND e.status IN ('pending', 'delayed', 'held', 'blocked', 'failing', 'failed')
+           AND e.status IN ('pending', 'delayed', 'held', 'scheduled', 'blocked', 'failing', 'failed')
            AND e.created_at <= j.created_at
            AND (e.created_at, e.id) < (j.created_at, j.id) LIMIT 1)) = 1
