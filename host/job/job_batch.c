@@ -2,6 +2,7 @@
 
 #include "job/job_failing.h"
 #include "job/job_lock.h"
+#include "job/job_rivals.h"
 #include "model/typed/job_detail.h"
 #include "telemetry/span.h"
 
@@ -22,15 +23,20 @@
 
 #define CONFIRMED "; requests that had succeeded: "
 
+/* What the transactions of one step share. */
+struct step {
+    int64_t until; /* monotonic; the end of the step */
+    bool decided;  /* the step has decided the outcome of a job */
+    struct job_rivals rivals;
+};
+
 struct pass {
     struct job_batch *batch;
+    struct step *step;
     struct applier applier;
     struct task **tasks;
     struct unit *units;
-    bool *done;
     size_t count;
-    int64_t until; /* monotonic; the end of the step */
-    bool *decided; /* set once the step has decided the outcome of a job */
     struct failure failure;
     bool explained; /* `failure` says why the transaction failed */
 };
@@ -56,7 +62,7 @@ static void fail(const struct pass *p, struct task *task)
     buffer_append_string(&error, p->failure.reason);
     if (confirmed > 0)
         buffer_printf(&error, CONFIRMED "%d", confirmed);
-    *p->decided = true;
+    p->step->decided = true;
     task->state = TASK_FAILED;
     task->permanent = p->failure.permanent;
     task->snooze_us = p->failure.snooze_us;
@@ -73,6 +79,7 @@ static void complete(const struct pass *p, struct task *task)
     int before = confirmed_before(&task->job);
 
     task->state = TASK_GONE;
+    p->batch->completed += task->job.gave_up == NULL;
     if (before > journal_confirmed(&task->journal))
         log_write(
             p->batch->log, LOG_WARN,
@@ -90,10 +97,24 @@ bool job_batch_is_ready(const struct task *task)
     return task->state == TASK_OPEN && !journal_waits(&task->journal);
 }
 
+/* A job can expire while those before it run. It then returns to the queue,
+ * and its next claim fails it. */
+static bool has_expired(const struct pass *p, const struct task *task)
+{
+    const struct typed_env *env = p->batch->env;
+    int64_t now;
+
+    return !task->started && task->job.gave_up == NULL &&
+           db_clock_known(env->db, &now) &&
+           job_is_expired(&task->job, p->batch->declaration,
+                          clock_shift(env->clock, now));
+}
+
 static bool may_run(const struct pass *p, const struct task *task)
 {
     return job_batch_is_ready(task) &&
-           (task->journal.count > 0 || p->batch->room > 0);
+           (task->journal.count > 0 ||
+            (p->batch->room > 0 && !has_expired(p, task)));
 }
 
 /* Chooses how long to wait for locks. One transaction often blocks many jobs,
@@ -187,9 +208,8 @@ static enum status run_handlers(struct pass *p, struct diag *diag)
     enum status status = p->applier.ops->begin(p->applier.self, db, p->units,
                                                p->count, 0, diag);
 
-    memset(p->done, 0, p->count * sizeof(*p->done));
     for (size_t i = 0;
-         status == STATUS_OK && i < p->count &&
+         status == STATUS_OK && i < p->count && p->step->rivals.count == 0 &&
          (i == 0 || (clock_monotonic() < until && !batch->isolates));
          i++) {
         struct task *task = p->tasks[i];
@@ -211,8 +231,10 @@ static enum status run_handlers(struct pass *p, struct diag *diag)
         p->explained = verdict == APPLY_STUCK;
         if (verdict == APPLY_STUCK)
             return STATUS_FAILED;
-        p->done[i] = verdict == APPLY_DONE;
-        if (!p->done[i] && !task->journal.suspended)
+        task->done = verdict == APPLY_DONE;
+        if (task->done)
+            status = job_rivals_find(&p->step->rivals, diag);
+        else if (!task->journal.suspended)
             fail(p, task);
     }
     return status;
@@ -221,25 +243,32 @@ static enum status run_handlers(struct pass *p, struct diag *diag)
 static enum status commit(struct pass *p, struct diag *diag)
 {
     const struct typed_env *env = p->batch->env;
+    struct job_rivals *rivals = &p->step->rivals;
     struct jobs done = {.count = 0}, others = {.count = 0};
+    const bool cut = rivals->count > 0;
     enum status status;
 
     for (size_t i = 0; i < p->count; i++)
-        job_add(p->done[i] ? &done : &others, &p->tasks[i]->job, env->arena);
+        job_add(p->tasks[i]->done ? &done : &others, &p->tasks[i]->job,
+                env->arena);
     if (done.count == 0)
         return STATUS_OK;
     for (size_t i = 0; i < done.count; i++)
         if (done.items[i].gave_up != NULL)
             job_failing_end(&done.items[i], 0);
-    status = p->applier.ops->finish(p->applier.self, env->db, &p->failure,
-                                    diag);
+    status = job_store_write(env, JOB_UPDATE, &others, diag);
+    if (status == STATUS_OK)
+        status = job_rivals_expose(rivals, diag);
+    if (status == STATUS_OK)
+        status = p->applier.ops->finish(p->applier.self, env->db, &p->failure,
+                                        diag);
     p->explained = status == STATUS_FAILED;
     db_deadline(env->db, clock_monotonic() + p->batch->time_limit);
     if (status == STATUS_OK)
         status = db_flush(env->db, NULL, diag);
     db_deadline(env->db, 0);
     if (status == STATUS_OK)
-        status = job_store_write(env, JOB_UPDATE, &others, diag);
+        status = job_rivals_reclaim(rivals, diag);
     if (status == STATUS_OK)
         status = job_detail_update(env, &done, diag);
     if (status == STATUS_OK && job_limits_keys(p->batch->declaration))
@@ -248,13 +277,19 @@ static enum status commit(struct pass *p, struct diag *diag)
         status = job_store_pass_keys(env, &done, diag);
     if (status == STATUS_OK)
         status = db_commit(env->db, NULL, diag);
-    for (size_t i = 0; status == STATUS_OK && i < p->count; i++) {
-        p->batch->completed += p->done[i] && p->tasks[i]->job.gave_up == NULL;
-        *p->decided = true;
-        if (p->done[i])
+    if (status != STATUS_OK)
+        return status;
+    p->step->decided = true;
+    for (size_t i = 0; i < p->count; i++)
+        if (p->tasks[i]->done)
             complete(p, p->tasks[i]);
-    }
-    return status;
+    for (size_t i = 0; i < rivals->count; i++)
+        rivals->found[i]->state = TASK_GONE;
+    /* The other half of a split batch must not overtake the jobs that this
+     * transaction has left out. */
+    if (cut)
+        p->step->until = 0;
+    return STATUS_OK;
 }
 
 static void explain(struct pass *p, enum status status, const struct diag *diag)
@@ -289,7 +324,7 @@ static void postpone(const struct pass *p, struct task *task)
     const char *cause = strchr(p->failure.reason, ' ') + 1;
     int64_t delay = job_lock_postpone(&task->job, cause, p->batch->env->arena);
 
-    *p->decided = true;
+    p->step->decided = true;
     task->state = TASK_LOCKED;
     task->resume_at = clock_monotonic() + delay;
     if (delay == 0)
@@ -312,6 +347,9 @@ static enum status transact(struct pass *p, bool *blamed, struct diag *diag)
     if (began && status != STATUS_OK && !p->explained)
         explain(p, status, diag);
     db_rollback(db);
+    p->step->rivals.count = 0;
+    for (size_t i = 0; i < p->count; i++)
+        p->tasks[i]->done = false;
     /* This sends no statement yet, so the result can be ignored. */
     (void)!db_lock_wait(db, DB_WAIT_USUAL, NULL);
     if (began)
@@ -331,7 +369,7 @@ static enum status run(struct pass *p, struct diag *diag)
     bool blamed;
     enum status status;
 
-    if ((*p->decided && began >= p->until) ||
+    if ((p->step->decided && began >= p->step->until) ||
         (p->count == 1 && !may_run(p, first)))
         return STATUS_OK;
     if (p->count > 1 && (batch->isolates || first->losses >= LOSSES_ALONE ||
@@ -356,15 +394,15 @@ enum status job_batch_run(struct job_batch *batch, struct task *tasks,
                           size_t count, struct diag *diag)
 {
     struct arena *arena = batch->env->arena;
-    bool decided = false;
+    struct step step = {
+        .until = clock_monotonic() + STEP_US,
+        .rivals = {.batch = batch, .tasks = tasks, .ntasks = count}};
     struct pass p = {
         .batch = batch,
-        .until = clock_monotonic() + STEP_US,
-        .decided = &decided,
+        .step = &step,
         .applier = listener_applier(batch->listener),
         .tasks = arena_alloc(arena, count * sizeof(void *)),
         .units = arena_alloc(arena, count * sizeof(*p.units)),
-        .done = arena_alloc(arena, count * sizeof(*p.done)),
     };
     struct jobs ready = {.count = 0};
     struct typed_event *events;

@@ -34,6 +34,7 @@ struct task {
     enum task_state state;
     bool permanent;
     bool started;
+    bool done; /* its handler has succeeded in the open transaction */
     int64_t
         snooze_us; /* for TASK_FAILED: delay of a retry that uses no attempt */
     int losses;    /* how often the connection was lost */

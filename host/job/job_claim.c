@@ -212,14 +212,11 @@ static void screen(const struct typed_env *env,
                    const struct declaration *listener, struct job *job,
                    int64_t now)
 {
-    int64_t age = now -
-                  (job->retried_at != 0 ? job->retried_at : job->created_at);
     struct failure failure;
 
     if (!declaration_reads(listener, text_of(job->type))) {
         job_set(job, JOB_BLOCKED, 0);
-    } else if (listener->delivery.max_age_us > 0 &&
-               age > listener->delivery.max_age_us) {
+    } else if (job_is_expired(job, listener, now)) {
         failure_set(&failure, true, "expired",
                     "the job is older than max_age; last error: %s",
                     job->error != NULL ? job->error : "none");

@@ -146,6 +146,13 @@ struct append_event *effects_call_events(struct effects *effects, size_t *count)
     return effects->events + effects->call;
 }
 
+const struct typed_event *effects_call_typed(const struct effects *effects,
+                                             size_t *count)
+{
+    *count = effects->ntyped - effects->call_typed;
+    return *count > 0 ? effects->typed + effects->call_typed : NULL;
+}
+
 bool effects_any(const struct effects *effects)
 {
     return effects->count > 0 || effects->nmessages > 0 || effects->ntyped > 0;

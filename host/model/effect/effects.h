@@ -130,6 +130,9 @@ void effects_undo_to(struct effects *effects, struct effects_mark mark);
 /** The events that the call emitted, for the caller to check and complete. */
 struct append_event *effects_call_events(struct effects *effects,
                                          size_t *count);
+/** The typed events and cancellations of the call. */
+const struct typed_event *effects_call_typed(const struct effects *effects,
+                                             size_t *count);
 /** Whether any buffered effect is waiting to be written. */
 bool effects_any(const struct effects *effects);
 /**

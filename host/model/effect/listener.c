@@ -139,6 +139,11 @@ struct applier listener_applier(struct listener *l)
     return (struct applier){.ops = &listener_ops, .self = l};
 }
 
+const struct effects *listener_effects(const struct listener *l)
+{
+    return l->effects;
+}
+
 void listener_set_scope(struct listener *l, struct effects_scope scope)
 {
     *effects_scope(l->effects) = scope;

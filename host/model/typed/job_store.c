@@ -67,6 +67,16 @@ bool job_is_waiting(const struct job *job)
            job->status == JOB_SCHEDULED;
 }
 
+bool job_is_expired(const struct job *job, const struct declaration *listener,
+                    int64_t now)
+{
+    int64_t age = now -
+                  (job->retried_at != 0 ? job->retried_at : job->created_at);
+
+    return listener->delivery.max_age_us > 0 &&
+           age > listener->delivery.max_age_us;
+}
+
 bool job_limits_keys(const struct declaration *listener)
 {
     return listener->delivery.ordered || listener->delivery.key_concurrency > 0;

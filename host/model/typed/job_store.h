@@ -98,6 +98,9 @@ void job_set(struct job *job, enum job_status status, int64_t time);
 /** Whether the job has yet to start an attempt, and no worker has claimed it.
  */
 bool job_is_waiting(const struct job *job);
+/** Whether the job is older than its listener's max_age. */
+bool job_is_expired(const struct job *job, const struct declaration *listener,
+                    int64_t now);
 /** Whether the listener holds jobs back because of their keys. */
 bool job_limits_keys(const struct declaration *listener);
 /** Whether the deferred listener has this name or former name. */
