@@ -100,7 +100,11 @@ static enum status begin(struct db_session *session, bool write,
     struct call call;
 
     if (enter(&call, session, "BEGIN", diag)) {
-        call.status = real->begin(session, write, diag);
+        /* As in db/postgres/postgres_pipe.c, only a transaction that writes
+         * notices another server behind a pooler. */
+        call.status = write && call.connection->server != server.id
+                          ? lose(call.connection, diag)
+                          : real->begin(session, write, diag);
         call.connection->in_transaction = call.status == STATUS_OK;
         call.connection->writes = write && call.status == STATUS_OK;
     }

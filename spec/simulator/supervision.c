@@ -24,11 +24,15 @@ struct supervisor {
 
 static enum status connect_once(struct supervisor *s, struct diag *diag)
 {
-    enum status status = STATUS_OK;
+    enum status status;
 
-    if (!s->connected && s->app.db != NULL)
+    if (s->connected)
+        return STATUS_OK;
+    mark_keeper_forget(&s->marks);
+    compactor_forget(&s->compactor);
+    if (s->app.db != NULL)
         status = db_reopen(s->app.db, diag);
-    else if (!s->connected)
+    else
         status = application_open(s->settings, APPLICATION_ROWS, &s->app, diag);
     s->connected = status == STATUS_OK;
     return status;
