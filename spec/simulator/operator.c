@@ -125,6 +125,13 @@ static void finish_deployment(struct operator_state *state)
         insist(state, repairs[i].op, repairs[i].args);
 }
 
+/* No host continues a side-by-side rebuild that has earlier scripts. */
+static bool needs_final_scripts(const struct action *action)
+{
+    return action->args[2] != NULL &&
+           strcmp(action->args[2], "side_by_side") == 0;
+}
+
 static void run(void *arg)
 {
     struct operator_state *state = arg;
@@ -152,9 +159,12 @@ static void run(void *arg)
         task_sleep(50 * MILLISECOND);
     if (plan->deploys)
         finish_deployment(state);
-    for (int i = 0; i < COUNT(actions); i++)
+    for (int i = 0; i < COUNT(actions); i++) {
         if (used[i] && actions[i].undo != NULL)
             insist(state, actions[i].undo, actions[i].args);
+        if (used[i] && plan->deploys && needs_final_scripts(&actions[i]))
+            insist(state, actions[i].op, actions[i].args);
+    }
     state->done = true;
 }
 
