@@ -235,6 +235,7 @@ enum status db_execute(struct db *db, const struct db_sql *sql,
     queue_skip(&db->queue);
     status = db->driver->execute(db->session, sql, params, nparams, affected,
                                  diag);
+    db_core_note_denial(db, sql->origin, status, diag);
     return db_core_settle(db, status, diag);
 }
 

@@ -1,5 +1,7 @@
 #include "topic/erased_events.h"
 
+#include "db/db_denial.h"
+
 static enum status take_row(void *arg, size_t index, struct db_rows *row,
                             struct diag *diag)
 {
@@ -27,7 +29,9 @@ enum status erased_events_find(struct db *db, const char *table,
     if (status != STATUS_OK)
         return status;
     status = db_lookup(db, &rows, ids, count, take_row, erased, diag);
-    if (status == STATUS_PERMANENT)
+    if (status == STATUS_PERMANENT) {
+        db_denial_forget(db);
         return db_rollback_to(db, diag);
+    }
     return status == STATUS_OK ? db_release(db, diag) : status;
 }

@@ -3,6 +3,7 @@
 #include "base/hash.h"
 #include "consumer/batch/alias.h"
 #include "consumer/batch/entries.h"
+#include "db/db_denial.h"
 
 /* The jitter is deterministic, so that every host computes the same retry
  * time. */
@@ -78,6 +79,9 @@ struct outcome outcome_of(struct consumer *c, const struct unit *unit,
     } else {
         enum error_policy policy = decide(c, unit, failures, failure);
 
+        /* The message can be applied once the privilege is granted. */
+        if (policy == ON_ERROR_SKIP && db_was_denied(c->env->db))
+            policy = ON_ERROR_DEAD_LETTER;
         outcome.skip = policy == ON_ERROR_SKIP;
         if (outcome.skip)
             return outcome;

@@ -3,6 +3,7 @@
 #include "consumer/batch/blocked.h"
 #include "consumer/batch/pending_commit.h"
 #include "consumer/batch/units.h"
+#include "db/db_denial.h"
 
 #include <assert.h>
 
@@ -127,7 +128,7 @@ static bool is_blocked(struct consumer *c, struct transaction *t,
 /* Rolls back a pass that did not commit, and chooses the mode of the next one.
  * Returns OK if the batch can be repeated or split at once. */
 static enum status escalate(struct consumer *c, struct transaction *t,
-                            enum status status, const struct diag *diag)
+                            enum status status, struct diag *diag)
 {
     struct transaction_pass *pass = &t->pass;
     bool single = pass->count <= 1;
@@ -160,6 +161,8 @@ static enum status escalate(struct consumer *c, struct transaction *t,
     }
     /* Only a pass without savepoints sets `repeat`. */
     assert(status != STATUS_OK);
+    if (db_denial_check(c->env->db, diag) != STATUS_OK)
+        return diag->status;
     /* No savepoint caught the failure: the commit was refused, or one unit
      * ended the whole transaction. */
     if (!single) {

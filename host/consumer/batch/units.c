@@ -5,6 +5,7 @@
 #include "consumer/batch/entries.h"
 #include "consumer/core/attempt_slot.h"
 #include "consumer/core/observe.h"
+#include "db/db_denial.h"
 
 void units_add(struct consumer *c, const struct unit *unit)
 {
@@ -69,6 +70,7 @@ static void unit_failed(struct consumer *c, const struct units_run *run,
 {
     enum key_hold hold = run->fails(c, run->arg, unit, failure);
 
+    db_denial_forget(c->env->db);
     if (hold != KEY_FREE)
         undelivered_keys_hold(&c->batch.newly, c->batch.units[unit].key, hold);
 }
@@ -132,6 +134,7 @@ static enum status begin(struct consumer *c, const struct unit *units,
 static void unit_applied(struct consumer *c, const struct units_run *run,
                          size_t unit)
 {
+    db_denial_forget(c->env->db);
     alias_note_claims(c, &c->batch.units[unit]);
     unit_done(c, run, unit);
 }
@@ -197,17 +200,16 @@ static enum status unit_admit_alone(struct consumer *c,
 }
 
 /* Returns CONFIG if a unit failed because a table that its consumer declares is
- * missing. */
-static enum status table_is_there(const struct consumer *c,
-                                  const struct failure *failure,
-                                  struct diag *diag)
+ * missing, or because a statement of the host lacks a privilege. */
+static enum status check_setup(const struct consumer *c,
+                               const struct failure *failure, struct diag *diag)
 {
     const struct applier_ops *ops = c->applier.ops;
     const char *missing = db_missing_table(c->env->db);
 
     if (missing[0] == '\0' || ops->owns == NULL ||
         !ops->owns(c->applier.self, missing))
-        return STATUS_OK;
+        return db_denial_check(c->env->db, diag);
     return diag_set(diag, STATUS_CONFIG, "its table '%s' is missing: %s",
                     missing, failure->reason);
 }
@@ -239,7 +241,7 @@ static enum status run_together(struct consumer *c, const struct units_run *run,
             return STATUS_OK;
         }
         if (status == STATUS_OK && verdict == APPLY_FAILED) {
-            status = table_is_there(c, &failure, diag);
+            status = check_setup(c, &failure, diag);
             if (status == STATUS_OK)
                 unit_failed(c, run, i, &failure);
         } else if (status == STATUS_OK) {
@@ -310,7 +312,7 @@ static enum status run_alone(struct consumer *c, size_t unit,
     }
     ops->end(self);
     if (status == STATUS_OK && *verdict != APPLY_DONE)
-        status = table_is_there(c, failure, diag);
+        status = check_setup(c, failure, diag);
     if (status != STATUS_OK)
         return status;
     if (*verdict == APPLY_DONE)

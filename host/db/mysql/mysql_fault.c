@@ -1,5 +1,7 @@
 #include "db/mysql/mysql_session.h"
 
+#include "db/db_denial.h"
+
 #include <errmsg.h>
 #include <inttypes.h>
 #include <mysqld_error.h>
@@ -139,6 +141,15 @@ static enum error_class class_of(unsigned code)
     return CLASS_PERMANENT;
 }
 
+static bool is_denied(unsigned code)
+{
+    return code == ER_DBACCESS_DENIED_ERROR ||
+           code == ER_TABLEACCESS_DENIED_ERROR ||
+           code == ER_COLUMNACCESS_DENIED_ERROR ||
+           code == ER_PROCACCESS_DENIED_ERROR ||
+           code == ER_SPECIFIC_ACCESS_DENIED_ERROR;
+}
+
 /* Parses "Duplicate entry '...' for key 'name'". The entry may contain any
  * text. */
 static void name_constraint(const char *message, struct diag *diag)
@@ -258,6 +269,9 @@ enum status mysql_fault(struct db_session *session, unsigned code,
         diag->malformed = code == ER_PARSE_ERROR || code == ER_NO_SUCH_TABLE ||
                           code == ER_BAD_FIELD_ERROR ||
                           code == ER_WRONG_VALUE_COUNT_ON_ROW;
+    if (is_denied(code) && diag != NULL)
+        text_clean(TEXT_LITERAL(DB_DENIED), diag->constraint,
+                   sizeof(diag->constraint));
     if (code == ER_NO_SUCH_TABLE) /* "Table 'schema.name' doesn't exist" */
         diag_name_quoted(diag, copy, '\'');
     return STATUS_PERMANENT;

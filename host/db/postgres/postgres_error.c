@@ -1,5 +1,6 @@
 #include "db/postgres/postgres.h"
 
+#include "db/db_denial.h"
 #include "db/url.h"
 
 #include <stdio.h>
@@ -65,6 +66,17 @@ static bool is_exhausted(const PGresult *result)
     return strcmp(function, "GetNewTransactionId") == 0 ||
            strcmp(function, "GetNewMultiXactId") == 0 ||
            strcmp(function, "PreCommit_Notify") == 0;
+}
+
+/* Whether a privilege is missing. A row security policy or a trigger can raise
+ * the same SQLSTATE because of a row's values. */
+static bool is_denied(const PGresult *result)
+{
+    const char *function = field(result, PG_DIAG_SOURCE_FUNCTION);
+
+    return postgres_error_is(result, "42501") &&
+           strcmp(function, "ExecWithCheckOptions") != 0 &&
+           strcmp(function, "exec_stmt_raise") != 0;
 }
 
 static enum status read_only(const struct db_session *session,
@@ -232,6 +244,9 @@ enum status postgres_error(struct db_session *session, const PGresult *result,
     }
     if (strcmp(sqlstate, "55P03") == 0 && diag != NULL)
         text_clean(TEXT_LITERAL(DB_LOCK_TIMEOUT), diag->constraint,
+                   sizeof(diag->constraint));
+    if (is_denied(result) && diag != NULL)
+        text_clean(TEXT_LITERAL(DB_DENIED), diag->constraint,
                    sizeof(diag->constraint));
     if (session->read_only && strcmp(sqlstate, "42501") == 0)
         add_grant(session, result, diag);
