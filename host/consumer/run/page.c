@@ -416,7 +416,9 @@ enum status page_share_apply(struct consumer *c, const struct poll *poll,
     /* End the batch now, because all projections keep their states in the same
      * slots of the script. */
     c->applier.ops->end(c->applier.self);
-    if (status == STATUS_OK && (pass.repeat || c->batch.nunits < units))
+    /* A handler's first query may have seen the writes of other members. */
+    if (status == STATUS_OK && (pass.repeat || c->batch.nunits < units ||
+                                !c->applier.ops->shares(c->applier.self)))
         return cannot_share(diag);
     return status == STATUS_OK ? entries_record(c, false, diag) : status;
 }

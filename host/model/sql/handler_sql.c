@@ -33,7 +33,7 @@ struct handler_sql {
     size_t count, capacity;
     size_t sent;                 /* entries handed to the connection */
     struct upsert_shape *shapes; /* of upserts since the last statement */
-    bool ever_ran; /* an earlier call ran a statement immediately */
+    bool ever_ran; /* a query or an earlier call ran a statement */
     /* the current call */
     size_t call_first;   /* index of its first entry */
     bool call_ran;       /* the call ran a statement immediately */
@@ -444,6 +444,7 @@ enum status handler_sql_query(struct handler_sql *sql,
     statement = admit(sql, statement, diag);
     if (statement == NULL)
         return STATUS_INVALID;
+    sql->ever_ran = true;
     reading = *statement;
     reading.large = true; /* limits.memory counts only rows that reach Lua */
     sql->call_wrote |= sql->may_write && changes_state(statement->text);
