@@ -187,6 +187,26 @@ dialect.each(function(database)
       assert.equal("0", failures())
     end)
 
+    -- InnoDB rolls back the smaller of two deadlocked transactions at once.
+    it("hold no row of one projection while they wait for a row of another #slow", function()
+      start()
+      for _, pair in ipairs { { "p3", "p1" }, { "p1", "p3" } } do
+        wait(function()
+          append "k1"
+          await_all()
+          return host:err():find(("projections reached position %d in one transaction"):format(appended))
+        end)
+        local lock = "SELECT 1 FROM %s WHERE read_model_id = 'k1' FOR UPDATE;"
+        local held = app.db:hold("BEGIN; " .. lock:format(pair[1]))
+        append "k1"
+        wait(function() return held.blocks() or total(pair[2]) == appended end)
+        held.send(lock:format(pair[2]))
+        held.commit()
+        assert.not_matches("ERROR", held.said())
+        await_all()
+      end
+    end)
+
     it("have the same partitions in one worker #slow", function()
       start()
       assert.equal(8, number "SELECT count(*) FROM (SELECT DISTINCT partition_no, instance_id \z

@@ -204,8 +204,10 @@ static enum status transact(struct shared *shared, struct diag *diag)
     }
     if (status == STATUS_OK)
         status = db_begin(db, diag);
+    /* Waiting for one member's row while holding another's could deadlock an
+     * application that locks both. */
     if (status == STATUS_OK)
-        status = db_lock_wait(db, DB_WAIT_SHORT, diag);
+        status = db_lock_wait(db, DB_WAIT_NONE, diag);
     if (status == STATUS_OK)
         status = move_checkpoints(shared, diag);
     locked_at = clock_monotonic();

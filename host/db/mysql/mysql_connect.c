@@ -486,6 +486,11 @@ static bool limits_host(enum db_wait wait)
     return wait == DB_WAIT_BRIEF || wait == DB_WAIT_SHORT;
 }
 
+static bool is_short(enum db_wait wait)
+{
+    return wait == DB_WAIT_SHORT || wait == DB_WAIT_NONE;
+}
+
 /* InnoDB reports a deadlock as soon as a wait begins, so DB_WAIT_YIELD must not
  * wait at all. Only MariaDB supports that; MySQL waits for at least a
  * second. */
@@ -500,13 +505,13 @@ static enum status set_lock_wait(struct db_session *session, enum db_wait wait,
     /* The reads between two short transactions take no locks, so changing the
      * setting for them would waste two round trips. */
     if (wait == session->server_wait ||
-        (session->server_wait == DB_WAIT_SHORT && !session->in_transaction))
+        (is_short(session->server_wait) && !session->in_transaction))
         return STATUS_OK;
     (void)snprintf(text, sizeof(text),
                    "SET SESSION innodb_lock_wait_timeout = %" PRId64
                    ", lock_wait_timeout = %" PRId64,
                    wait == DB_WAIT_USUAL ? usual : seconds,
-                   wait == DB_WAIT_SHORT ? seconds : usual);
+                   is_short(wait) ? 1 : usual);
     status = mysql_statement_run(session, text, diag);
     if (status == STATUS_OK)
         session->server_wait = wait;
