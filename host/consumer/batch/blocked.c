@@ -7,6 +7,14 @@
 
 #define LOG_AFTER_US (2 * CLOCK_SECOND)
 
+/* A run that ends when it is idle would mistake a rest for idleness. */
+void blocked_suspect(struct consumer *c, enum status status,
+                     const struct diag *why)
+{
+    if (c->env->live && status == STATUS_CONFLICT && db_is_lock_timeout(why))
+        c->live.wary = true;
+}
+
 bool blocked_note(struct consumer *c, int64_t took_us, const struct diag *why)
 {
     struct consumer_live *live = &c->live;
@@ -34,6 +42,10 @@ bool blocked_note(struct consumer *c, int64_t took_us, const struct diag *why)
 
 void blocked_end(struct consumer *c)
 {
+    /* Pages, retries and deadlines take turns, and another may be blocked. */
+    if (c->batch.conflicts > 0 || c->fire.conflicts > 0 ||
+        (c->retries.any && c->retries.conflicts > 0))
+        return;
     c->live.wary = c->live.block_logged = false;
     c->live.blocked_at = c->live.rests_until = 0;
 }

@@ -1,5 +1,6 @@
 #include "consumer/batch/pending_commit.h"
 
+#include "consumer/batch/blocked.h"
 #include "consumer/core/observe.h"
 #include "sql_statements.h"
 
@@ -123,6 +124,7 @@ enum status pending_commit_wait(struct pending_commit *pending_commit,
         return STATUS_OK;
     }
     *undone = true;
+    blocked_suspect(c, status, diag);
     applier_drop_cache(&c->applier);
     move_to(c, pending_commit->stored, pending_commit->after);
     c->batch.may_pipeline = false;

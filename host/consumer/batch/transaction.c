@@ -136,6 +136,7 @@ static enum status escalate(struct consumer *c, struct transaction *t,
     db_rollback(c->env->db);
     c->row.state = CONSUMER_RUNNING;
     c->row.halt_reason = HALT_NONE;
+    blocked_suspect(c, status, diag);
     /* A cached state may be outdated, so repeat the batch at once with the
      * stored states. */
     if (applier_drop_cache(&c->applier) && status == STATUS_CONFLICT)
@@ -218,6 +219,7 @@ enum status transaction_run(struct consumer *c, struct transaction *t,
         t->pass = (struct transaction_pass){.began = consumer_time(c->env),
                                             .per_unit = t->pass.per_unit,
                                             .refused = t->pass.refused};
+        t->brief = c->live.wary;
         status = begin(c, t->brief ? DB_WAIT_SHORT : DB_WAIT_USUAL, &run,
                        &t->pass.lock, diag);
         if (status == STATUS_OK && run)
@@ -226,5 +228,8 @@ enum status transaction_run(struct consumer *c, struct transaction *t,
             status = STATUS_OK;
         (void)!db_lock_wait(c->env->db, DB_WAIT_USUAL, NULL);
     }
+    blocked_suspect(c, status, diag);
+    if (t->outcome == TRANSACTION_COMMITTED)
+        blocked_end(c);
     return status;
 }

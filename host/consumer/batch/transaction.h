@@ -56,7 +56,6 @@ struct transaction {
                        struct transaction_pass *pass, struct diag *diag);
     void *arg;
     bool per_unit; /* start with one savepoint per unit */
-    bool brief;    /* wait only briefly for locks (consumer/batch/blocked.h) */
     /* The caller's count of consecutive conflicts and lost connections. It is
      * reset after a commit or an empty batch. */
     int *conflicts;
@@ -64,7 +63,8 @@ struct transaction {
     /* Results. */
     enum transaction_outcome outcome;
     struct transaction_pass pass; /* the last pass that ran */
-    struct failure failure;       /* storage for pass.refused */
+    bool brief; /* that pass waited briefly (consumer/batch/blocked.h) */
+    struct failure failure; /* storage for pass.refused */
 };
 
 /**

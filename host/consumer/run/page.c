@@ -319,7 +319,6 @@ static enum status page_apply_locked(struct consumer *c,
     struct transaction t = {.run = run_locked,
                             .arg = &page,
                             .per_unit = per_unit,
-                            .brief = c->live.wary,
                             .conflicts = &c->batch.conflicts};
     enum status status;
 
@@ -377,6 +376,7 @@ enum status page_apply(struct consumer *c, const struct poll *poll,
     if (status != STATUS_OK && status != STATUS_CONFLICT &&
         !applier_is_fault(status))
         return status;
+    blocked_suspect(c, status, diag);
     c->batch.may_pipeline = false;
     return page_apply_locked(c, poll, pass.repeat || status != STATUS_CONFLICT,
                              diag);

@@ -1,5 +1,6 @@
 #include "consumer/run/retry_turn.h"
 
+#include "consumer/batch/blocked.h"
 #include "consumer/recovery/recovery.h"
 #include "consumer/recovery/recovery_retry.h"
 #include "consumer/run/retry.h"
@@ -84,7 +85,7 @@ enum status retry_turn_take(struct consumer *c, bool *worked, struct diag *diag)
     bool blocked = any_blocked(c);
     enum status status = retry_batches(c, worked, diag);
 
-    if (status != STATUS_OK) {
+    if (status != STATUS_OK || blocked_left(c) > 0) {
         /* The rows of the failed batch are still due, for example after a route
          * has sent them. */
         r->next_at = 0;

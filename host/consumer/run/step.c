@@ -163,7 +163,8 @@ static enum status next_page(struct consumer *c,
 /* Whether the step continues with its next phase. */
 static bool continues(const struct consumer *c, enum status status, bool worked)
 {
-    return status == STATUS_OK && !worked && consumer_runs(c);
+    return status == STATUS_OK && !worked && consumer_runs(c) &&
+           blocked_left(c) == 0;
 }
 
 static enum status step(struct consumer *c, const struct high_water_mark *mark,
@@ -183,7 +184,7 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
         return finish_rebuild(c, worked, diag);
     if (gap_is_met(c, mark->start))
         return handle_gap(c, mark->start, worked, diag);
-    return blocked_left(c) > 0 ? STATUS_OK : next_page(c, mark, worked, diag);
+    return next_page(c, mark, worked, diag);
 }
 
 /* An alias can lead to any partition, so its consumer waits while a handover

@@ -37,10 +37,12 @@ int64_t host_next_due(struct host *host, int64_t us)
         const struct host_consumer *hosted = &host->consumers[i];
         const struct consumer *c = &hosted->declared.consumer;
 
+        if (blocked_left(c) > 0) {
+            us = blocked_left(c) < us ? blocked_left(c) : us;
+            continue;
+        }
         if (retry_turn_is_awaited(c) && retry_due(c) < us)
             us = retry_due(c);
-        if (blocked_left(c) > 0 && blocked_left(c) < us)
-            us = blocked_left(c);
         if (fire_left(c) < us)
             us = fire_left(c) > 0 ? fire_left(c) : 0;
     }

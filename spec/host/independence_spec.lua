@@ -1,0 +1,94 @@
+-- The locks and uncommitted rows of one consumer affect neither other consumers nor the start of a host.
+local application = require "spec.support.application"
+local dialect = require "spec.support.dialect"
+local process = require "spec.support.process"
+
+local CONFIG = 'partitions = 2, reload = { watch = false }, poll = { max_interval = "20ms" }'
+
+local PRELUDE = [[
+local m = require "moontide"
+local function counter(name, on)
+  return m.projection(name) { fields = { n = m.types.integer() }, initial = function() return { n = 0 } end, on = on }
+end
+local function count(state) state.n = state.n + 1 end
+local function sell(_, ctx) ctx:update "UPDATE stock SET n = n - 1" end
+return ]]
+
+dialect.servers(function(database)
+  describe("a consumer", function()
+    local app, host
+
+    local function create(script, config)
+      app = application.new { database = database, config = CONFIG .. (config or ""),
+        handlers = { ["all.lua"] = PRELUDE .. script } }
+      app.db:execute "CREATE TABLE stock (n BIGINT PRIMARY KEY); INSERT INTO stock VALUES (10)"
+      app:ok("run", "--until-idle")
+    end
+
+    local function wait(condition) process.wait_until(condition, 40, function() return host:err() end) end
+
+    local function await(name, n)
+      wait(function() return app.db:value("SELECT sum(n) FROM " .. name) == tostring(n) end)
+    end
+
+    after_each(function() app:close() end)
+
+    it("does not block a starting host with the checkpoints of its batch", function()
+      create 'counter("visits", { Seen = count })'
+      local held = app.db:hold "BEGIN; UPDATE CONSUMER_CHECKPOINTS SET position = 0;"
+      finally(function() held.release() end)
+      host = app:start("run", "--workers", "1")
+      wait(function() return host:err():find "running %d+ consumer" end)
+    end)
+
+    for kind, seller in pairs {
+      page = 'm.sql_projection "seller" { on = { Sold = sell } }',
+      retry = [[m.listener "seller" { start = "beginning", retry = { attempts = 3, delay = "10ms" },
+        on = { Sold = function(event, ctx) assert(ctx.attempt > 1); sell(event, ctx) end } }]],
+      deadline = [[m.saga "seller" { id = function(event) return event.key end, start = "beginning",
+        starts = { "Sold" }, on = { Sold = function(saga) saga:deadline("sell", "10ms") end },
+        deadlines = { sell = function(_, deadline, ctx) sell(deadline, ctx) end } }]],
+    } do
+      it(("rests between brief waits once its %s has timed out on a lock #slow"):format(kind), function()
+        create(('{ counter("visits", { Seen = count }), %s }'):format(seller),
+          ', lease = { duration = "4s", heartbeat = "200ms" }')
+        local held = app.db:hold "BEGIN; SELECT 1 FROM stock FOR UPDATE;"
+        finally(function() held.release() end)
+        host = app:start("run", "--workers", "1")
+        app:append { { type = "Sold" } }
+        -- Only a resting consumer reports its wait.
+        wait(function() return host:err():find "waits for a lock" end)
+        app:append { { type = "Seen" } }
+        await("visits", 1)
+        held.commit()
+        await("stock", 9)
+      end)
+    end
+
+    if database.name ~= "postgres" then return end -- its rows show their transaction
+
+    it("never queries the uncommitted rows of another projection", function()
+      create [[{ counter("a", { Seen = count }), counter("b", { Seen = function(state, event, ctx)
+        count(state)
+        if event.payload.query then
+          local own = "SELECT 1 FROM a WHERE xmin::text = (txid_current() % 4294967296)::text"
+          state.n = state.n + 1000 * #ctx:query(own)
+        end
+      end }) }]]
+      host = app:start("run", "--workers", "1")
+      local n = 0
+      local function append(payload)
+        app:append { { type = "Seen", payload = payload } }
+        n = n + 1
+        await("a", n)
+        wait(function() return tonumber(app.db:value "SELECT coalesce(sum(n), 0) FROM b") >= n end)
+        assert.equal(tostring(n), app.db:value "SELECT n FROM b")
+      end
+      wait(function()
+        append "{}"
+        return app.db:value "SELECT count(*) FROM a, b WHERE a.xmin::text = b.xmin::text" == "1"
+      end)
+      for _ = 1, 3 do append '{"query":true}' end
+    end)
+  end)
+end)
