@@ -124,6 +124,25 @@ dialect.each(function(database)
       assert.equal(19, #applied())
       assert.same({}, rig:undelivered())
     end)
+
+    it("does not fail the step of the next consumer when its commit is refused", function()
+      rig = kit.new { database = database, batch = 2, files = { ["sql/ledger.sql"] = kit.LEDGER_SQL },
+        handlers = kit.LEDGER .. [[return {
+          moontide.sql_projection "notes" { tables = "sql/ledger.sql", on_error = "dead_letter",
+            retry = { attempts = 1 }, on = { ["spec.Put"] = function(event, ctx)
+              ledger("notes", event, ctx)
+              if event.payload.i == 11 then ctx:execute("INSERT INTO ledger (consumer) VALUES (NULL)") end
+            end } },
+          moontide.projection "resumed" { on = { ["spec.Put"] = function(state) state.seen = true end } } }]] }
+      more(1, 10)
+      rig:query "UPDATE CONSUMERS SET state = 'PAUSED' WHERE consumer_name = 'resumed'"
+      rig:run()
+      -- The resumed projection reads its checkpoints while the commit of position 11 is pending.
+      rig:query "UPDATE CONSUMERS SET state = NULL WHERE consumer_name = 'resumed'"
+      more(11, 16)
+      assert.same({ 12, 13, 14, 15, 16 }, applied())
+      assert.equal(16, rig:value "SELECT min(position) AS value FROM CONSUMER_CHECKPOINTS")
+    end)
   end)
 
   if database.name ~= "postgres" then return end -- the only driver with a pipeline

@@ -312,6 +312,23 @@ static enum status run_consumer(struct host *host, struct host_consumer *hosted,
     return status;
 }
 
+/* A pending commit that fails also fails the transaction that began after it.
+ * That conflict is no error of this consumer, and needs no backoff. */
+static enum status settle_conflict(struct host *host, bool *worked,
+                                   struct diag *diag)
+{
+    struct diag why;
+    bool undone = false;
+    enum status status = host_wait_commit(host, &undone, &why);
+
+    *worked |= undone;
+    if (status != STATUS_OK) {
+        *diag = why;
+        return status;
+    }
+    return undone ? STATUS_OK : STATUS_CONFLICT;
+}
+
 enum status host_step_consumer(struct host *host, struct host_consumer *hosted,
                                bool *worked)
 {
@@ -339,5 +356,7 @@ enum status host_step_consumer(struct host *host, struct host_consumer *hosted,
         hosted->failed_in_rebuild = false;
         backoff_reset(&hosted->stall_backoff);
     }
+    if (status == STATUS_CONFLICT)
+        return settle_conflict(host, worked, &hosted->error);
     return status;
 }
