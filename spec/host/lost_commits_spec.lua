@@ -165,4 +165,30 @@ dialect.only("postgres", function()
     await(host, function() return checkpoint(app, "event-store") == 4 end)
     finish(app, host)
   end)
+
+  it("a host registers a projection again that it has rebuilt side by side on the former server", function()
+    local app = application.new {}
+    finally(function() app:close() end)
+    local server = outage.server(app, "postgres", CONFIG)
+    app:ok("run", "--until-idle")
+    local restore = outage.copy(app)
+    app:write("handlers/other.lua", [[return require("moontide").projection "other" {
+      on = { ["thing.Ignored"] = function(state) state.seen = true end } }]])
+    app:append { OTHER }
+    local host = app:start("run", "--workers", "0")
+    await(host, function() return checkpoint(app, "event-store") == 1 end)
+    app:ok("rebuild", "other", "--side-by-side", "--wait")
+    app:append { OTHER }
+    await(host, function() return checkpoint(app, "event-store") == 2 end)
+
+    host:signal "STOP"
+    server:crash()
+    server:start()
+    app.db:execute "DROP TABLE other, other__2" -- the copy lacks them
+    restore()
+    app:append { OTHER, OTHER, OTHER }
+    host:signal "CONT"
+    await(host, function() return checkpoint(app, "event-store") == 3 end)
+    assert.is_true(app:count "other" > 0)
+  end)
 end)

@@ -297,7 +297,8 @@ static bool arrange_live(struct host *host, struct shadow_watch *w)
                strcmp(w->live_id, live->id) != 0;
 
     memcpy(w->live_id, live->id, sizeof(w->live_id));
-    w->overtaken |= switched;
+    /* A failover can lose the projection together with its switch. */
+    w->overtaken = live->exists && (w->overtaken || switched);
     serving = choose_serving(host, w);
     if (serving == w->serving && !switched)
         return false;
