@@ -4,7 +4,7 @@ import dataclasses
 from typing import Literal
 
 from consumers import Consumer, Event, Model, Step, class_of
-from facts import Facts, OneOf, add, case_of
+from facts import Facts, OneOf, Undefined, add, case_of
 from operations import block, handler
 from state import Data, Failure, Message, World
 
@@ -58,6 +58,7 @@ class Entry:
     failures: int = 0
     due: int = 0
     failure: OneOf | None = None
+    revived: bool = False  # a DEAD_LETTER that an operator has retried
 
 
 class ReaderModel(Model):
@@ -94,6 +95,8 @@ class ReaderModel(Model):
 
     def run(self) -> list[Event]:
         self.emitted = []
+        if self.is_running() and self.may_overtake():
+            raise Undefined
         self.deliver_due()
         while self.is_running() and self.position < len(self.topic):
             event = self.topic[self.position]
@@ -101,6 +104,12 @@ class ReaderModel(Model):
             self.position += 1
             self.deliver_due()
         return self.emitted
+
+    def may_overtake(self) -> bool:
+        """After the first batch of retries, a new message can pass a retried dead letter."""
+        revived = {entry.key for entry in self.entries if entry.revived}
+        return sum(entry.status != "DEAD_LETTER" for entry in self.entries) > 1 and any(
+            key in revived for event in self.topic[self.position:] for key in self.keys(event))
 
     def deliver_due(self) -> None:
         while self.is_running() and (entry := self.next_entry()):
@@ -125,6 +134,7 @@ class ReaderModel(Model):
 
     def fail(self, entry: Entry, failure: Failure, policy: Policy) -> None:
         entry.failures += 1
+        entry.revived = False
         entry.failure = class_of(failure, self.bodies.get(entry.event.message.kind, ()))
         if entry.failures < self.reader.retry.attempts and not failure.permanent:
             entry.status = "FAILED"
@@ -149,6 +159,7 @@ class ReaderModel(Model):
 
     def release(self, entries: list[Entry]) -> None:
         for entry in entries:
+            entry.revived |= entry.status == "DEAD_LETTER"
             entry.status, entry.failures, entry.due = "FAILED", 0, 0
 
     def halted(self) -> list[Entry]:

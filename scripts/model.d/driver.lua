@@ -22,6 +22,12 @@ local steps = {}
 
 function steps.run() host:run { failures = true } end
 
+--- A deadline fires within five seconds after the message that blocked it is resolved.
+function steps.settle()
+  host:advance(5)
+  steps.run()
+end
+
 function steps.restart() host:restart() end
 
 function steps.redeliver() host:redeliver() end

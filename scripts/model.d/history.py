@@ -5,6 +5,7 @@ import sys
 
 import jobs
 import observation
+import sagas
 from application import Action, Append, Application, Case, EmitJob, Operate, Tick
 from consumers import Event, Step
 from facts import Facts, Undefined
@@ -81,6 +82,8 @@ def scripts(application: Application, version: int) -> dict[str, str]:
 def predict(application: Application, dialect: str) -> Prediction:
     cases = [CaseModel(case, dialect) for case in application.cases]
     has_jobs = any(isinstance(item, jobs.JobListener) for item in application.consumers())
+    has_deadlines = any(isinstance(item, sagas.Saga) and item.deadlines
+                        for item in application.consumers())
     prediction = Prediction([["run"]], [])
     steps, version = prediction.steps, 0
     for tick in (*application.ticks, Tick(sys.maxsize, "run")):
@@ -98,6 +101,7 @@ def predict(application: Application, dialect: str) -> Prediction:
         else:
             steps.append([tick.name])
         if tick.name in ("run", "redeliver"):
+            steps += [["settle"]] if has_deadlines else []
             steps.append(["observe", observation.queries(application, version)])
             prediction.runs.append({case.name: case.facts() for case in cases})
     return prediction

@@ -5,7 +5,7 @@ import json
 from collections.abc import Iterator
 
 from consumers import Consumer, Event, Model, Step
-from facts import Facts, Tables, add
+from facts import Facts, Tables, Undefined, add
 from operations import Operation, block, handler, literal
 from state import Call, Data, Failure, Job, Message, World
 
@@ -41,12 +41,12 @@ class Options:
                    "replace": self.unique is not None and self.replace}
         return {name: value for name, value in options.items() if value}
 
-    def enqueue(self, data: Data, message: Message, now: int) -> None:
+    def enqueue(self, data: Data, message: Message, now: int, requested: bool = False) -> None:
         if self.replace:
             cancel(data, self.unique)
         if not any(waits_with(job, self.unique) for job in data.jobs):
             due = now + self.after
-            data.jobs.append(Job(message, due, due, self.priority, self.unique))
+            data.jobs.append(Job(message, due, due, self.priority, self.unique, requested))
 
 
 def waits_with(job: Job, unique: int | None) -> bool:
@@ -147,40 +147,69 @@ class JobModel(Model):
         return self.request("emit", event_type, payload, table)
 
     def run(self) -> list[Event]:
+        # A job can start before a host has taken an earlier request.
+        if any(self.next_job(key) is not None for key, *_ in self.requests):
+            raise Undefined
         for key, message, options, time in self.requests:
-            options.enqueue(self.data.setdefault(key, Data()), message, time)
+            options.enqueue(self.data.setdefault(key, Data()), message, time, requested=True)
         self.requests = []
         for key in self.data:
-            while not self.paused and (index := self.next_job(self.data[key].jobs)) is not None:
+            while (index := self.next_job(key)) is not None:
                 self.attempt(key, index)
+            # A job that waits for its key can expire before its turn.
+            if not self.paused and any(self.is_due(job) and self.is_expired(job)
+                                       for job in self.data[key].jobs):
+                raise Undefined
         return []
 
-    def next_job(self, jobs: list[Job]) -> int | None:
-        now = self.world.now
-        unfinished = [(index, job) for index, job in enumerate(jobs)
-                      if job.status != "done" and job.created <= now]
+    def is_due(self, job: Job) -> bool:
+        return job.status == "pending" and job.due <= self.world.now
+
+    def is_expired(self, job: Job) -> bool:
+        age = self.world.now - max(job.created, job.renewed)
+        return self.listener.max_age is not None and age > self.listener.max_age
+
+    def next_job(self, key: str) -> int | None:
+        jobs = [] if self.paused else self.data.get(key, Data()).jobs
         if self.listener.ordered:
-            unfinished = sorted(unfinished, key=lambda item: item[1].created)[:1]
-        due = [(job.priority, job.due, index) for index, job in unfinished
-               if job.status == "pending" and job.due <= now]
-        return min(due)[2] if due else None
+            queue = sorted((0, job.created, index) for index, job in enumerate(jobs)
+                           if job.status != "done" and job.created <= self.world.now)
+        else:
+            queue = sorted((job.priority, job.created, index) for index, job in enumerate(jobs)
+                           if self.is_due(job))
+        first = [jobs[item[2]] for item in queue if item[:2] == queue[0][:2]]
+        # A request's time can be less precise than that of an emit in the same moment.
+        if len({job.requested for job in first}) > 1:
+            raise Undefined
+        return queue[0][2] if first and self.is_due(first[0]) else None
 
     def attempt(self, key: str, index: int) -> None:
         jobs, now = self.data[key].jobs, self.world.now
         job = jobs[index]
-        if self.listener.max_age and now - max(job.created, job.renewed) > self.listener.max_age:
+        if self.is_expired(job):
             self.give_up(key, index, job, "expired")
             return
         job = jobs[index] = job._replace(status="done", attempts=job.attempts + 1)
         try:
             self.data[key] = self.call(self.bodies[job.message.kind], key, job.message,
                                        job.attempts, self.data[key])
+            self.check_claim(jobs, self.data[key].jobs)
         except Failure as failure:
             if failure.permanent or job.attempts >= self.listener.retry.attempts:
                 self.give_up(key, index, job, "other")
             else:
                 due = now + self.listener.retry.delay(job.attempts)
                 jobs[index] = job._replace(status="pending", due=due)
+
+    def check_claim(self, before: list[Job], after: list[Job]) -> None:
+        """Other due jobs may be claimed already, and the claim has failed the expired ones."""
+        due = [job for job in before if self.is_due(job)]
+        if any(self.is_expired(job) and job.unique is not None for job in due):
+            raise Undefined
+        new = [job for job in after if self.is_due(job) and not any(job is old for old in before)]
+        if not self.listener.ordered and any(
+                job.priority < old.priority for job in new for old in due):
+            raise Undefined
 
     def give_up(self, key: str, index: int, job: Job, reason: str) -> None:
         self.data[key].jobs[index] = job._replace(status="failed")

@@ -15,7 +15,7 @@ from application import Application
 
 PROGRAM = pathlib.Path(__file__).resolve().parents[2] / "build/release/moontide"
 # In the other areas, the model and the product still differ; see docs/proof.md.
-AGREED = ["listener", "sql_projection", "keyed_projection"]
+AGREED = ["listener", "sql_projection", "keyed_projection", "job_listener"]
 SERVERS = {"sqlite": "", "postgres": "POSTGRES_URL", "mysql": "MARIADB_URL"}
 
 

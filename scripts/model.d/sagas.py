@@ -21,7 +21,12 @@ class SetDeadline(Operation):
         return 60 * self.hours + 10 * (self.name + 1)
 
     def run(self, call: Call) -> None:
+        if call.data.ended:
+            raise Failure("error", catchable=True)
         call.data.deadlines[self.name] = Deadline(call.world.now + self.minutes(), call.message)
+
+    def failure_classes(self) -> tuple[str, ...]:
+        return ("error",)
 
     def lua(self) -> str:
         return (f'saga:deadline("d{self.name}", "{self.minutes()}m", '

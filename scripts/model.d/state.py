@@ -36,6 +36,7 @@ class Job(NamedTuple):
     due: int
     priority: int
     unique: int | None
+    requested: bool  # from SQL
     status: str = "pending"
     attempts: int = 0
     renewed: int = 0  # when an operator retried it
