@@ -128,7 +128,21 @@ static void send_request(struct client *client)
     const int count = sizeof(kinds) / sizeof(*kinds);
     int kind = client->requests++;
 
-    kinds[kind < count ? kind : chance_below(count)](client);
+    if (kind >= count)
+        kind = chance_below(count);
+    if (client->plan->no_sagas &&
+        (kinds[kind] == place_order || kinds[kind] == send_parcel))
+        kind = 0;
+    kinds[kind](client);
+}
+
+/* A failover may have cut the connection, and the events must be stored. */
+static void send_burst(struct client *client)
+{
+    struct diag diag;
+
+    (void)!db_reopen(client->app.db, &diag);
+    append(client, "Added", 1 + chance_below(1 + chance_below(EVENTS_MAX)));
 }
 
 static void run(void *arg)
@@ -140,7 +154,7 @@ static void run(void *arg)
         int64_t pause = chance_below(2 * plan->duration_us / plan->requests);
 
         if (task_wait(client->stop ? 0 : pause))
-            append(client, "Added", 1 + chance_below(EVENTS_MAX));
+            send_burst(client);
         else if (client->requests < plan->requests)
             send_request(client);
         for (int i = 0; i < plan->nodes; i++)

@@ -37,6 +37,7 @@ static void fail_over(struct run *run, int64_t lag_us)
 {
     trace_log("COPY of the database");
     observer_copy();
+    task_signal(run->client.task);
     task_sleep(lag_us);
     require(run, "always: ");
     database_stop(run->plan.pooled);
@@ -51,7 +52,9 @@ static void fail_over(struct run *run, int64_t lag_us)
                                 chance_below(CLOCK_SECOND));
     task_sleep(chance_below(50 * MILLISECOND));
     database_start();
-    task_sleep(chance_below(300 * MILLISECOND));
+    /* The first events can meet an outdated mark, which skips later ones. */
+    task_signal(run->client.task);
+    task_sleep(chance_below(500 * MILLISECOND));
     task_signal(run->client.task);
 }
 
@@ -105,10 +108,13 @@ static void direct(void *arg)
     const struct plan *plan = &run->plan;
 
     trace_log("PLAN %d nodes with %d, %d and %d workers, batch %d, %d "
-              "partitions%s",
+              "partitions%s%s",
               plan->nodes, plan->workers[0], plan->workers[1], plan->workers[2],
-              plan->batch, plan->partitions, plan->pooled ? ", a pooler" : "");
+              plan->batch, plan->partitions, plan->pooled ? ", a pooler" : "",
+              plan->no_sagas ? ", no sagas" : "");
     observer_open(plan);
+    if (plan->no_sagas)
+        observer_record("INSERT INTO undeclared VALUES ('timer')");
     client_start(&run->client, plan, run->nodes);
     for (int i = 0; i < plan->nodes; i++)
         node_start(&run->nodes[i], plan, plan->workers[i]);

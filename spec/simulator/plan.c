@@ -23,6 +23,7 @@ void plan_draw(struct plan *plan)
     plan->deploys = chance_one_in(3);
     plan->faults.kinds = (unsigned)chance_below(1 << FAULT_KINDS);
     plan->faults.odds = 300 << chance_below(3);
+    plan->no_sagas = plan->failovers > 0 && chance_one_in(2);
 }
 
 void plan_short(struct plan *plan, int call, enum fault kind)
@@ -60,8 +61,8 @@ const struct settings *plan_settings(const struct plan *plan, int release)
     set_number("MOONTIDE_OUTBOX_BATCH", plan->batch, "");
     set_number("MOONTIDE_PARTITIONS", plan->partitions, "");
     set_number("MOONTIDE_LEASE_DURATION", PLAN_LEASE_US / 1000, "ms");
-    (void)snprintf(path, sizeof(path), "%s/%d/moontide.conf.lua", plan->folder,
-                   release);
+    (void)snprintf(path, sizeof(path), "%s/%d%s/moontide.conf.lua",
+                   plan->folder, release, plan->no_sagas ? "-no-sagas" : "");
     (void)snprintf(url, sizeof(url), "sqlite:%s", plan->database);
     if (settings_load(&source, settings, &diag) != STATUS_OK)
         trace_fail("%s", diag.message);

@@ -15,7 +15,8 @@
 #define PLAN_LEASE_US (2 * CLOCK_SECOND)
 
 struct plan {
-    const char *folder; /* has the application's releases in 1/, 2/ and so on */
+    const char
+        *folder; /* has the application's releases; see scripts/simulate */
     const char *database; /* the path of a new file */
     int nodes;
     int workers[PLAN_NODES]; /* 0: a host without a supervisor */
@@ -26,6 +27,8 @@ struct plan {
     int failovers;
     bool pooled; /* a failover leaves idle connections open */
     bool deploys;
+    /* A poll for deadlines reads the marks again, and hides outdated ones. */
+    bool no_sagas;
     struct fault_plan faults;
 };
 

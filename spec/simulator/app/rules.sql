@@ -8,6 +8,9 @@ CREATE TEMP TABLE received (
   place INTEGER PRIMARY KEY, destination TEXT, id TEXT, type TEXT, key TEXT, payload TEXT);
 CREATE TEMP TABLE failovers (place INTEGER PRIMARY KEY);
 
+-- The consumers of `Added` that this run's application lacks.
+CREATE TEMP TABLE undeclared (consumer TEXT);
+
 CREATE TEMP VIEW events AS
 SELECT global_position AS place, event_type AS type, aggregate_id AS key, payload ->> 'n' AS n,
   payload, metadata ->> 'message_id' AS message_id, sequence_no
@@ -27,6 +30,7 @@ SELECT value, added.key, n, place
 UNION ALL SELECT 'teams', 'all', n, place FROM added
 UNION ALL SELECT 'teams', 'team' || (n % 3), n, place FROM added
 UNION ALL SELECT value, '' || n, n, place FROM added, json_each('["tally", "timer"]')
+  WHERE value NOT IN undeclared
 UNION ALL SELECT 'credit', key, n, place FROM added WHERE n % 2 = 0
 UNION ALL SELECT 'chore', '' || n, n, place FROM added WHERE n % 4 = 0
 UNION ALL SELECT 'order', '' || n, n, place FROM events WHERE type = 'Ordered'
