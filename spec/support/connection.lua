@@ -1,4 +1,4 @@
--- Runs SQL through the servers' client libraries. Starting psql or mariadb for
+-- Runs SQL through the databases' libraries. Starting psql, mariadb or sqlite3 for
 -- each query would cost more than most specs do.
 local ffi = require "ffi"
 
@@ -30,9 +30,24 @@ ffi.cdef [[
   const char **mysql_fetch_row(void *result);
   unsigned long *mysql_fetch_lengths(void *result);
   void mysql_free_result(void *result);
+
+  int sqlite3_open(const char *path, void **conn);
+  int sqlite3_close(void *conn);
+  int sqlite3_busy_timeout(void *conn, int ms);
+  const char *sqlite3_errmsg(void *conn);
+  int sqlite3_prepare_v2(void *conn, const char *sql, int length, void **statement, const char **rest);
+  int sqlite3_step(void *statement);
+  int sqlite3_finalize(void *statement);
+  int sqlite3_column_count(void *statement);
+  const char *sqlite3_column_name(void *statement, int column);
+  int sqlite3_column_type(void *statement, int column);
+  double sqlite3_column_double(void *statement, int column);
+  const char *sqlite3_column_text(void *statement, int column);
+  int sqlite3_column_bytes(void *statement, int column);
 ]]
 
-local pq, my = ffi.load "libpq.so.5", ffi.load "libmariadb.so.3"
+local pq, my, lite = ffi.load "libpq.so.5", ffi.load "libmariadb.so.3", ffi.load "libsqlite3.so.0"
+local SQLITE_ROW, SQLITE_DONE, SQLITE_FLOAT = 100, 101, 2
 local CONNECTION_OK, PGRES_TUPLES_OK = 0, 2
 local MYSQL_SET_CHARSET_NAME, MYSQL_OPT_READ_TIMEOUT, CLIENT_MULTI_STATEMENTS = 7, 11, 0x10000
 local TIME_LIMIT = 120 -- seconds
@@ -108,6 +123,43 @@ function connection.mysql(server, database, sql)
   local problem = my.mysql_errno(conn) ~= 0 and ("ERROR %d (%s): %s"):format(my.mysql_errno(conn),
     ffi.string(my.mysql_sqlstate(conn)), ffi.string(my.mysql_error(conn)))
   my.mysql_close(conn)
+  if problem then return nil, problem end
+  return rows
+end
+
+local function sqlite_row(statement)
+  local row = {}
+  for i = 0, lite.sqlite3_column_count(statement) - 1 do
+    local cell = { name = ffi.string(lite.sqlite3_column_name(statement, i)) }
+    if lite.sqlite3_column_type(statement, i) <= SQLITE_FLOAT then
+      cell.number = lite.sqlite3_column_double(statement, i)
+    end
+    local text = lite.sqlite3_column_text(statement, i)
+    if text ~= nil then cell.text = ffi.string(text, lite.sqlite3_column_bytes(statement, i)) end
+    row[i + 1] = cell
+  end
+  return row
+end
+
+--- sqlite(path, sql): runs statements in a new session. Returns their rows, or nil and the error. A cell has a `name`,
+--- a `text` unless it is NULL, and a `number` if it is one.
+function connection.sqlite(path, sql)
+  local conn, statement, rest = ffi.new "void *[1]", ffi.new "void *[1]", ffi.new("const char *[1]", { sql })
+  local rows, good = {}, lite.sqlite3_open(path, conn) == 0
+  lite.sqlite3_busy_timeout(conn[0], TIME_LIMIT * 1000)
+  while good and rest[0][0] ~= 0 do
+    good = lite.sqlite3_prepare_v2(conn[0], rest[0], -1, statement, rest) == 0
+    if good and statement[0] ~= nil then
+      local result = lite.sqlite3_step(statement[0])
+      while result == SQLITE_ROW do
+        rows[#rows + 1] = sqlite_row(statement[0])
+        result = lite.sqlite3_step(statement[0])
+      end
+      good = lite.sqlite3_finalize(statement[0]) == 0 and result == SQLITE_DONE
+    end
+  end
+  local problem = not good and ffi.string(lite.sqlite3_errmsg(conn[0]))
+  lite.sqlite3_close(conn[0])
   if problem then return nil, problem end
   return rows
 end

@@ -3,6 +3,7 @@
 local connection = require "spec.support.connection"
 local other_session = require "spec.support.other_session"
 local process = require "spec.support.process"
+local spare_schema = require "spec.support.spare_schema"
 
 local Mysql = { name = "mysql", gap_free = true }
 Mysql.__index = Mysql
@@ -67,19 +68,89 @@ function Mysql.at(folder, url)
     database = url:match "^%w+://[^/]*/([^?]*)" }, Mysql)
 end
 
+local schema_of = {}
+
+function schema_of.url(database)
+  return (os.getenv "MARIADB_URL":gsub("^(%w+://[^/?]*)/?[^?]*", "%1/" .. database))
+end
+
+local function on_server(database, sql)
+  return connection.mysql(select(3, server_of(os.getenv "MARIADB_URL")), database, sql)
+end
+
+-- The first column of each row.
+local function list(database, sql)
+  local rows = assert(on_server(database, sql))
+  for i, row in ipairs(rows) do rows[i] = row[1] end
+  return rows
+end
+
+function schema_of.run(database, sql)
+  list(database, "SET foreign_key_checks = 0, lock_wait_timeout = 10;" .. sql)
+end
+
+function schema_of.create(database)
+  list(nil, "DROP DATABASE IF EXISTS " .. database .. "; CREATE DATABASE " .. database)
+end
+
+function schema_of.drop(database)
+  on_server(nil, "SET lock_wait_timeout = 1; DROP DATABASE IF EXISTS " .. database)
+end
+
+function schema_of.disconnect(database)
+  local sessions = ("SELECT id FROM information_schema.processlist WHERE db = '%s'"):format(database)
+  process.wait_until(function()
+    local ids = list(nil, sessions)
+    for _, id in ipairs(ids) do on_server(nil, "KILL " .. id) end
+    return #ids == 0
+  end, 10, "the end of the sessions of " .. database)
+end
+
+function schema_of.objects(database)
+  return list(database, [[
+    SELECT concat('DROP TRIGGER `', trigger_name, '`') FROM information_schema.triggers
+     WHERE event_object_schema = DATABASE();
+    SELECT concat('DROP ', replace(table_type, 'BASE ', ''), ' `', table_name, '`') FROM information_schema.tables
+     WHERE table_schema = DATABASE();
+    SELECT concat('DROP ', routine_type, ' `', routine_name, '`') FROM information_schema.routines
+     WHERE routine_schema = DATABASE()]])
+end
+
+function schema_of.definition(database)
+  local lines = list(database, [[
+    SELECT concat_ws(' ', table_name, column_name, column_type, is_nullable, column_default, collation_name)
+      FROM information_schema.columns WHERE table_schema = DATABASE();
+    SELECT concat_ws(' ', table_name, index_name, non_unique, seq_in_index, column_name)
+      FROM information_schema.statistics WHERE table_schema = DATABASE();
+    SELECT concat_ws(' ', table_name, constraint_name) FROM information_schema.table_constraints
+     WHERE table_schema = DATABASE();
+    SELECT concat_ws(' ', table_name, engine, auto_increment) FROM information_schema.tables
+     WHERE table_schema = DATABASE();
+    SELECT concat_ws(' ', routine_name, routine_comment, crc32(routine_definition)) FROM information_schema.routines
+     WHERE routine_schema = DATABASE();
+    SELECT @@collation_database]])
+  table.sort(lines)
+  return table.concat(lines, "\n")
+end
+
+function schema_of.empty(database)
+  schema_of.run(database, table.concat(list(database,
+    "SELECT concat('DELETE FROM `', table_name, '`') FROM information_schema.tables WHERE table_schema = DATABASE()"),
+    ";"))
+end
+
+local take_spare = spare_schema.new(schema_of)
+
 function Mysql:create(folder, name)
-  local url = os.getenv "MARIADB_URL"
-  local database = "spec" .. folder.root:gsub("%W", "_") .. (name and name:gsub("%W", "_") or "")
-  local words, password, server = server_of(url)
-  local made = setmetatable({
-    folder = folder, database = database, words = words, password = password, server = server,
-    url = (url:gsub("^(%w+://[^/?]*)/?[^?]*", "%1/" .. database)),
-  }, { __index = self })
-  assert(connection.mysql(server, nil, "DROP DATABASE IF EXISTS " .. database .. "; CREATE DATABASE " .. database))
-  folder:on_close(function()
-    connection.mysql(server, nil, "SET lock_wait_timeout = 1; DROP DATABASE IF EXISTS " .. database)
-  end)
-  return made
+  local database = take_spare(folder)
+  if not database then
+    database = "spec" .. folder.root:gsub("%W", "_") .. (name and name:gsub("%W", "_") or "")
+    schema_of.create(database)
+    folder:on_close(function() schema_of.drop(database) end)
+  end
+  local words, password, server = server_of(os.getenv "MARIADB_URL")
+  return setmetatable({ folder = folder, database = database, words = words, password = password, server = server,
+    url = schema_of.url(database) }, { __index = self })
 end
 
 function Mysql:run(database, sql, ...)

@@ -3,6 +3,7 @@ local connection = require "spec.support.connection"
 local json = require("moontide").json
 local other_session = require "spec.support.other_session"
 local process = require "spec.support.process"
+local spare_schema = require "spec.support.spare_schema"
 
 local Postgres = { name = "postgres", gap_free = false }
 Postgres.__index = Postgres
@@ -48,26 +49,86 @@ function Postgres.at(folder, url)
     Postgres)
 end
 
-function Postgres:create(folder, name)
-  local server_url = server "POSTGRES_URL"
+local function new_name(folder)
   schemas = schemas + 1
-  local schema = ("spec_%s_%d"):format(folder.root:match "(%w+)$" or "x", schemas):lower()
-  local url = ("%s%soptions=-csearch_path%%3D%s"):format(server_url, server_url:find "?" and "&" or "?", schema)
-  local made = setmetatable({ folder = folder, path = name, schema = schema, url = url }, { __index = self })
-  local result = psql(folder, url, ("CREATE SCHEMA %s;"):format(schema))
-  if result.code ~= 0 then error(result.err, 2) end
-  folder:on_close(function()
-    connection.postgres(url, ("SET LOCAL lock_timeout = '1s'; DROP SCHEMA %s CASCADE"):format(schema))
-    connection.close()
-  end)
-  return made
+  return ("spec_%s_%d"):format(folder.root:match "(%w+)$" or "x", schemas):lower()
+end
+
+local schema_of = {}
+
+function schema_of.url(schema)
+  local url = server "POSTGRES_URL"
+  return ("%s%soptions=-csearch_path%%3D%s"):format(url, url:find "?" and "&" or "?", schema)
+end
+
+function schema_of.run(schema, sql)
+  return assert(connection.postgres(schema_of.url(schema), sql))
+end
+
+function schema_of.create(schema)
+  schema_of.run(schema, "CREATE SCHEMA " .. schema)
+end
+
+function schema_of.drop(schema)
+  connection.postgres(schema_of.url(schema), ("SET LOCAL lock_timeout = '1s'; DROP SCHEMA %s CASCADE"):format(schema))
+end
+
+function schema_of.disconnect(schema)
+  schema_of.run(schema, [[SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity
+    WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()]])
+end
+
+function schema_of.objects(schema)
+  local statements = {}
+  for line in schema_of.run(schema, [[
+      SELECT format('DROP %s IF EXISTS %s CASCADE', o.type, o.identity)
+        FROM pg_depend, pg_identify_object(classid, objid, 0) o
+       WHERE refclassid = 'pg_namespace'::regclass AND refobjid = current_schema()::regnamespace]]):gmatch "[^\n]+" do
+    statements[#statements + 1] = line
+  end
+  return statements
+end
+
+-- DDL writes a new version of a row of the catalog.
+function schema_of.definition(schema)
+  return schema_of.run(schema, [[
+    WITH n AS (SELECT oid, xmin AS made FROM pg_namespace WHERE nspname = current_schema()),
+         c AS (SELECT oid, xmin AS made FROM pg_class WHERE relnamespace = (SELECT oid FROM n))
+    SELECT count(*), sum(made::text::bigint) FROM (
+      SELECT made FROM n UNION ALL SELECT made FROM c
+      UNION ALL SELECT xmin FROM pg_proc WHERE pronamespace = (SELECT oid FROM n)
+      UNION ALL SELECT xmin FROM pg_constraint WHERE connamespace = (SELECT oid FROM n)
+      UNION ALL SELECT xmin FROM pg_attribute WHERE attrelid = ANY (ARRAY(SELECT oid FROM c))
+      UNION ALL SELECT xmin FROM pg_trigger WHERE tgrelid IN (SELECT oid FROM c)
+      UNION ALL SELECT xmin FROM pg_policy WHERE polrelid IN (SELECT oid FROM c)
+      UNION ALL SELECT xmin FROM pg_sequence WHERE seqrelid IN (SELECT oid FROM c)) AS versions]])
+end
+
+function schema_of.empty(schema)
+  schema_of.run(schema, "SET LOCAL session_replication_role = replica;" .. schema_of.run(schema, [[
+    SELECT format(CASE relkind WHEN 'r' THEN 'DELETE FROM %I;' ELSE 'SELECT setval(%L, 1, false);' END, relname)
+      FROM pg_class WHERE relnamespace = current_schema()::regnamespace
+       AND relkind IN ('r', 'S') AND pg_relation_size(oid) > 0]]))
+end
+
+local take_spare = spare_schema.new(schema_of)
+
+function Postgres:create(folder, name)
+  folder:on_close(connection.close)
+  local schema = take_spare(folder)
+  if not schema then
+    schema = new_name(folder)
+    schema_of.create(schema)
+    folder:on_close(function() schema_of.drop(schema) end)
+  end
+  return setmetatable({ folder = folder, path = name, schema = schema, url = schema_of.url(schema) },
+    { __index = self })
 end
 
 --- create_alone(folder): a whole database instead of a schema, for rules about other sessions in it.
-function Postgres:create_alone(folder)
-  local made = self:create(folder)
+function Postgres.create_alone(_, folder)
   local server_url = server "POSTGRES_URL"
-  local name = made.schema
+  local name = new_name(folder)
   local result = psql(folder, server_url, ("CREATE DATABASE %s;"):format(name))
   if result.code ~= 0 then error(result.err, 2) end
   folder:on_close(function()
@@ -191,8 +252,7 @@ end
 
 function Pooled:create(folder, name)
   local server_url = server "POSTGRES_URL"
-  schemas = schemas + 1
-  local database = ("spec_%s_%d"):format(folder.root:match "(%w+)$" or "x", schemas):lower()
+  local database = new_name(folder)
   local result = psql(folder, server_url, ("CREATE DATABASE %s;"):format(database))
   if result.code ~= 0 then error(result.err, 2) end
   folder:on_close(function()

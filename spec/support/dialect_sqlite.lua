@@ -1,7 +1,11 @@
--- SQLite -- a file in the spec's folder. Specs inspect it with the sqlite3 program.
+-- SQLite -- a file in the spec's folder. Specs inspect it with libsqlite3 and the sqlite3 program.
+local connection = require "spec.support.connection"
 local json = require("moontide").json
+local lfs = require "lfs"
 local other_session = require "spec.support.other_session"
 local process = require "spec.support.process"
+
+local NULL = json.decode "null"
 
 local Sqlite = {
   name = "sqlite",
@@ -21,27 +25,47 @@ function Sqlite:create(folder, name)
   return setmetatable({ folder = folder, path = path, url = "sqlite:" .. path }, { __index = self })
 end
 
---- query(sql): the rows, each a table by column.
-function Sqlite:query(sql)
-  local result = self.folder:exec("sqlite3", "-batch", "-bail", "-json", "-cmd", ".timeout 10000", self.path,
-    { stdin = sql })
-  if result.code ~= 0 then error(("%s\n%s"):format(result.err, sql), 2) end
-  if not result.out:find "%S" then return {} end
-  return json.decode(result.out)
+local function rows_of(self, sql)
+  local rows, problem = connection.sqlite(self.path, sql)
+  if rows == nil then error(("%s\n%s"):format(problem, sql), 3) end
+  return rows
 end
 
---- value(sql): the first column of the only row.
-function Sqlite:value(sql)
+--- query(sql): the rows, each a table by column.
+function Sqlite:query(sql)
+  local rows = {}
+  for number, cells in ipairs(rows_of(self, sql)) do
+    rows[number] = {}
+    for _, cell in ipairs(cells) do
+      local integer = cell.number and cell.text:find "^-?%d+$" and json.decode(cell.text) -- exact beyond 53 bits
+      rows[number][cell.name] = integer or cell.number or cell.text or NULL
+    end
+  end
+  return rows
+end
+
+--- client(sql): runs it with the sqlite3 program, as a user would.
+function Sqlite:client(sql)
   local result = self.folder:exec("sqlite3", "-batch", "-bail", "-cmd", ".timeout 10000", self.path, { stdin = sql })
   if result.code ~= 0 then error(("%s\n%s"):format(result.err, sql), 2) end
   return (result.out:gsub("\n$", ""))
+end
+
+--- value(sql): the rows as the sqlite3 program prints them.
+function Sqlite:value(sql)
+  if ("\n" .. sql):find "\n%s*%.%l" or sql:find "generate_series" then return self:client(sql) end -- not in the library
+  local lines = {}
+  for number, cells in ipairs(rows_of(self, sql)) do
+    for i, cell in ipairs(cells) do cells[i] = cell.text or "" end
+    lines[number] = table.concat(cells, "|")
+  end
+  return table.concat(lines, "\n")
 end
 
 Sqlite.execute = Sqlite.value
 
 --- command(sql): sends one statement unchanged, as a driver does, without a client's splitting at semicolons.
 Sqlite.command = Sqlite.value
-Sqlite.client = Sqlite.value
 
 --- hold(sql): another session that ran this and keeps its locks until
 -- release() is called on the result, or commit().
@@ -66,7 +90,7 @@ end
 
 --- made(): whether the database exists.
 function Sqlite:made()
-  return process.read_file(self.path) ~= nil
+  return lfs.attributes(self.path) ~= nil
 end
 
 --- wipe(): returns to the state after create().

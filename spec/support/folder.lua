@@ -1,18 +1,19 @@
 -- A temporary folder for one spec. Closing it removes its files and stops the programs started in it.
+local ffi = require "ffi"
 local lfs = require "lfs"
 local process = require "spec.support.process"
+
+ffi.cdef [[
+  char *mkdtemp(char *pattern);
+  int chmod(const char *path, unsigned mode);
+]]
 
 local Folder = {}
 Folder.__index = Folder
 
 local folder = { class = Folder }
 
-local working_folder = (function()
-  local pipe = assert(io.popen "pwd")
-  local path = pipe:read "*l"
-  pipe:close()
-  return path
-end)()
+local working_folder = assert(lfs.currentdir())
 
 --- program: the absolute path of the moontide under test.
 folder.program = (function()
@@ -28,10 +29,10 @@ end
 
 --- new(): a new folder. The harness keeps its own files next to it.
 function folder.new()
-  local pipe = assert(io.popen "mktemp -d")
-  local root = pipe:read "*l"
-  pipe:close()
-  assert(root and root ~= "", "cannot make a temporary folder")
+  local pattern = (os.getenv "TMPDIR" or "/tmp") .. "/tmp.XXXXXX"
+  local made = ffi.new("char[?]", #pattern + 1, pattern)
+  assert(ffi.C.mkdtemp(made) ~= nil, "cannot make a temporary folder")
+  local root = ffi.string(made)
   local self = setmetatable({ root = root, path = root .. "/app", runs = 0, started = {} }, Folder)
   assert(lfs.mkdir(self.path))
   return self
@@ -42,12 +43,17 @@ function Folder:file(name)
   return name:sub(1, 1) == "/" and name or self.path .. "/" .. name
 end
 
+local function make_parents(path)
+  local parent = path:match "^(.+)/"
+  if parent == nil or lfs.attributes(parent) then return end
+  make_parents(parent)
+  assert(lfs.mkdir(parent))
+end
+
 --- write(name, text): creates missing parent folders.
 function Folder:write(name, text)
   local path = self:file(name)
-  if not lfs.attributes(path:match "^(.*)/") then
-    assert(os.execute("mkdir -p " .. process.quote(path:match "^(.*)/")) == 0)
-  end
+  make_parents(path)
   process.write_file(path, text)
   return path
 end
@@ -112,10 +118,29 @@ function Folder:on_close(fn)
   table.insert(self.closers, 1, fn)
 end
 
+-- Kills the processes that still run in the folder, such as the workers of a killed supervisor.
+local function kill_orphans(root)
+  for pid in lfs.dir "/proc" do
+    local cwd = pid:find "^%d+$" and lfs.symlinkattributes(("/proc/%s/cwd"):format(pid), "target")
+    if cwd and (cwd .. "/"):sub(1, #root + 1) == root .. "/" then process.signal(tonumber(pid), "KILL") end
+  end
+end
+
+local function remove(path)
+  if lfs.symlinkattributes(path, "mode") == "directory" then
+    ffi.C.chmod(path, tonumber("700", 8))
+    for name in lfs.dir(path) do
+      if name ~= "." and name ~= ".." then remove(path .. "/" .. name) end
+    end
+  end
+  os.remove(path)
+end
+
 function Folder:close()
   for _, started in ipairs(self.started) do started:stop() end
   for _, fn in ipairs(self.closers or {}) do fn() end
-  os.execute("chmod -R u+rwX " .. process.quote(self.root) .. " && rm -rf " .. process.quote(self.root))
+  if #self.started > 0 then kill_orphans(self.root) end
+  remove(self.root)
 end
 
 return folder

@@ -1,13 +1,11 @@
 -- Starts programs for specs. Every argument is quoted, each run has a time limit, and the environment contains only
 -- the requested variables.
 local ffi = require "ffi"
+local spawn = require "spec.support.spawn" -- also declares poll and kill
 
 ffi.cdef [[
-  struct moontide_spec_pollfd { int fd; short events; short revents; };
-  int poll(struct moontide_spec_pollfd *fds, unsigned long nfds, int timeout);
   struct moontide_spec_timespec { long tv_sec; long tv_nsec; };
   int clock_gettime(int clock, struct moontide_spec_timespec *time);
-  int kill(int pid, int signal);
 ]]
 
 local process = {}
@@ -16,13 +14,12 @@ local SIGNALS = { HUP = 1, INT = 2, QUIT = 3, KILL = 9, USR1 = 10, USR2 = 12, TE
 local CLOCK_MONOTONIC = 1
 local PAUSE_MS = 5         -- initial interval between checks of a condition
 local LONGEST_PAUSE_MS = 100
-local TIMED_OUT = 124 -- exit code of timeout(1)
 local RUN_LIMIT = 120 -- seconds
 local BACKGROUND_LIMIT = 900 -- seconds; a spec should stop its background programs sooner
 local LEAST_WAIT = 120 -- seconds; a busy machine may delay a process for long
 
 -- The variables that every program inherits. All others must be passed explicitly.
-local KEPT = { "PATH", "HOME", "TMPDIR", "ASAN_OPTIONS", "UBSAN_OPTIONS", "LSAN_OPTIONS" }
+local KEPT = { "PATH", "HOME", "TMPDIR", "ASAN_OPTIONS", "UBSAN_OPTIONS", "LSAN_OPTIONS", "SPEC_STATEMENTS" }
 
 --- quote(word): the word as the shell reads it back, unchanged.
 function process.quote(word)
@@ -76,23 +73,17 @@ function process.pause(ms)
   ffi.C.poll(nil, 0, math.floor(ms))
 end
 
--- Converts a wait(2) status to the exit code that a shell shows.
-local function exit_code(status)
-  if status % 256 == 0 then return status / 256 end
-  return 128 + status % 128
-end
-
 local function environment(env)
-  local words, seen = { "env", "-i" }, {}
+  local words, seen = {}, {}
   for name, value in pairs(env or {}) do
     seen[name] = true
-    if value ~= false then words[#words + 1] = process.quote(name .. "=" .. tostring(value)) end
+    if value ~= false then words[#words + 1] = name .. "=" .. tostring(value) end
   end
   for _, name in ipairs(KEPT) do
     local value = os.getenv(name)
-    if value and not seen[name] then words[#words + 1] = process.quote(name .. "=" .. value) end
+    if value and not seen[name] then words[#words + 1] = name .. "=" .. value end
   end
-  return table.concat(words, " ")
+  return words
 end
 
 local function words_of(command)
@@ -111,8 +102,17 @@ local function input_path(command, scratch)
   return scratch .. "in"
 end
 
-local function timeout(seconds, foreground)
-  return ("timeout%s -k 5 %d "):format(foreground and " --foreground" or "", seconds)
+-- A shell is needed for `before` and `pipe`, and to search another PATH than ours.
+local function arguments(command)
+  local words = {}
+  if command.before or command.pipe or (command.env or {}).PATH then
+    words = { "sh", "-c", ('%s\n%s "$@"'):format(command.before or ":", command.pipe and "cat |" or "exec"), "sh" }
+  end
+  for _, word in ipairs(command) do
+    words[#words + 1] = tostring(word)
+    assert(not words[#words]:find("\0", 1, true), "a NUL byte cannot be part of a command")
+  end
+  return words
 end
 
 --- run(command): runs to the end; gives { code, out, err }. Fields beside the
@@ -122,19 +122,15 @@ end
 -- ulimit), `timeout` (seconds; passing it is an error).
 function process.run(command)
   local scratch = assert(command.scratch, "scratch is missing")
-  local input = process.quote(input_path(command, scratch))
   local out, err = command.stdout or scratch .. "out", scratch .. "err"
-  local line = ("cd %s && { %s\n %s%s %s%s %s >%s 2>%s; }"):format(
-    process.quote(command.cwd or "."), command.before or ":",
-    command.pipe and "cat " .. input .. " | " or "", environment(command.env), timeout(command.timeout or RUN_LIMIT),
-    words_of(command), command.pipe and "" or "<" .. input, process.quote(out), process.quote(err))
-  local code = exit_code(os.execute(line))
+  local code, problem = spawn { words = arguments(command), env = environment(command.env), cwd = command.cwd or ".",
+    stdin = input_path(command, scratch), stdout = out, stderr = err, seconds = command.timeout or RUN_LIMIT }
   local result = {
     code = code,
     out = command.stdout and "" or process.read_file(out) or "",
-    err = process.read_file(err) or "",
+    err = problem or process.read_file(err) or "",
   }
-  if code == TIMED_OUT then
+  if code == nil then
     error(("did not end within %d seconds: %s\n%s%s"):format(command.timeout or RUN_LIMIT, words_of(command),
       result.out, result.err), 2)
   end
@@ -156,6 +152,11 @@ function process.cpu(pid, with_dead)
   return ticks / 100
 end
 
+-- The number in a file, once its line is complete.
+local function number_in(path)
+  return tonumber((process.read_file(path) or ""):match "^(%d+)\n")
+end
+
 local Started = {}
 Started.__index = Started
 
@@ -165,21 +166,20 @@ function process.start(command)
   local scratch = assert(command.scratch, "scratch is missing")
   local self = setmetatable({ scratch = scratch, words = words_of(command) }, Started)
   -- The inner shell writes its own pid and becomes the program.
-  local inner = 'echo $$ >"$0.pid.new" && mv "$0.pid.new" "$0.pid" && exec "$@"'
-  local line = ("cd %s && { %s\n ( %s %s sh -c %s %s %s; echo $? >%s.new; mv %s.new %s ) <%s >%s 2>%s & }"):format(
+  local inner = 'echo $$ >"$0.pid" && exec "$@"'
+  local line = ("cd %s && { %s\n ( env -i %s timeout --foreground -k 5 %d sh -c %s %s %s; echo $? >%s )"
+    .. " <%s >%s 2>%s & }"):format(
     process.quote(command.cwd or "."), command.before or ":",
-    environment(command.env), timeout(command.timeout or BACKGROUND_LIMIT, true),
-    process.quote(inner), process.quote(scratch), self.words,
-    process.quote(scratch .. "code"), process.quote(scratch .. "code"), process.quote(scratch .. "code"),
+    words_of(environment(command.env)), command.timeout or BACKGROUND_LIMIT,
+    process.quote(inner), process.quote(scratch), self.words, process.quote(scratch .. "code"),
     process.quote(input_path(command, scratch)), process.quote(scratch .. "out"), process.quote(scratch .. "err"))
   assert(os.execute(line) == 0, "cannot start " .. self.words)
-  self.pid = tonumber(process.wait_until(function() return process.read_file(scratch .. ".pid") end, 10,
-    "the start of " .. self.words))
+  self.pid = process.wait_until(function() return number_in(scratch .. ".pid") end, 10, "the start of " .. self.words)
   return self
 end
 
 function Started:alive()
-  return process.read_file(self.scratch .. "code") == nil
+  return number_in(self.scratch .. "code") == nil
 end
 
 function Started:out() return process.read_file(self.scratch .. "out") or "" end
@@ -227,9 +227,9 @@ end
 
 --- wait(seconds): waits until it exits, and returns { code, out, err }.
 function Started:wait(seconds)
-  local code = process.wait_until(function() return process.read_file(self.scratch .. "code") end, seconds or 30,
+  local code = process.wait_until(function() return number_in(self.scratch .. "code") end, seconds or 30,
     function() return ("the end of %s\n%s%s"):format(self.words, self:out(), self:err()) end)
-  return { code = tonumber(code), out = self:out(), err = self:err() }
+  return { code = code, out = self:out(), err = self:err() }
 end
 
 --- stop(): kills it if it is still running.
