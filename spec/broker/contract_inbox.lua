@@ -70,11 +70,14 @@ return function(t, traits)
     t.server:kill()
     t.app:on_close(function() t.server:start() end)
     t.sender:say "a2 b2 a3"
-    process.wait_until(function() return host:err():find "publisher 'out' is unavailable" end, 60, "the outage")
+    process.wait_until(function()
+      return t.app:count "MOONTIDE_OUTBOX_PUBLISHERS WHERE publisher_name = 'out' AND outage IS NOT NULL" == 1
+    end, 60, "the outage")
     t.server:start()
     await(5, host)
     host:signal "TERM"
     assert.equal(0, host:wait().code)
+    assert.matches("publisher 'out' is unavailable", host:err(), 1, true)
     assert.same({ a = "a1 a2 a3", b = "b1 b2" }, sender.by_key(received()))
     assert.equal(5, #received())
   end)

@@ -1,6 +1,6 @@
+local await = require "spec.support.await"
 local contract = require "spec.broker.contract"
 local folder = require "spec.support.folder"
-local process = require "spec.support.process"
 
 describe("NATS JetStream", function()
   local t = contract("nats", { oversize = 200000, missing = "no JetStream stream" })
@@ -37,8 +37,15 @@ describe("NATS JetStream", function()
 
   it("logs in with a credentials file, and skips a server that is down #slow", function()
     local server = t.app:launch("/usr/bin/python3", folder.source "spec/broker/nats_operator.py")
-    process.wait_until(function() return server:err():find "Server is ready" end, 60,
-      function() return server:err() end)
+    await.state(server, "the server's greeting", function()
+      local port = server:out():match " (%d+)\n"
+      local client = port and require("socket").connect("127.0.0.1", port)
+      if not client then return false end
+      client:settimeout(60)
+      local greeting = client:receive()
+      client:close()
+      return greeting
+    end)
     local url = "nats://127.0.0.1:" .. server:out():gsub("(%d+) (%d+)\n", "%1,127.0.0.1:%2")
     t.sender:say "a1"
     t.app:configure(t.server:config(url, 'credentials = "user.creds"'))

@@ -1,6 +1,7 @@
 -- The operator subcommands as processes: their output, their exit status, and
 -- their effect on a running host.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local process = require "spec.support.process"
@@ -122,9 +123,6 @@ dialect.each(function(database)
       host = world.app:start "run"
       world.until_value("SELECT count(*) FROM CONSUMERS WHERE state = 'HALTED'", "1", host)
       world.app:ok("resume", "notes")
-      -- a second log line shows that it was retried
-      process.wait_until(function() return select(2, host:err():gsub("could not apply", "")) >= 2 end, 30,
-        function() return host:err() end)
       world.until_value("SELECT count(*) FROM CONSUMERS WHERE state = 'HALTED'", "1", host)
       local result = world.app:json("resume", "notes", "--past")
       assert.same({ true, 1, 1 }, { result.changed, result.skips, result.undelivered_removed })
@@ -134,6 +132,7 @@ dialect.each(function(database)
       world.until_value(APPLIED, "3", host)
       assert.equal("0", world.value(STATUSES))
       stop_host()
+      assert.is_true(await.lines(host, "could not apply") >= 2, host:err()) -- it was retried
     end)
 
     it("dead-letters retry and delete are noticed by an idle host", function()
@@ -146,8 +145,6 @@ dialect.each(function(database)
       -- a retry resets the attempts, so it becomes a dead letter again; another
       -- retry would not help, but deleting it unblocks its key
       assert.equal(1, world.app:json("dead-letters", "retry", "1").retried)
-      process.wait_until(function() return select(2, host:err():gsub("could not apply", "")) >= 6 end, 30,
-        function() return host:err() end)
       world.until_value(DEAD, "4", host)
       assert.equal(2, world.app:json("dead-letters", "delete", "--error", "not yet").deleted)
       world.until_value(APPLIED, "3", host)
@@ -158,6 +155,7 @@ dialect.each(function(database)
       end)())
       assert.equal("0", world.value(STATUSES))
       stop_host()
+      assert.is_true(await.lines(host, "could not apply") >= 6, host:err()) -- it had two more attempts
     end)
 
     it("unsubscribe is refused while the host runs the consumer, and --force stops only that one", function()
@@ -172,8 +170,7 @@ dialect.each(function(database)
       assert.equal("RUNNING", world.state())
       local result = world.app:json("unsubscribe", "notes", "--force")
       assert.same({ true, PARTITIONS }, { result.gone, result.checkpoints_removed })
-      process.wait_until(function() return host:err():find("is stalled", 1, true) end, 30,
-        function() return host:err() end)
+      await.logged(host, "is stalled")
       assert.matches("unsubscribed while it ran", host:err(), 1, true)
       world.append { { "A" } }
       world.until_value("SELECT state FROM others", '{"n":2}', host)
@@ -193,13 +190,10 @@ dialect.each(function(database)
         world.app:append { { type = "spec.Other" } }
         world.until_value("SELECT state FROM others", '{"n":1}', host)
         proxied:leave()
-        local function says(part)
-          process.wait_until(function() return host:err():find(part, 1, true) end, 60, function() return host:err() end)
-        end
-        says "trying again"
+        await.outage(host)
         world.app:ok("unsubscribe", "notes", "--force")
         proxied:come_back()
-        says "unsubscribed while it ran"
+        await.logged(host, "unsubscribed while it ran")
         world.app:append { { type = "spec.Other" } }
         world.until_value("SELECT state FROM others", '{"n":2}', host)
         stop_host()

@@ -1,6 +1,7 @@
 -- How saved scripts reach a running host: by the file watch, SIGHUP and
 -- `moontide reload`. spec/script/reload_spec.lua tests what a reload accepts
 -- and refuses.
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local application = require "spec.support.application"
 local process = require "spec.support.process"
@@ -26,15 +27,6 @@ end
 
 local function totals(factor, fields) return TOTALS:format(fields or "", factor or "") end
 
-local function count(text, part)
-  local n, from = 0, 1
-  while true do
-    local at, last = text:find(part, from, true)
-    if at == nil then return n end
-    n, from = n + 1, last + 1
-  end
-end
-
 dialect.each(function(database)
   local workers = database.name == "sqlite" and "1" or "3"
 
@@ -53,13 +45,12 @@ dialect.each(function(database)
       return process.wait_until(condition, WAIT, function() return what .. "\n" .. host:err() end)
     end
 
-    local function logged(text, times)
-      wait(function() return count(host:err(), text) >= (times or 1) end, "the log to say " .. text)
-    end
+    local function logged(text) await.logged(host, text) end
+
+    local function reloads(count) await.reloads(host, app.db, count) end
 
     local function start(...)
-      host = app:start("run", "--workers", workers, ...)
-      logged "running"
+      host = await.running(app, "run", "--workers", workers, ...)
     end
 
     local function stop()
@@ -85,18 +76,17 @@ dialect.each(function(database)
       add(1)
       becomes(1)
       app:write("handlers/totals.lua", totals "10 *") -- in place
-      logged "reloaded the scripts"
+      reloads(1)
       add(1)
       becomes(11)
       app:write("handlers/.totals.lua.swp", totals "100 *") -- replaced by a rename
       app:exec("mv", "handlers/.totals.lua.swp", "handlers/totals.lua")
-      logged("reloaded the scripts", 2)
+      reloads(2)
       add(1)
       becomes(111)
       app:exec("mv", "handlers/totals.lua", "handlers/totals.lua~") -- the old file is moved away first
       app:write("handlers/totals.lua", totals "1000 *")
-      wait(function() return host:err():match "totals%.lua changed[^\n]*\n.*totals%.lua changed.*totals%.lua changed" or
-        count(host:err(), "reloaded the scripts") >= 3 end, "the third version")
+      reloads(3)
       app:ok "reload"
       add(1)
       becomes(1111)
@@ -115,7 +105,7 @@ dialect.each(function(database)
         app:ok "reload"
         add(1)
         becomes(11)
-        assert.equal(1, count(host:err(), "reloaded the scripts"))
+        assert.equal(1, await.lines(host, "reloaded the scripts"))
         stop()
       end)
     end
@@ -163,11 +153,11 @@ dialect.each(function(database)
         app:write("handlers/totals.lua", (totals():gsub("state%.total = ", ("do error '%s' end %%0"):format(text))))
       end
       fails "first"
-      logged "reloaded the scripts"
+      reloads(1)
       for _ = 1, 12 do add(1) end
       wait(function() return app:count "CONSUMER_UNDELIVERED_MESSAGES" >= 12 end, "12 dead letters")
       fails "second"
-      logged("reloaded the scripts", 2)
+      reloads(2)
       add(1)
       logged "totals.lua:4: second"
       -- logged at once, not in a summary of suppressed lines
@@ -194,7 +184,7 @@ dialect.each(function(database)
       add(1)
       becomes(1)
       app:write("handlers/totals.lua", totals "10 *")
-      logged "reloaded the scripts"
+      reloads(1)
       stop()
     end)
 
@@ -210,7 +200,7 @@ return moontide.projection "p%d" { on = { ["spec.Added"] = function(state) state
       logged "projection 'p30' added"
       add(1)
       wait(function() return app.db:value "SELECT count(*) FROM p30" == "1" end, "the last of them")
-      assert.is_true(count(host:err(), "reloaded the scripts") <= 10)
+      assert.is_true(await.lines(host, "reloaded the scripts") <= 10)
       app:write("handlers/lib/deep/m7.lua", "return 700")
       logged "handlers/lib/deep/m7.lua changed; projection 'p7' changed"
       stop()
@@ -229,7 +219,8 @@ return moontide.projection "p%d" { on = { ["spec.Added"] = function(state) state
       add()
       becomes(1)
       app:write("handlers/kinds.lua", kinds:format 'ctx.log.info("seen " .. event.position)')
-      logged "kinds.lua changed"
+      reloads(1)
+      assert.matches("kinds.lua changed", host:err(), 1, true)
       add()
       logged "seen 2"
       stop()
@@ -271,7 +262,7 @@ return moontide.projection "p%d" { on = { ["spec.Added"] = function(state) state
       assert.matches("nothing has changed", app:ok "reload", 1, true)
       app:write("moontide.conf.lua", "return {") -- reloaded with the old configuration
       app:write("handlers/totals.lua", totals "10 *")
-      logged "reloaded the scripts"
+      reloads(1)
       app:configure "partitions = 6"
       stop()
       assert.matches("no host of this application runs", app:fails(69, "reload"), 1, true)
@@ -282,13 +273,12 @@ return moontide.projection "p%d" { on = { ["spec.Added"] = function(state) state
       app:exec("mv", "handlers", "aside")
       logged "the scripts folder"
       host:signal "HUP"
-      process.signal(host:workers()[1], "KILL")
-      logged "is running again"
+      await.replace_worker(host, app.db, "KILL")
       add(1)
       becomes(1)
       app:exec("mv", "aside", "handlers")
       app:write("handlers/totals.lua", totals "10 *")
-      logged "reloaded the scripts"
+      reloads(1)
       add(1)
       becomes(11)
       stop()
@@ -296,8 +286,7 @@ return moontide.projection "p%d" { on = { ["spec.Added"] = function(state) state
 
     it("gets an answer from each host of the application", function()
       start()
-      local second = app:start("run", "--workers", "1")
-      process.wait_until(function() return second:err():find("running", 1, true) end, WAIT, "the second host")
+      local second = await.running(app, "run", "--workers", "1")
       app:write("handlers/totals.lua", totals "10 *")
       local answers = app:json "reload"
       assert.equal(2, #answers)
@@ -345,9 +334,7 @@ CREATE TABLE IF NOT EXISTS kept (
       app:write("sql/kept.sql", TABLE)
       app:exec("rmdir", "handlers")
       save(0)
-      local host = app:start("run", "--workers", workers)
-      process.wait_until(function() return host:err():find("running", 1, true) end, WAIT,
-        function() return host:err() end)
+      local host = await.running(app, "run", "--workers", workers)
       local list = {}
       for i = 1, total do
         list[i] = { aggregate_id = "k" .. i % 23, type = "spec.Put", payload = ('{"fails":%s}'):format(i % 401 == 0) }

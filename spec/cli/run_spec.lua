@@ -1,4 +1,5 @@
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 
@@ -68,8 +69,7 @@ dialect.each(function(database)
       app:configure 'partitions = 12, stop_timeout = "1s", limits = { time = "60s" }'
       app:append(events(1))
       app:append { { aggregate_id = "K-1", type = "thing.Slow", payload = '{"loops":1e15}' } }
-      local host = app:start("run", "--workers", "1")
-      process.wait_until(function() return host:err():find("running", 1, true) end, 30, "the host to run")
+      local host = await.running(app, "run", "--workers", "1")
       in_its_loop(host)
       host:signal "TERM"
       local result = host:wait(20)
@@ -129,8 +129,7 @@ dialect.each(function(database)
     it("exits at once on a second signal, and loses nothing", function()
       app:configure 'partitions = 12, limits = { time = "60s" }'
       app:append { { type = "thing.Slow", payload = '{"loops":3000000000}' } }
-      local host = app:start("run", "--workers", "1")
-      process.wait_until(function() return host:err():find("running", 1, true) end, 20, "the host")
+      local host = await.running(app, "run", "--workers", "1")
       in_its_loop(host)
       host:signal "TERM"
       host:signal "TERM"

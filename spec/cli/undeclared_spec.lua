@@ -1,6 +1,7 @@
 -- A renamed consumer starts from scratch under its new name. The data of a
 -- renamed or removed consumer would wait forever, so the operator is warned.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 
@@ -77,13 +78,12 @@ dialect.each(function(database)
 
     it("is logged by a host with workers at startup, and when a reload removes the declaration", function()
       app:configure("partitions = 4, workers = " .. (database.name == "sqlite" and 1 or 2))
-      local host = app:start "run"
+      local host = await.running(app, "run")
       local function said(times)
         process.wait_until(function() return select(2, host:err():gsub("no script of this host", "")) == times end, 60,
           function() return host:err() end)
       end
-      process.wait_until(function() return host:err():find("running 2 consumers", 1, true) end, 60,
-        function() return host:err() end)
+      assert.matches("running 2 consumers", host:err(), 1, true)
       app:write("handlers/counts.lua", COUNTS:format "totals")
       said(1)
       host:signal "TERM"

@@ -1,6 +1,7 @@
 -- `moontide run` as a process: its output and state when messages fail, when it is stopped, when the database is
 -- locked, and when two run by mistake.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local process = require "spec.support.process"
@@ -184,12 +185,11 @@ dialect.each(function(database)
     it("shares the partitions with another one, and neither applies anything twice", function()
       -- a long lease, so that a pause on a busy machine is not taken for death
       start(nil, 'batch = 5, lease = { duration = "20s", heartbeat = "200ms", rebalance = "200ms" }')
-      local first, second = app:start("run", "--workers", "1"), app:start("run", "--workers", "1")
+      local first, second = await.start(app, "run", "--workers", "1"), await.start(app, "run", "--workers", "1")
       local function count() return tonumber(value "SELECT count(*) FROM ledger") end
       local function evidence() return first:err() .. second:err() end
-      for _, host in ipairs { first, second } do
-        process.wait_until(function() return host:err():find("running", 1, true) end, 30, evidence)
-      end
+      await.ready(first)
+      await.ready(second)
       for _ = 1, 60 do append(10) end
       process.wait_until(function() return count() >= 600 end, 60, evidence)
       process.wait_until(function()

@@ -1,7 +1,7 @@
 -- A projection that gets a new name must not count its events twice.
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
-local process = require "spec.support.process"
 
 local function sums(name, options)
   return ([[moontide.projection "%s" { %s
@@ -97,13 +97,10 @@ dialect.each(function(database)
 
     it("is reported as renamed by a reload #slow", function()
       start("return " .. sums "sums")
-      local host = rig.app:start "run"
-      local function await(text)
-        process.wait_until(function() return host:err():find(text) end, 30, function() return host:err() end)
-      end
-      await "running 1 consumer"
+      local host = await.running(rig.app, "run")
       rig:script("return " .. sums("balances", RENAMED))
-      await "reloaded the scripts[^\n]*changed; projection 'sums' renamed to 'balances'\""
+      await.reloads(host, rig.app.db, 1)
+      assert.matches("reloaded the scripts[^\n]*changed; projection 'sums' renamed to 'balances'\"", host:err())
     end)
 
     it("is refused on the rows of an unsubscribed projection" .. slow, function()

@@ -1,5 +1,7 @@
 -- Deployments that switch links or change files under a running host.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
+local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"
 local process = require "spec.support.process"
 
@@ -23,14 +25,12 @@ describe("a deployed host", function()
     return result.out
   end
 
-  local function logged(text, times)
-    process.wait_until(function() return select(2, host:err():gsub(text, "")) >= (times or 1) end, 30,
-      function() return text .. "\n" .. host:err() end)
+  local function started(new)
+    host = await.ready(new)
   end
 
-  local function started(new)
-    host = new
-    logged "running %d+ consumers"
+  local function database(path)
+    return dialect.sqlite():create(app, path)
   end
 
   local function scripts(path, version)
@@ -55,23 +55,18 @@ describe("a deployed host", function()
     end, 30, function() return host:err() end)
   end
 
-  local function replace_worker()
-    process.signal(host:worker(), "TERM")
-    logged "running again"
-  end
-
   it("keeps the values that its configuration read from files", function()
     scripts("handlers", 1)
     app:write("url", "sqlite:a.db")
     app:write("name", "first")
     app:configure 'database = file "url", app = { name = file "name" }'
-    started(app:start "run")
+    started(await.start(app, "run"))
     app:write("url", "sqlite:b.db")
     os.remove(app:file "name")
-    replace_worker()
+    await.replace_worker(host, database "a.db", "TERM")
     host:signal "HUP"
-    logged "url has changed"
-    logged "the scripts are unchanged"
+    await.logged(host, "url has changed")
+    await.logged(host, "the scripts are unchanged")
     assert.is_nil(app:read "b.db")
     app:configure ""
     assert.equal(1, live_version "a.db")
@@ -79,10 +74,10 @@ describe("a deployed host", function()
 
   it("follows a release link, but keeps its database", function()
     release(1)
-    started(app:start("--config", "current/moontide.conf.lua", "run"))
+    started(await.start(app, "--config", "current/moontide.conf.lua", "run"))
     release(2)
-    logged "reloaded the scripts"
-    replace_worker()
+    await.reloads(host, database "r1/moontide.db", 1)
+    await.replace_worker(host, database "r1/moontide.db", "TERM")
     assert.equal(2, live_version "r1/moontide.db")
     assert.is_nil(app:read "r2/moontide.db")
   end)
@@ -90,7 +85,7 @@ describe("a deployed host", function()
   it("is found by `moontide reload` through any path to the current release", function()
     local config = ("database = 'sqlite:%s', reload = { watch = false }"):format(app:file "moontide.db")
     release(1, config)
-    started(app:start("run", { cwd = app:file "current", env = { PWD = app:file "current" } }))
+    started(await.start(app, "run", { cwd = app:file "current", env = { PWD = app:file "current" } }))
     for number, line in ipairs { "cd current && $MOONTIDE", "cd r3 && $MOONTIDE",
       "rm -r r1 && $MOONTIDE --config current/moontide.conf.lua" } do
       release(number + 1, config)
@@ -107,15 +102,15 @@ describe("a deployed host", function()
     end
     publish(1)
     shell "cd handlers && ln -s ..data/p.lua ..data/lib ."
-    started(app:start "run")
+    started(await.start(app, "run"))
     for version = 2, 3 do
       publish(version)
-      logged("reloaded the scripts", version - 1)
+      await.reloads(host, database(), version - 1)
       assert.equal(version, live_version())
     end
     app:write("handlers/..v3/q.lua", 'return require("moontide").projection "q" { on = { E = function() end } }')
     shell "ln -s ..data/q.lua handlers"
-    logged("reloaded the scripts", 3)
+    await.reloads(host, database(), 3)
     assert.not_matches("%.%.v%d", host:err())
   end)
 
@@ -123,16 +118,17 @@ describe("a deployed host", function()
     scripts("code", 1)
     shell "mkdir other && mv code/p.lua other && ln -s ../other/p.lua code"
     app:configure(("scripts = %q"):format(app:file "code"))
-    started(app:start "run")
+    started(await.start(app, "run"))
     app:write("code/lib/shared.lua", LIBRARY:format(2))
-    logged "reloaded the scripts"
+    await.reloads(host, database(), 1)
     app:write("other/p.lua", (PROJECTION:gsub("lib.version", "7")))
-    logged("reloaded the scripts", 2)
+    await.reloads(host, database(), 2)
     assert.equal(7, live_version())
   end)
 
   it("warns if it cannot watch its folders #slow", function()
-    started(app:launch("unshare", "-Ur", "sh", "-c", 'echo 0 >/proc/sys/user/max_inotify_watches && exec "$0" run',
+    started(await.launch(app, "unshare", "-Ur", "sh", "-c",
+      'echo 0 >/proc/sys/user/max_inotify_watches && exec "$0" run',
       folder.program))
     assert.matches("max_user_watches is reached; run `moontide reload`", host:err(), 1, true)
   end)
@@ -140,7 +136,7 @@ describe("a deployed host", function()
   it("is reloaded by root, and names its user to anybody else #slow", function()
     local function as(user) return ("setpriv --reuid %d --regid %d --clear-groups ./moontide "):format(user, user) end
     shell 'cp "$MOONTIDE" . && chmod -R a+rX .. && chown -R 12345 .'
-    started(app:launch("sh", "-c", "exec " .. as(12345) .. "run"))
+    started(await.launch(app, "sh", "-c", "exec " .. as(12345) .. "run"))
     assert.matches("nothing has changed", app:ok "reload")
     assert.matches("runs as user 12345", app:shell(as(12346) .. "reload").err)
   end)

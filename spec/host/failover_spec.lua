@@ -1,5 +1,6 @@
 -- Switchovers, failovers and hung servers. None of them may use an attempt or lose an acknowledged write.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"
 local ledger = require "spec.support.ledger"
@@ -7,7 +8,6 @@ local outage = require "spec.support.outage"
 local process = require "spec.support.process"
 local proxy = require "spec.support.proxy"
 
-local await = outage.await
 local CONFIG = [[workers = 1, on_error = "dead_letter", retry = { attempts = 1 }, poll = { max_interval = "50ms" },]]
 local EVENT = { aggregate_type = "spec.thing", aggregate_id = "A", type = "thing.Happened", payload = 1 }
 
@@ -48,22 +48,21 @@ dialect.servers(function(database)
     for _ = 1, 2 do assert.equal(503, api:post("/v1/events", EVENT).code) end
     assert.equal(1, app:count())
     fence(false)
-    await(api.host, function() return api:get("/readyz").code == 200 end)
+    outage.await(api.host, function() return api:get("/readyz").code == 200 end)
     assert.equal(200, api:post("/v1/events", EVENT).code)
-    await(api.host, function() return ledger.count(app) == 2 end)
+    outage.await(api.host, function() return ledger.count(app) == 2 end)
     assert.same({}, ledger.faults(app))
   end)
 
   it("tells `reload` about a read-only server, and reloads when it accepts writes #slow", function()
     app:configure(CONFIG .. "reload = { watch = false }")
     write_handler(app, "SELECT 0 AS n")
-    local host = app:start "run"
-    outage.logged(host, "running")
+    local host = await.running(app, "run")
     fence(true)
     write_handler(app, "SELECT 1 AS n")
     assert.matches("will continue when the database is available: .*read.only", app:fails(69, "reload"))
     fence(false)
-    outage.logged(host, "reloaded the scripts")
+    await.reloads(host, app.db, 1)
     fence(true)
     host:signal "TERM"
     assert.equal(69, host:wait(60).code)
@@ -75,29 +74,28 @@ dialect.servers(function(database)
     app:append({ {}, { payload = '"second row"' } }, "--batch", "2")
     local proxied = proxy.start(app, { stall = "second row" })
     local host = app:start("run", "--workers", "0", "--database", proxied.url)
-    outage.logged(host, "trying again")
+    await.outage(host)
     assert.matches("'ledger': the database does not answer", host:err())
     proxied.process:signal "CONT"
-    await(host, function() return ledger.count(app) == 2 end)
+    outage.await(host, function() return ledger.count(app) == 2 end)
     assert.same({}, ledger.faults(app))
   end)
 
   local function hang_in_handler(seconds, limit, wait)
     write_handler(app, (postgres and "SELECT 1 FROM pg_sleep(%s)" or "SELECT sleep(%s) AS s"):format(seconds))
     app:configure(CONFIG .. ("limits = { time = %q }"):format(limit))
-    local host = app:start "run"
+    local host = await.running(app, "run")
     local function applied(position)
-      await(host, function()
+      outage.await(host, function()
         return tonumber(app.db:value [[SELECT max(position) FROM CONSUMER_CHECKPOINTS k
           JOIN CONSUMERS c ON c.id = k.consumer_id WHERE consumer_name = 'sql']]) == position
       end)
     end
     -- A projection's first failed query is repeated for free, which would hide an attempt.
-    outage.logged(host, "running")
     app:append { {} }
     applied(1)
     app:append { {} }
-    await(host, function()
+    outage.await(host, function()
       return tonumber(app.db:value(postgres and "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'"
         or "SELECT count(*) FROM information_schema.processlist WHERE state = 'User sleep'")) > 0
     end)
@@ -109,7 +107,7 @@ dialect.servers(function(database)
   end
 
   it("uses no attempt when the server hangs during a handler's statement #slow", function()
-    hang_in_handler(3, "8s", function(host) outage.logged(host, "'sql': the database does not answer") end)
+    hang_in_handler(3, "8s", function(host) await.logged(host, "'sql': the database does not answer") end)
   end)
 
   it("uses no attempt when a brief hang outlasts the handler's time limit #slow", function()
@@ -139,22 +137,18 @@ dialect.servers(function(database)
     app:ok("emit", { stdin = '{"type":"T","payload":{"n":1}}' })
     local owner = app:start("run", "--workers", "0")
     sink:wait(1)
-    local function start_other()
-      local host = app:start("run", "--workers", "0")
-      outage.logged(host, "running")
-      return host
-    end
+    local function start_other() return await.running(app, "run", "--workers", "0") end
     local other = not joins and start_other()
     server:crash()
-    outage.logged(owner, "trying again")
+    await.outage(owner)
     owner:signal "STOP" -- the other host reconnects first
     process.pause(7000)
     server:start()
-    if other then outage.logged(other, "available again") else start_other() end
+    if other then await.logged(other, "available again") else start_other() end
     process.pause(500) -- time for the second host to poll the jobs
     owner:signal "CONT"
     sink:answer {}
-    await(owner, function() return app:count "MOONTIDE_JOBS WHERE status = 'running'" == 0 end)
+    outage.await(owner, function() return app:count "MOONTIDE_JOBS WHERE status = 'running'" == 0 end)
     assert.equal(1, app:count "MOONTIDE_JOBS WHERE status = 'done' AND attempts = 1")
   end
 
@@ -187,12 +181,12 @@ dialect.servers(function(database)
       app:configure(config)
       app:append { {} }
       local host = app:start("run", "--database", both(server, standby))
-      await(host, function() return ledger.count(app) == 1 and (not prepare or listens(server)) end)
+      outage.await(host, function() return ledger.count(app) == 1 and (not prepare or listens(server)) end)
       standby:await(server)
       thaw = outage.freeze(server)
       promote(standby, config)
       app:append { {} }
-      await(host, function() return ledger.count(app) == 2 and (not prepare or listens(standby)) end)
+      outage.await(host, function() return ledger.count(app) == 2 and (not prepare or listens(standby)) end)
       assert.same({}, ledger.faults(app))
     end)
   end
@@ -200,11 +194,11 @@ dialect.servers(function(database)
   it("moves its notifications to the new primary after a switchover #slow", function()
     local standby = server:standby()
     local host = app:start("run", "--database", both(server, standby))
-    await(host, function() return listens(server) end)
+    outage.await(host, function() return listens(server) end)
     fence(true)
     standby:await(server)
     promote(standby)
-    await(host, function() return listens(standby) and not listens(server) end)
+    outage.await(host, function() return listens(standby) and not listens(server) end)
   end)
 
   it("registers again a consumer that the promoted replica never saw #slow", function()
@@ -215,11 +209,11 @@ dialect.servers(function(database)
     process.wait_until(function() return standby:value "SELECT count(*) FROM pg_stat_wal_receiver" == "0" end, 60)
     app:append { {}, {}, {} }
     local host = app:start("run", "--database", both(server, standby))
-    await(host, function() return ledger.count(app) == 4 end)
+    outage.await(host, function() return ledger.count(app) == 4 end)
     server:crash()
     promote(standby)
     app:append { {} }
-    await(host, function() return ledger.count(app) == 2 end)
+    outage.await(host, function() return ledger.count(app) == 2 end)
     assert.same({}, ledger.faults(app))
   end)
 

@@ -1,6 +1,7 @@
 -- Leases whose holder is slow, is paused, has a slow connection or is stopped. A slow holder keeps its lease, a
 -- paused one cannot write afterwards, and nothing is applied under a lost lease.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 local proxy = require "spec.support.proxy"
@@ -46,10 +47,7 @@ dialect.servers(function(database)
     after_each(function() app:close() end)
 
     local function start(...)
-      local host = app:start("run", ...)
-      process.wait_until(function() return host:err():find("running", 1, true) end, 30,
-        function() return host:err() end)
-      return host
+      return await.running(app, "run", ...)
     end
 
     local function stop(host)

@@ -1,6 +1,7 @@
 -- A database file used by several processes. Closing any descriptor of a file drops all of the process's locks on it,
 -- so a process must not open the file a second time.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local ledger = require "spec.support.ledger"
 local process = require "spec.support.process"
@@ -21,9 +22,7 @@ describe("a database in one file", function()
   after_each(function() app:close() end)
 
   local function start()
-    local host = app:start "run"
-    process.wait_until(function() return host:err():find("running", 1, true) end, 30, function() return host:err() end)
-    return host
+    return await.running(app, "run")
   end
 
   local function inode(path)

@@ -1,5 +1,6 @@
 -- A half-open connection: the server is gone, or a proxy keeps the connection open without forwarding.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local ledger = require "spec.support.ledger"
 local process = require "spec.support.process"
@@ -34,14 +35,13 @@ dialect.only("postgres", function(database)
       local host = app:start("run", "--workers", "1", "--database", proxied.url)
       app:append { {}, {} }
       wait_for(2, host)
+      local connections = await.connections(host)
       proxied.process:signal "STOP" -- its end of each connection still accepts data
       local other = app:start("run", "--workers", "1")
       app:append { { aggregate_id = "A-2" }, {}, { aggregate_id = "A-3" } }
       wait_for(5, other)
-      process.wait_until(function()
-        local _, lines = host:err():gsub("does not answer and is not working", "")
-        return lines >= 2 -- the worker's and the supervisor's
-      end, 30, function() return host:err() end)
+      await.dropped(host, connections)
+      await.logged(host, "the database does not answer", 2) -- the worker's and the supervisor's
       proxied.process:signal "CONT"
       other:signal "TERM"
       assert.equal(0, other:wait(30).code, other:err())

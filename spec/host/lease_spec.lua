@@ -1,5 +1,6 @@
 -- Two hosts on one database: how they share the work, and what happens when one is killed.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local process = require "spec.support.process"
@@ -114,9 +115,7 @@ dialect.each(function(database)
             on = { ["spec.Put"] = function() error "not yet" end } }]] } }
       first = app:start("run")
       append(1)
-      process.wait_until(function()
-        return first:err():find("not yet", 1, true)
-      end, 30, function() return first:err() end)
+      await.value(first, app.db, "SELECT count(*) FROM CONSUMER_UNDELIVERED_MESSAGES WHERE failure_count = 1", 1)
       for _, signal in ipairs { false, "KILL" } do
         if signal then
           first:signal(signal)

@@ -1,6 +1,7 @@
 -- Only leases decide which host moves the mark and which applies messages. Whichever hosts die, in any order, nothing
 -- may depend on a dead host's memory. Also tests hosts that start together on an empty database.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local ledger = require "spec.support.ledger"
 local process = require "spec.support.process"
@@ -13,9 +14,7 @@ dialect.servers(function(database)
   local app
 
   local function start(...)
-    local host = app:start("run", ...)
-    process.wait_until(function() return host:err():find("running", 1, true) end, 30, function() return host:err() end)
-    return host
+    return await.running(app, "run", ...)
   end
 
   local function stop(host)
@@ -121,13 +120,13 @@ dialect.servers(function(database)
         for i, partitions in ipairs { 12, 16, 5 } do
           local name = partitions .. ".conf.lua"
           app:write(name, (app:read("moontide.conf.lua"):gsub("partitions = 12", "partitions = " .. partitions)))
-          hosts[i] = app:start("run", "--config", name)
+          hosts[i] = await.start(app, "run", "--config", name)
         end
         local running, refused
         process.wait_until(function()
           running, refused = nil, {}
           for _, host in ipairs(hosts) do
-            if host:err():find("running", 1, true) then running = host end
+            if host.is_ready() then running = host end
             if not host:alive() then refused[#refused + 1] = host end
           end
           return running and #refused == 2

@@ -1,5 +1,6 @@
 -- Rolling deployments: the most recently deployed scripts own a consumer, and other hosts release it.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"
 local process = require "spec.support.process"
@@ -67,8 +68,7 @@ dialect.each(function(database)
 
     local function start(name, script, workers)
       if script then write(name, script) end
-      hosts[name] = app:start(on(name, "run", "--workers", workers or "1"))
-      wait(function() return hosts[name]:err():find "running %d+ consumer" end)
+      hosts[name] = await.running(app, on(name, "run", "--workers", workers or "1"))
     end
 
     local function stop(name)

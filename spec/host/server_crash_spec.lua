@@ -1,6 +1,7 @@
 -- The database server crashes under two hosts and restarts. Ownership is stored in rows, not sessions, so every
 -- partition keeps exactly one owner.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local cluster = require "spec.support.cluster"
 local dialect = require "spec.support.dialect"
 local ledger = require "spec.support.ledger"
@@ -34,6 +35,7 @@ dialect.servers(function(database)
     it("share the partitions again when it is back, and apply everything once", function()
       local hosts = { app:start("run", "--workers", "1"), app:start("run", "--workers", "1") }
       local function said() return hosts[1]:err() .. "\n" .. hosts[2]:err() end
+      local function outages() return await.outages(hosts[1]) + await.outages(hosts[2]) end
       local function all_held()
         process.wait_until(function()
           return number "SELECT count(*) FROM PARTITION_MEMBERS" == 2
@@ -52,9 +54,9 @@ dialect.servers(function(database)
       all_held()
       applies()
       for _ = 1, ROUNDS do
-        local before = select(2, said():gsub("trying again", ""))
+        local before = outages()
         server:crash()
-        process.wait_until(function() return select(2, said():gsub("trying again", "")) > before end, LONG, said)
+        process.wait_until(function() return outages() > before end, LONG, said)
         server:start()
         all_held()
         applies()

@@ -2,6 +2,7 @@
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
+local running = require("spec.support.await").running
 
 local CONFIG = 'partitions = 8, reload = { watch = false }, poll = { max_interval = "20ms" }, '
   .. 'log = { level = "debug" }, lease = { duration = "20s", heartbeat = "200ms", rebalance = "200ms" }'
@@ -69,8 +70,7 @@ dialect.each(function(database)
       appended = 0
       app:write("handlers/all.lua", SCRIPT)
       app:write("rows.sql", "CREATE TABLE IF NOT EXISTS seen (id BIGINT PRIMARY KEY);")
-      host = app:start("run", "--workers", tostring(WORKERS))
-      wait(function() return host:err():find "running %d+ consumer" end)
+      host = running(app, "run", "--workers", tostring(WORKERS))
       wait(function()
         return number "SELECT count(*) FROM (SELECT DISTINCT consumer_name, instance_id FROM PARTITION_OWNERSHIP \z
           WHERE instance_id IS NOT NULL) AS pairs" == 6 * WORKERS

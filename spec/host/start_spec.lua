@@ -1,5 +1,6 @@
 -- Starting and stopping a host while another program holds its locks, or while its database goes away and returns.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local ledger = require "spec.support.ledger"
 local process = require "spec.support.process"
@@ -46,31 +47,25 @@ dialect.each(function(database)
 
     after_each(function() app:close() end)
 
-    local function hears(host, part)
-      process.wait_until(function() return host:err():find(part, 1, true) end, 30, function()
-        return part .. ": " .. host:err()
-      end)
-    end
-
     for how, way in pairs(WAYS) do
       it("waits for them, logs that once, and continues when they are gone: " .. how, function()
         local lock = hold(app)
         local host = app:start(unpack(way.words))
-        hears(host, WAITS)
+        await.logged(host, WAITS)
         assert.is_true(host:alive())
         lock.release()
-        hears(host, way.over)
         process.wait_until(function() return ledger.count(app) == 1 end, 30, function() return host:err() end)
         host:signal "TERM"
         local result = host:wait(30)
         assert.equal(0, result.code, result.err)
         assert.equal(1, select(2, result.err:gsub(WAITS, "")), result.err)
+        assert.matches(way.over, result.err, 1, true)
       end)
 
       it("exits cleanly on a signal meanwhile: " .. how, function()
         local lock = hold(app)
         local host = app:start(unpack(way.words))
-        hears(host, WAITS)
+        await.logged(host, WAITS)
         host:signal "TERM"
         local result = host:wait(30)
         assert.equal(0, result.code, result.err)
@@ -147,8 +142,7 @@ dialect.servers(function(database)
         local proxied = proxy.start(app, {})
         local lock = hold(app)
         local host = through(app, proxied, way)
-        process.wait_until(function() return host:err():find(WAITS, 1, true) end, 30,
-          function() return host:err() end)
+        await.logged(host, WAITS)
         proxied:leave()
         lock.release()
         local since = process.now()
@@ -214,8 +208,7 @@ dialect.servers(function(database)
       app:append { { type = "thing.Ignored" } }
       local lock = app.db:hold "BEGIN; UPDATE gate SET n = n;"
       local host = app:start("run", "--until-idle")
-      process.wait_until(function() return host:err():find("trying again", 1, true) or not host:alive() end, 30,
-        function() return host:err() end)
+      await.state(host, "a lock timeout", function() return await.outages(host) > 0 or not host:alive() end)
       assert.is_true(host:alive(), host:err())
       lock.release()
       local result = host:wait(30)
@@ -256,7 +249,7 @@ describe("a start whose database file is locked as a whole", function()
     app:append { {} }
     local lock = app.db:hold "PRAGMA journal_mode = DELETE; BEGIN EXCLUSIVE;"
     local host = app:start("run", "--until-idle")
-    process.wait_until(function() return host:err():find(WAITS, 1, true) end, 30, function() return host:err() end)
+    await.logged(host, WAITS)
     lock.release()
     local result = host:wait(30)
     assert.equal(0, result.code, result.err)

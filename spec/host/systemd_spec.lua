@@ -1,5 +1,6 @@
 -- The host's notifications to its service manager, and the systemd unit that enables them.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"
 local process = require "spec.support.process"
@@ -95,8 +96,9 @@ describe("a service manager", function()
   it("that is missing does not prevent a run", function()
     for _, name in ipairs { "@nobody-listens-here", app.root .. "/none", "nonsense", "/" .. ("x"):rep(200) } do
       local host = app:start("run", { env = { NOTIFY_SOCKET = name } })
-      process.wait_until(function() return host:err():find("running", 1, true) end, 20,
-        function() return host:err() end)
+      await.state(host, "the host to join", function() -- the first host creates the table
+        return select(2, pcall(app.db.value, app.db, "SELECT count(*) FROM PARTITION_INSTANCES")) == "1"
+      end)
       assert.matches("cannot notify the service manager", host:err(), 1, true)
       host:signal "TERM"
       assert.equal(0, host:wait(20).code)

@@ -1,5 +1,6 @@
 -- An idle host is notified of new work, and finds it by polling if there was no notification.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 
@@ -30,7 +31,7 @@ dialect.each(function(database)
       local direct = app.db.direct and ("notify_url = %q, "):format(app.db.direct) or ""
       app:configure("partitions = 3, " .. direct .. fields)
       app:ok("run", "--until-idle") -- creates the tables that the specs read
-      return app:start("run")
+      return await.start(app, "run")
     end
 
     local function append(...)
@@ -46,11 +47,6 @@ dialect.each(function(database)
       process.wait_until(function() return applied() == appended end, LONG, function()
         return ("%d of %d events applied\n%s"):format(applied(), appended, host:err())
       end)
-    end
-
-    local function said(host, text)
-      process.wait_until(function() return host:err():find(text, 1, true) end, LONG,
-        function() return ("%q in the log:\n%s"):format(text, host:err()) end)
     end
 
     -- Counts the matching log lines.
@@ -144,7 +140,9 @@ dialect.each(function(database)
         -- with a locked file, no program can append, so the heartbeat is what fails
         local held = app.db:hold(database.lock_checkpoints)
         if database.name ~= "sqlite" then append() end
-        said(host, "running it again")
+        await.state(host, "a lock timeout", function() -- only the log shows it, as a conflict or as an error
+          return await.lines(host, "; running it again") + await.outages(host) > 0
+        end)
         held.release()
         append()
         all_applied(host)
@@ -152,7 +150,7 @@ dialect.each(function(database)
 
       it("stops at once despite a long poll interval, " .. name, function()
         local host = start(mode .. ", notify = false, " .. NEVER)
-        said(host, "running 1 consumer")
+        await.ready(host)
         host:signal "TERM"
         assert.equal(0, host:wait(LONG).code)
       end)
@@ -185,11 +183,6 @@ dialect.only("postgres", function(database)
     local function all_applied(host)
       process.wait_until(function() return tonumber(app.db:value "SELECT count(*) FROM counts") == appended end, LONG,
         function() return host:err() end)
-    end
-
-    local function said(host, text, times)
-      process.wait_until(function() return select(2, host:err():gsub(text, "")) >= (times or 1) end, LONG,
-        function() return ("%q in the log:\n%s"):format(text, host:err()) end)
     end
 
     local CHANNEL = "'moontide_' || 'HIGH_WATER_MARK_STORE'::regclass::oid"
@@ -273,7 +266,7 @@ dialect.only("postgres", function(database)
         process.wait_until(function() return end_listeners() > 0 end, LONG, "a connection that listens")
         append()
         all_applied(host)
-        said(host, "notifications are available again", i)
+        await.logged(host, "notifications are available again", i)
         assert.equal(i, (select(2, host:err():gsub("notifications are unavailable, polling instead", ""))))
       end
       append()
@@ -284,7 +277,7 @@ dialect.only("postgres", function(database)
       make ""
       app:configure(('partitions = 3, notify_url = "postgresql://x@127.0.0.1:1/x", %s'):format(NEVER))
       local host = app:start("run")
-      said(host, "are unavailable, polling instead")
+      await.logged(host, "are unavailable, polling instead")
       for _ = 1, 3 do
         append()
         all_applied(host)

@@ -1,6 +1,7 @@
 -- Worker processes and their supervisor. Whichever is killed or stopped, each event is applied once, the other
 -- workers continue, and no process is left behind.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 local ffi = require "ffi"
@@ -83,9 +84,8 @@ dialect.each(function(database)
   end
 
   local function start(workers, ...)
-    local host = app:start("run", "--workers", workers, ...)
-    process.wait_until(function() return #host:workers() == workers and host:err():find("running", 1, true) end, 30,
-      function() return workers .. " workers\n" .. host:err() end)
+    local host = await.running(app, "run", "--workers", workers, ...)
+    await.state(host, workers .. " workers", function() return #host:workers() == workers end)
     return host
   end
 
@@ -177,22 +177,19 @@ dialect.each(function(database)
       wait_for(5, host)
       -- a worker that read this would not even start
       app:write("moontide.conf.lua", "return { nonsense = 1 }")
-      local first = host:worker()
-      process.signal(first, "KILL")
-      process.wait_until(function()
-        local now = host:workers()
-        return #now == 1 and now[1] ~= first and host:err():find("is running again", 1, true)
-      end, 20, function() return host:err() end)
+      await.replace_worker(host, app.db, "KILL")
       app:configure(PATIENT)
       app:append(events(5))
       wait_for(10, host)
+      assert.equal(1, #host:workers())
       stop(host)
+      assert.matches("worker 1 is running again", host:err(), 1, true)
       complete(10)
     end)
 
     it("inherits no descriptors from its host", function()
       app:append(events(10))
-      local host = start(several and 2 or 1, { before = "exec 9<ledger.sql", env = { NOTIFY_SOCKET = "@nobody" } })
+      local host = start(several and 2 or 1, { before = "exec 9<ledger.sql" })
       wait_for(10, host)
       local function open_files(pid)
         local files = {}
@@ -363,10 +360,7 @@ dialect.each(function(database)
         return "a halted consumer\n" .. host:err()
       end)
       local since = app.db:value(halted)
-      assert.is_true(process.signal(host:workers()[1], "KILL"))
-      process.wait_until(function() return host:err():find("is running again", 1, true) end, 60, function()
-        return "another worker\n" .. host:err()
-      end)
+      await.replace_worker(host, app.db, "KILL")
       stop(host)
       assert.equal(since, app.db:value(halted))
       -- a start of the host does

@@ -1,5 +1,6 @@
 -- The examples in examples/deploy, on loopback ports.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"
 local http = require "spec.support.http"
@@ -36,7 +37,7 @@ describe("the deployment example", function()
     end
     map.data["totals.lua"] = map.data["totals.lua"]:gsub("%+ event", "+ 10 * event")
     publish(2)
-    api:logged "reloaded the scripts"
+    await.reloads(api.host, dialect.sqlite():create(app, "m.db"), 1)
     api.token = "example-token"
     assert.equal(200, api:post("/v1/events", http.added "A").code)
     assert.matches('"total":10', app:ok("--config=volume/moontide.conf.lua", "--database=sqlite:m.db",

@@ -213,8 +213,9 @@ describe("the HTTP server", function()
     local function reason() return api:post("/v1/commands/counter/A/add", { by = -1 }).json.reason end
     app:write("handlers/spec.lua", "return {")
     assert.equal(409, api:post("/v1/scripts/reload").code)
-    process.signal(api:pid(), "KILL")
-    api:logged "is restarted"
+    local former = api:pid()
+    process.signal(former, "KILL")
+    api:restarted(former)
     assert.equal("negative", reason())
     app:write("handlers/spec.lua", (http.HANDLERS:gsub("negative", "below zero")))
     local version = api:post("/v1/scripts/reload").json[1].version
@@ -235,8 +236,10 @@ describe("the HTTP server", function()
 
   it("restarts when a compiled command cannot be interrupted #slow", function()
     serve 'jit = true, limits = { time = "1s" }'
+    local former = api:pid()
     assert.equal(0, api:post("/v1/commands/counter/A/spin").code)
-    api:logged "is restarted"
+    api:restarted(former)
+    assert.matches("is restarted", api.host:err(), 1, true)
     assert.equal(200, api:get("/readyz").code)
   end)
 end)

@@ -1,7 +1,7 @@
 -- The fields of event types: limits, undeclared members, and changes while data exists.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
-local process = require "spec.support.process"
 
 local PRELUDE = 'local moontide = require "moontide"\nlocal t = moontide.types\n'
 local WARNING = "changed incompatibly without a new revision"
@@ -61,18 +61,14 @@ dialect.each(function(database)
   it("warns of incompatible fields on reload" .. (database.name == "sqlite" and "" or " #slow"), function()
     app:write("moontide.conf.lua", "return { reload = { watch = false }, workers = 1 }")
     declare(app, 'moontide.event_type "E" { fields = { n = t.integer() } }')
-    local host = app:start "run"
-    local function await(text)
-      process.wait_until(function() return host:err():find(text) end, 30, function() return host:err() end)
-    end
-    await "running 0 consumers"
+    local host = await.running(app, "run")
     declare(app, 'moontide.event_type "E" { fields = { n = t.double() } }')
     app:ok "reload"
-    await "reloaded the scripts"
+    assert.matches("reloaded the scripts", host:err(), 1, true)
     assert.not_matches(WARNING, host:err())
     declare(app, 'moontide.event_type "E" { fields = { n = t.text() } }')
     app:ok "reload"
-    await(WARNING .. ".*payload.n changed from double to text")
+    assert.matches(WARNING .. ".*payload.n changed from double to text", host:err())
   end)
 
   it("asks for a migration when a typed field changes from integer to decimal", function()

@@ -1,4 +1,5 @@
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local fault = require "spec.support.fault"
 local process = require "spec.support.process"
@@ -301,9 +302,9 @@ describe("a SQLite file", function()
 
   it("moved away under a running host is reported and not recreated, and is used once it is back", function()
     app:append { {} }
-    local host = app:start "run"
+    local host = await.start(app, "run")
     process.wait_until(function()
-      return host:err():find("running 1 consumers", 1, true) and app:count "ledger" == 1
+      return host.is_ready() and app:count "ledger" == 1
     end, 20, function() return "the first event: " .. host:err() end)
     assert.equal(0, app:shell("mkdir away && mv moontide.db* away/").code)
     process.wait_until(function()
@@ -333,10 +334,6 @@ describe("a SQLite file", function()
         60, function() return host:err() end)
     end
 
-    local function logged(text)
-      process.wait_until(function() return host:err():find(text, 1, true) end, 60, function() return host:err() end)
-    end
-
     local function continues()
       app:append { {} }
       applied(3)
@@ -348,8 +345,7 @@ describe("a SQLite file", function()
 
     before_each(function()
       app:ok("run", "--until-idle")
-      host = app:start "run"
-      logged "running 1 consumers"
+      host = await.running(app, "run")
       app:append { {}, {} }
       applied(2)
     end)
@@ -357,7 +353,7 @@ describe("a SQLite file", function()
     for _, last in ipairs { "moontide.db-wal", "moontide.db-shm" } do
       it("is not used until " .. last .. " is back too" .. (last:find "shm" and " #slow" or ""), function()
         assert.equal(0, app:shell("mkdir away late && mv moontide.db* away/ && mv away/" .. last .. " late/").code)
-        logged "moontide.db was moved"
+        await.logged(host, "moontide.db was moved")
         assert.equal(0, app:shell("mv away/* .").code)
         process.pause(1500) -- several attempts to reconnect, which the host does not log
         assert.is_nil(app:read(last))
@@ -369,7 +365,7 @@ describe("a SQLite file", function()
     it("is not recreated by a worker that starts while it is away", function()
       assert.equal(0, app:shell("mkdir away && mv moontide.db* away/").code)
       assert.equal(0, app:shell("kill -KILL " .. host:workers()[1]).code)
-      logged "worker 1 cannot start: there is no database file"
+      await.logged(host, "worker 1 cannot start: there is no database file")
       assert.is_nil(app:read "moontide.db")
       assert.equal(0, app:shell("mv away/* .").code)
       continues()

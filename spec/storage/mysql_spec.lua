@@ -1,6 +1,7 @@
 -- Rules that need other means on MySQL than on MariaDB. They hold on both servers.
 -- See also plan_spec.lua for query plans, and mysql_session_test.c for idle sessions.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local outage = require "spec.support.outage"
 
@@ -73,7 +74,7 @@ dialect.only("mysql", function(database)
           ctx:execute "INSERT INTO t VALUES ('a', 1)"
         end } }]])
       local host = app:start("run", "--workers", "1")
-      outage.logged(host, ("(%d)"):format(code))
+      await.logged(host, ("(%d)"):format(code))
       app.db:execute "DELETE FROM broken"
       outage.await(host, function() return app:count "t" == 1 end)
       assert.equal(0, app:count "CONSUMER_UNDELIVERED_MESSAGES")

@@ -68,6 +68,11 @@ function Api:pid()
   end, 30, "the server process")
 end
 
+--- Waits until another server process has replaced the one with this pid.
+function Api:restarted(former)
+  process.wait_until(function() return self:pid() ~= former end, 30, function() return self.host:err() end)
+end
+
 --- A clean exit also proves that the sanitizers found nothing.
 function Api:stop()
   if not self.host:signal "TERM" then return end

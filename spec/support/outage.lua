@@ -39,8 +39,4 @@ function outage.await(host, condition)
   return process.wait_until(condition, 90, function() return host:err() end)
 end
 
-function outage.logged(host, text)
-  outage.await(host, function() return host:err():find(text, 1, true) end)
-end
-
 return outage
