@@ -1,9 +1,11 @@
 """What the fault campaign does to hosts, writers, servers and connections."""
 
 import atexit
+import contextlib
 import os
 import pathlib
 import signal
+import socket
 import subprocess
 import time
 import typing
@@ -72,6 +74,22 @@ class Process(subprocess.Popen):
             return self.give_up(f"did not end within {seconds} s")
 
 
+class Readiness:
+    """Receives the READY=1 that a host sends to its service manager."""
+
+    def __init__(self) -> None:
+        self.socket = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM | socket.SOCK_NONBLOCK)
+        self.socket.bind("")  # the kernel chooses an unused abstract name
+        self.environment = {"NOTIFY_SOCKET": "@" + self.socket.getsockname()[1:].decode()}
+        self.ready = False
+
+    def __bool__(self) -> bool:
+        with contextlib.suppress(BlockingIOError):
+            while not self.ready:
+                self.ready = self.socket.recv(256).startswith(b"READY=1")
+        return self.ready
+
+
 class Host:
     """The program with one application folder and one database."""
 
@@ -85,9 +103,12 @@ class Host:
                 str(self.folder / "moontide.conf.lua"), "--database", self.url,
                 *map(str, words)]
 
-    def start(self, verb, *words, quiet=True):
+    def start(self, verb, *words, quiet=True, readiness=None):
         command = [word for word in self.command(verb, *words) if quiet or word != "--quiet"]
-        process = Process(command, self.folder / f"{verb}.log", self.environment)
+        environment = self.environment
+        if readiness is not None:
+            environment = {**(environment or os.environ), **readiness.environment}
+        process = Process(command, self.folder / f"{verb}.log", environment)
         atexit.register(kill, process) # when a campaign is given up
         return process
 

@@ -8,7 +8,7 @@ import subprocess
 import threading
 from typing import Any
 
-from campaigns import Host, Process, end_well, kill
+from campaigns import Host, Process, Readiness, end_well, kill
 from changes_judge import MEMBERS, TYPES, Version, key_of, type_of
 from changes_kinds import Kind, Wrong
 from databases import DEADLINE, lease_duration, wait_until
@@ -118,9 +118,9 @@ class Member(Folder):
 
     def launch(self) -> int:
         """Returns 0 once the host runs, or its exit status."""
-        self.process = self.start("run", quiet=False)
-        wait_until(lambda: " consumers on " in self.log(self.process.begin)
-                   or self.process.poll() is not None, f"{self.folder} has started")
+        ready = Readiness()
+        self.process = self.start("run", quiet=False, readiness=ready)
+        wait_until(lambda: ready or self.process.poll() is not None, f"{self.folder} has started")
         self.said = self.log(self.process.begin)
         return self.process.poll() or 0
 

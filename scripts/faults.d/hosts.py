@@ -20,7 +20,7 @@ import uuid
 
 import clocks
 import proxy as proxies
-from campaigns import BUSY, DRAIN_DEADLINE, UNAVAILABLE, Host, end_well, kill
+from campaigns import BUSY, DRAIN_DEADLINE, UNAVAILABLE, Host, Readiness, end_well, kill
 from databases import DEADLINE, ROOT, comes_true, fail
 from processes import Tracked
 from witnesses import Witnesses
@@ -113,7 +113,8 @@ class Member:
         self.kills = 0
 
     def start(self):
-        self.process = self.host.start("run", quiet=False)
+        self.readiness = Readiness()
+        self.process = self.host.start("run", quiet=False, readiness=self.readiness)
         self.kills = 0
 
     def has_logged(self, text: str) -> bool:
@@ -122,7 +123,7 @@ class Member:
             return text.encode() in log.read()
 
     def is_ready(self) -> bool:
-        return self.has_logged(" consumers on ")
+        return bool(self.readiness)
 
     @property
     def runs(self):
