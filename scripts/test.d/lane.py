@@ -15,9 +15,10 @@ from outcome import SHOWN, Outcome
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 LOGS = ROOT / "build/log"
+STATEMENTS = ROOT / "build/coverage/statements"
 TIME_LIMIT = 1200  # seconds per command
 NOT_INHERITED = ("DATABASE_URL", "MOONTIDE", "LUA_PATH", "LUA_CPATH", "POSTGRES_URL",
-                 "MARIADB_URL", "MOONTIDE_DIALECTS", "SERVER_SET")
+                 "MARIADB_URL", "MOONTIDE_DIALECTS", "SERVER_SET", "SPEC_REUSES_SCHEMA")
 
 
 def kill_session(leader: int) -> None:
@@ -64,9 +65,17 @@ class Log:
 
     def servers(self) -> dict[str, str]:
         """Starts the lane's servers if necessary, and returns their URL variables."""
-        self.lane.servers("start", "--no-sync")
-        words = shlex.split(self.lane.servers("env"))
-        return dict(word.split("=", 1) for word in words if "=" in word)
+        try:
+            printed = self.lane.servers("env")
+        except RuntimeError:
+            self.lane.servers("start", "--no-sync")
+            printed = self.lane.servers("env")
+        return dict(word.split("=", 1) for word in shlex.split(printed) if "=" in word)
+
+    def statements(self) -> pathlib.Path:
+        """The file in which a coverage build lists the SQL statements of this job."""
+        STATEMENTS.mkdir(exist_ok=True)
+        return STATEMENTS / self.path.stem
 
     def run(self, command: Sequence[object], cwd: pathlib.Path = ROOT,
             env: Mapping[str, str] | None = None, stdin: str = os.devnull) -> tuple[int, str]:

@@ -1,8 +1,9 @@
 """Builds the project and runs its tests. The last line is `N passed, N failed`."""
 
 import argparse
-import collections
 import concurrent.futures
+import contextlib
+import dataclasses
 import os
 import queue
 import signal
@@ -10,26 +11,34 @@ import sys
 import tempfile
 import time
 import traceback
+from collections.abc import Iterator
 from functools import partial
 
 import plan
+import reach
+import specs
+from job import WITHOUT_CONDA, Job, Tier
 from lane import LOGS, ROOT, Lane, Log
 from outcome import SHOWN, Outcome
-from plan import Job
 
 MEMORY_FOLDER = "/dev/shm"
 MEMORY_PER_LANE = 1 << 30  # bytes
-PRESETS = ("release", "asan", "fuzz")
+PRESETS = ("release", "asan", "coverage", "valgrind", "fuzz")
 
 
 def parse() -> argparse.Namespace:
-    every = list(plan.jobs(slow=True))
+    every = list(plan.jobs(full=True))
     steps = sorted({job.step for job in every} | {f"build-{name}" for name in PRESETS})
     parser = argparse.ArgumentParser(prog="scripts/test", description=__doc__,
                                      epilog="steps: " + " ".join(steps))
     parser.add_argument("names", nargs="*", metavar="STEP|FILE",
                         help="a file runs on SQLite, or in the steps that are named with it")
-    parser.add_argument("--full", action="store_true", help="every test in every configuration")
+    tiers = parser.add_mutually_exclusive_group()
+    tiers.add_argument("--wide", action="store_true", help="the tests that .ci/run adds")
+    tiers.add_argument("--full", action="store_true", help="every test in every configuration")
+    parser.add_argument("--coverage", action="store_true",
+                        help="report the lines and SQL statements that the specs, C tests and"
+                             " examples of .ci/run, or the selected ones, do not reach")
     # Most jobs spend much of their time waiting for leases and timers.
     parser.add_argument("--lanes", type=int, metavar="N", help="jobs to run at once",
                         default=min(3 * len(os.sched_getaffinity(0)), 12))
@@ -43,7 +52,7 @@ def parse() -> argparse.Namespace:
 
 
 def is_selected(job: Job, options: argparse.Namespace) -> bool:
-    if job.server_set and plan.WITHOUT_CONDA:
+    if job.server_set and WITHOUT_CONDA:
         return False
     if options.subjects and job.subject not in options.subjects:
         return False
@@ -51,17 +60,32 @@ def is_selected(job: Job, options: argparse.Namespace) -> bool:
         return job.step in options.steps
     if options.full:
         return True
-    return job.step.endswith("-release") if options.subjects else job.quick
+    if options.subjects:
+        return job.step.endswith("-release")
+    if options.coverage and not options.wide:
+        return job.tier <= Tier.WIDE
+    return job.tier == (Tier.WIDE if options.wide else Tier.QUICK)
+
+
+def for_coverage(jobs: list[Job]) -> list[Job]:
+    """Moves the jobs to the coverage build, where those that differ only in their build repeat."""
+    unique: dict[str, Job] = {}
+    for job in jobs:
+        if job.any_build and job.preset != "valgrind":
+            unique.setdefault(job.name.replace("-asan", "-release"),
+                              dataclasses.replace(job, preset="coverage"))
+    return list(unique.values())
 
 
 def builds_for(jobs: list[Job], named: set[str]) -> list[Job]:
     builds = []
     for preset in PRESETS:
-        steps = {job.step for job in jobs if job.preset == preset} | named & {f"build-{preset}"}
-        if steps:
-            whole = any(step.startswith(("ctest", "fuzz", "build")) for step in steps)
-            builds.append(Job(f"build-{preset}", "",
-                              partial(plan.build, preset, "all" if whole else "product")))
+        own = [job for job in jobs if job.preset == preset]
+        programs = [job.subject for job in own if job.step.startswith(("ctest", "fuzz"))]
+        whole = "" in programs or f"build-{preset}" in named
+        if own or whole:
+            targets = ["all"] if whole else ["product", *programs]
+            builds.append(Job(f"build-{preset}", "", partial(plan.build, preset, targets)))
     return builds
 
 
@@ -74,17 +98,24 @@ def scratch_parent(lanes: int) -> str | None:
     return MEMORY_FOLDER if fits and not found.f_flag & os.ST_NOEXEC else None
 
 
-def run_job(free: queue.SimpleQueue[Lane], job: Job) -> Outcome:
+@contextlib.contextmanager
+def borrowed(free: queue.SimpleQueue[Lane], job: Job) -> Iterator[Lane]:
     lane = free.get()
-    start, log = time.monotonic(), Log(lane, job.name)
     lane.env["SERVER_SET"] = job.server_set
     try:
-        outcome = job.run(log)
-    except Exception:
-        outcome = Outcome(0, 1, traceback.format_exc().splitlines()[-SHOWN:])
+        yield lane
     finally:
         del lane.env["SERVER_SET"]
         free.put(lane)
+
+
+def run_job(free: queue.SimpleQueue[Lane], job: Job) -> Outcome:
+    with borrowed(free, job) as lane:
+        start, log = time.monotonic(), Log(lane, job.name)
+        try:
+            outcome = job.run(log)
+        except Exception:
+            outcome = Outcome(0, 1, traceback.format_exc().splitlines()[-SHOWN:])
     lines = [f"{job.name:62} {outcome.passed:4} passed {outcome.failed:3} failed"
              f" {time.monotonic() - start:6.1f} s"]
     if outcome.failed:
@@ -112,6 +143,19 @@ def run_together(pool: concurrent.futures.Executor, free: queue.SimpleQueue[Lane
     return results
 
 
+def with_tests(pool: concurrent.futures.Executor, free: queue.SimpleQueue[Lane],
+               jobs: list[Job]) -> list[Job]:
+    """Drops the jobs whose spec file has nothing for their database or tag."""
+    def files_of(step: str) -> set[str]:
+        own = [job for job in jobs if job.step == step]
+        with borrowed(free, own[0]) as lane:
+            return specs.files_with_tests(own, Log(lane, f"list {step}"))
+
+    steps = sorted({job.step for job in jobs if specs.selection_of(job)})
+    found = dict(zip(steps, pool.map(files_of, steps)))
+    return [job for job in jobs if job.step not in found or job.subject in found[job.step]]
+
+
 def run_all(builds: list[Job], jobs: list[Job], lanes: list[Lane]) -> list[tuple[Job, Outcome]]:
     free: queue.SimpleQueue[Lane] = queue.SimpleQueue()
     for lane in lanes:
@@ -120,6 +164,7 @@ def run_all(builds: list[Job], jobs: list[Job], lanes: list[Lane]) -> list[tuple
     try:
         results = [(job, pool.submit(run_job, free, job).result()) for job in builds]
         if not any(outcome.failed for _, outcome in results):
+            jobs = with_tests(pool, free, jobs)
             results += [(job, pool.submit(run_job, free, job).result())
                         for job in jobs if job.alone]
             results += run_together(pool, free, [job for job in jobs if not job.alone])
@@ -134,24 +179,21 @@ def run_all(builds: list[Job], jobs: list[Job], lanes: list[Lane]) -> list[tuple
 
 
 def summarize(results: list[tuple[Job, Outcome]]) -> Outcome:
-    by_step: dict[str, Outcome] = collections.defaultdict(Outcome)
     for job, outcome in results:
-        by_step[job.step] += outcome
         if outcome.failed:
             print(f"failed: {job.name}")
-    for step, outcome in by_step.items():
-        if outcome.passed + outcome.failed == 0:
-            print(f"failed: {step} ran no test")
-            outcome.failed = 1
-    if plan.WITHOUT_CONDA:
+    if WITHOUT_CONDA:
         print("not run, because micromamba is missing: specs tagged #conda, the Lua type check,"
               " MySQL, the newest PostgreSQL and compilers")
-    return sum(by_step.values(), Outcome())
+    return sum((outcome for _, outcome in results), Outcome())
 
 
 def main() -> None:
     options, start = parse(), time.monotonic()
-    jobs = [job for job in plan.jobs(slow=options.full) if is_selected(job, options)]
+    jobs = [job for job in plan.jobs(options.full) if is_selected(job, options)]
+    if options.coverage:
+        jobs = for_coverage(jobs)
+        reach.reset()
     builds = builds_for(jobs, options.steps)
     if not builds:
         sys.exit("scripts/test: these names select no test; see --help")
@@ -161,8 +203,13 @@ def main() -> None:
     with tempfile.TemporaryDirectory(prefix="mt", dir=scratch_parent(count)) as scratch:
         os.chmod(scratch, 0o1777)  # servers run as other users
         os.environ["TMPDIR"] = tempfile.tempdir = scratch
-        total = summarize(run_all(builds, jobs, [Lane(number) for number in range(count)]))
-    print(f"{len(jobs)} jobs in {time.monotonic() - start:.0f} s")
+        results = run_all(builds, jobs, [Lane(number) for number in range(count)])
+    if options.coverage:
+        reach.report()
+    total = summarize(results)
+    if jobs and len(results) == len(builds) and not total.failed:
+        sys.exit("scripts/test: these names select no test; see --help")
+    print(f"{len(results)} jobs in {time.monotonic() - start:.0f} s")
     print(f"{total.passed} passed, {total.failed} failed")
     sys.exit(1 if total.failed else 0)
 

@@ -1,0 +1,90 @@
+"""The jobs that run spec files: one for each file, database and build that has a test."""
+
+import dataclasses
+import fnmatch
+import re
+from collections.abc import Iterator
+from functools import partial
+
+from job import WITHOUT_CONDA, Job, listed
+from lane import ROOT, Log
+from outcome import Outcome, count_tap
+
+VALGRIND = ["valgrind", "--quiet", "--error-exitcode=99"]
+# The step's suffix, and its build, database and set of servers.
+CONFIGURATIONS = {
+    "release": ("release", "sqlite", ""),
+    "asan": ("asan", "sqlite", ""),
+    "valgrind": ("valgrind", "sqlite", ""),
+    "postgres": ("release", "postgres", ""),
+    "mysql": ("release", "mysql", ""),
+    "mysql8": ("release", "mysql", "mysql"),
+}
+
+
+@dataclasses.dataclass(frozen=True)
+class Selection:
+    """The specs that one step takes from each file."""
+
+    dialect: str
+    slow: bool
+
+    def words(self) -> list[str]:
+        words = ["--tags=slow" if self.slow else "--exclude-tags=slow"]
+        words += ["--exclude-tags=conda"] * WITHOUT_CONDA
+        # Specs that need no database run with those for SQLite.
+        return words + [f"--filter=on {self.dialect} "] * (self.dialect != "sqlite")
+
+    def environment(self, log: Log) -> dict[str, str]:
+        urls = {} if self.dialect == "sqlite" else log.servers()
+        return {"MOONTIDE_DIALECTS": self.dialect, **urls}
+
+
+def busted(log: Log, preset: str, folder: str, words: list[str], **env: str) -> tuple[int, str]:
+    program = ROOT / "build" / preset / "moontide"
+    env.update(PATH=f"{program.parent}:{log.lane.env['PATH']}", MOONTIDE=str(program))
+    return log.run([*VALGRIND * (preset == "valgrind"), program, "test", *words],
+                   cwd=ROOT / folder, env=env)
+
+
+def run_file(file: str, selection: Selection, reuse: bool, preset: str, log: Log) -> Outcome:
+    env = selection.environment(log)
+    if reuse and not any(fnmatch.fnmatch(file, line) for line in listed("fresh-schema.txt")):
+        env["SPEC_REUSES_SCHEMA"] = "1"
+    if preset == "coverage":
+        env["SPEC_STATEMENTS"] = str(log.statements())
+    return count_tap(*busted(log, preset, ".", ["-o", "TAP", *selection.words(), file], **env))
+
+
+def files() -> list[str]:
+    return [str(path.relative_to(ROOT)) for path in sorted(ROOT.glob("spec/*/*_spec.lua"))]
+
+
+def selection_of(job: Job) -> Selection | None:
+    kind, _, suffix = job.step.partition("-")
+    if kind not in ("specs", "slow"):
+        return None
+    return Selection(CONFIGURATIONS[suffix][1], kind == "slow")
+
+
+def candidates(reuse: bool) -> Iterator[Job]:
+    for kind in ("slow", "specs"):
+        for file in files():
+            for suffix, (preset, dialect, server_set) in CONFIGURATIONS.items():
+                if suffix != "valgrind" or (kind == "specs" and file.startswith("spec/model/")):
+                    run = partial(run_file, file, Selection(dialect, kind == "slow"), reuse)
+                    yield Job(f"{kind}-{suffix}", file, run, preset, server_set=server_set,
+                              any_build=True)
+
+
+def files_with_tests(jobs: list[Job], log: Log) -> set[str]:
+    """Asks busted which of the files of one step have a test."""
+    names, selection = [job.subject for job in jobs], selection_of(jobs[0])
+    assert selection
+    code, output = busted(log, jobs[0].preset, ".", ["--list", *selection.words(), *names],
+                          **selection.environment(log))
+    found = set(re.findall(r"^(spec/\S+_spec\.lua):\d+: ", output, re.MULTILINE))
+    # A file that does not load lists no test. It must run, and so report its error.
+    if code != 0 and (found or "No test" not in output):
+        return set(names)
+    return found
