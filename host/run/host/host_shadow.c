@@ -2,12 +2,11 @@
 
 #include "app/side_by_side.h"
 #include "base/memory.h"
+#include "base/system.h"
 #include "consumer/run/checkpoint_cache.h"
 #include "db/traits.h"
 #include "run/host/host_parts.h"
 #include "schema/table_swap.h"
-
-#include <time.h>
 
 #define POLL_US     (CLOCK_SECOND / 4)
 #define POLL_END_US (CLOCK_SECOND / 50)
@@ -440,7 +439,7 @@ static void await_snapshots(const struct host *host, struct shadow_watch *w)
         return;
     }
     w->snapshot_wait_us = 2 * w->snapshot_wait_us + POLL_END_US;
-    nanosleep(&(struct timespec){.tv_nsec = w->snapshot_wait_us * 1000}, NULL);
+    system_sleep(w->snapshot_wait_us);
 }
 
 static enum status take_step(struct host *host, struct shadow_watch *w,

@@ -1,6 +1,6 @@
 #include "run/host/start.h"
 
-#include <time.h>
+#include "base/system.h"
 
 #define FIRST_PAUSE (CLOCK_SECOND / 200)
 #define PAUSE_CAP   (CLOCK_SECOND / 4)
@@ -11,15 +11,10 @@
 
 static void pause_for(const struct start *start, int64_t us)
 {
-    const struct timespec time = {
-        .tv_sec = us / CLOCK_SECOND,
-        .tv_nsec = us % CLOCK_SECOND * 1000,
-    };
-
     if (start->wait != NULL)
         (void)start->wait(start->wait_arg, us);
     else
-        nanosleep(&time, NULL); /* a signal ends it early */
+        system_sleep(us);
 }
 
 static void begin(struct start *start)
