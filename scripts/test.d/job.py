@@ -32,6 +32,7 @@ class Job:
     subject: str
     function: Callable[..., Outcome]  # takes the Log, after the preset if any_build is set
     preset: str = "release"  # the build that it needs
+    targets: tuple[str, ...] = ("product",)
     alone: bool = False  # uses every core, so it runs before the parallel jobs
     server_set: str = ""  # see scripts/servers
     any_build: bool = False

@@ -80,12 +80,11 @@ def for_coverage(jobs: list[Job]) -> list[Job]:
 def builds_for(jobs: list[Job], named: set[str]) -> list[Job]:
     builds = []
     for preset in PRESETS:
-        own = [job for job in jobs if job.preset == preset]
-        programs = [job.subject for job in own if job.step.startswith(("ctest", "fuzz"))]
-        whole = "" in programs or f"build-{preset}" in named
-        if own or whole:
-            targets = ["all"] if whole else ["product", *programs]
-            builds.append(Job(f"build-{preset}", "", partial(plan.build, preset, targets)))
+        targets = {target for job in jobs if job.preset == preset for target in job.targets}
+        if f"build-{preset}" in named:
+            targets.add("all")
+        if targets:
+            builds.append(Job(f"build-{preset}", "", partial(plan.build, preset, sorted(targets))))
     return builds
 
 

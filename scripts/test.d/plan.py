@@ -113,8 +113,8 @@ def conda_server_jobs() -> Iterator[Job]:
     yield mysql8("connections-mysql8", "", lambda log: steps.other_servers(log, None))
     for case in FAULT_CASES:
         yield mysql8("faults-mysql8", case, partial(faults, case, "mysql"))
-    yield mysql8("ctest-mysql8", "", partial(mysql_c_tests, "*"), "asan")
-    yield newest("ctest-mysql9", "", partial(mysql_c_tests, "mysql*"), "asan")
+    yield mysql8("ctest-mysql8", "", partial(mysql_c_tests, "*"), "asan", targets=("all",))
+    yield newest("ctest-mysql9", "", partial(mysql_c_tests, "mysql*"), "asan", targets=("all",))
 
 
 def jobs(full: bool) -> Iterator[Job]:
@@ -132,6 +132,9 @@ def jobs(full: bool) -> Iterator[Job]:
     for dialect in DIALECTS:
         yield Job("faults", f"sources {dialect}", partial(faults, "sources", dialect))
         yield Job("model", dialect, partial(model, dialect), any_build=True)
+    yield Job("simulate", "", partial(script, "scripts/simulate"),
+              targets=("product", "simulator"))
+    yield Job("every-file", "", specs.every_file_runs)
     yield Job("package", "", partial(script, "scripts/package --check"))
     if not WITHOUT_CONDA:
         yield Job("compilers", "", lambda log: log.succeeds("scripts/compilers"), alone=True)
@@ -154,9 +157,9 @@ def jobs(full: bool) -> Iterator[Job]:
     for preset in ("asan", "release", "valgrind"):
         for path in sorted(ROOT.glob("spec/unit/*/*_test.c")):
             yield Job(f"ctest-{preset}", path.stem, partial(c_test, path.stem), preset,
-                      any_build=True)
+                      targets=(path.stem,), any_build=True)
     for path in sorted(ROOT.glob("spec/fuzz/*_fuzz.c")):
-        yield Job("fuzz", path.stem, partial(fuzz, path.stem), "fuzz")
+        yield Job("fuzz", path.stem, partial(fuzz, path.stem), "fuzz", targets=(path.stem,))
     for path in sorted(ROOT.glob("examples/*/spec")):
         name = path.parent.name
         for preset in ("release", "asan"):

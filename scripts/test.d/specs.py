@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 from functools import partial
 
-from job import WITHOUT_CONDA, Job, listed
+from job import WITHOUT_CONDA, Job, Tier, listed
 from lane import ROOT, Log
 from outcome import Outcome, count_tap
 
@@ -85,6 +85,19 @@ def files_with_tests(jobs: list[Job], log: Log) -> set[str]:
                           **selection.environment(log))
     found = set(re.findall(r"^(spec/\S+_spec\.lua):\d+: ", output, re.MULTILINE))
     # A file that does not load lists no test. It must run, and so report its error.
-    if code != 0 and (found or "No test" not in output):
+    if code != 0:
         return set(names)
     return found
+
+
+def every_file_runs(log: Log) -> Outcome:
+    """Checks that .ci/run runs a spec of each file."""
+    jobs = [job for job in candidates(reuse=False) if job.tier <= Tier.WIDE and not job.server_set]
+    missing = set(files())
+    for step in sorted({job.step for job in jobs if job.preset == "release"}, reverse=True):
+        own = [job for job in jobs if job.step == step and job.subject in missing]
+        missing -= files_with_tests(own, log) if own else set()
+    if WITHOUT_CONDA:
+        missing = {file for file in missing if "#conda" not in (ROOT / file).read_text()}
+    lines = [f"{file} never runs; add it to scripts/test.d/tiers.txt" for file in sorted(missing)]
+    return Outcome(0, 1, lines) if lines else Outcome(1, 0)
