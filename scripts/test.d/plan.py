@@ -53,6 +53,10 @@ def c_test(name: str, preset: str, log: Log) -> Outcome:
     return count_cmocka(*log.run(words, env=log.servers()))
 
 
+def succeeds(command: str, log: Log) -> Outcome:
+    return log.succeeds(command)
+
+
 def script(command: str, log: Log) -> Outcome:
     """Runs a script that prints `pass` and `FAIL` lines, then their counts."""
     return count_summary(*log.run(command.split()))
@@ -137,11 +141,11 @@ def jobs(full: bool) -> Iterator[Job]:
     yield Job("every-file", "", specs.every_file_runs)
     yield Job("package", "", partial(script, "scripts/package --check"))
     if not WITHOUT_CONDA:
-        yield Job("compilers", "", lambda log: log.succeeds("scripts/compilers"), alone=True)
+        yield Job("compilers", "", partial(succeeds, "scripts/compilers"), alone=True)
     yield from conda_server_jobs()
     yield Job("pooler", "", steps.pooler)
-    yield Job("client-check", "", lambda log: log.succeeds("scripts/client-check"))
-    yield Job("api-check", "", lambda log: log.succeeds("scripts/api-check"))
+    yield Job("client-check", "", partial(succeeds, "scripts/client-check"))
+    yield Job("api-check", "", partial(succeeds, "scripts/api-check"))
     yield Job("bench", "", steps.bench)
     yield Job("servers", "", steps.servers)
     for path in sorted(ROOT.glob("spec/console/*.test.js")):

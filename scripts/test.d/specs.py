@@ -11,6 +11,7 @@ from lane import ROOT, Log
 from outcome import Outcome, count_tap
 
 VALGRIND = ["valgrind", "--quiet", "--error-exitcode=99"]
+TIMED = ("spec/abuse/abuse_spec.lua",)  # its handlers race a time limit, so they need a free core
 # The step's suffix, and its build, database and set of servers.
 CONFIGURATIONS = {
     "release": ("release", "sqlite", ""),
@@ -74,7 +75,7 @@ def candidates(reuse: bool) -> Iterator[Job]:
                 if suffix != "valgrind" or (kind == "specs" and file.startswith("spec/model/")):
                     run = partial(run_file, file, Selection(dialect, kind == "slow"), reuse)
                     yield Job(f"{kind}-{suffix}", file, run, preset, server_set=server_set,
-                              any_build=True)
+                              alone=file in TIMED, any_build=True)
 
 
 def files_with_tests(jobs: list[Job], log: Log) -> set[str]:

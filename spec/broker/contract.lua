@@ -31,9 +31,13 @@ local function publishing(t, traits)
       { url:gsub("localhost", "127.0.0.1"), trust, "SSL" },
     } do
       t.app:configure(t.server:config(case[1], case[2]))
-      local err = t.sender:run(75).err
+      local err
+      process.wait_until(function() -- a busy broker may not answer before the run gives up
+        err = t.sender:run(75).err
+        assert.is_nil(err:find "hunter2" or err:find "secret")
+        return not err:find "timed out"
+      end, 60, function() return "an answer of the broker\n" .. err end)
       assert.matches(case[3], err)
-      assert.is_nil(err:find "hunter2" or err:find "secret")
     end
     t.app:configure(t.server:config(url, trust))
     t.sender:run()

@@ -1,6 +1,7 @@
 -- The part of spec.broker.contract that receives.
 local assert = require "luassert"
 local it = require("busted").it
+local connection = require "spec.support.connection"
 local process = require "spec.support.process"
 local sender = require "spec.broker.sender"
 
@@ -71,7 +72,8 @@ return function(t, traits)
     t.app:on_close(function() t.server:start() end)
     t.sender:say "a2 b2 a3"
     process.wait_until(function()
-      return t.app:count "MOONTIDE_OUTBOX_PUBLISHERS WHERE publisher_name = 'out' AND outage IS NOT NULL" == 1
+      return #assert(connection.sqlite(t.app:file "moontide.db",
+        "SELECT 1 FROM MOONTIDE_OUTBOX_PUBLISHERS WHERE publisher_name = 'out' AND outage IS NOT NULL")) == 1
     end, 60, "the outage")
     t.server:start()
     await(5, host)
