@@ -27,7 +27,9 @@ bool blocked_note(struct consumer *c, int64_t took_us, const struct diag *why)
     live->rests_until = now +
                         REST_FACTOR *
                             (took_us < CLOCK_SECOND ? took_us : CLOCK_SECOND);
-    if (waited >= LOG_AFTER_US && !live->block_logged) {
+    /* A shorter timeout starts the count again before LOG_AFTER_US. */
+    if ((waited >= LOG_AFTER_US || waited >= c->env->lock_timeout) &&
+        !live->block_logged) {
         live->block_logged = true;
         log_write(
             c->env->log, LOG_WARN,
