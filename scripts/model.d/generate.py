@@ -9,16 +9,16 @@ from collections.abc import Callable
 from typing import Any, TypeVar
 
 import effects
+import generate_sagas
 import statements
 from application import Action, Append, Application, Case, EmitJob, Operate, Tick
-from associations import NAMES, Associate, AssociatingSaga
 from chains import Chain
 from consumers import Consumer, Handler, Retry
 from jobs import CancelJobs, Enqueue, JobListener, Options
 from listeners import Listener
 from operations import Body, Fail, Operation, Pcall, Try, When
 from projections import Add, KeyedProjection, Remove, SqlProjection
-from sagas import CancelDeadline, Complete, Saga, SetDeadline
+from sagas import Saga
 from state import Table
 
 T = TypeVar("T")
@@ -172,36 +172,10 @@ class Generator:
             renamed = False
 
     def saga(self) -> None:
-        sql = self.sql() if self.chance(0.3) else []
-        makers = sql + self.effects() + self.some([
-            lambda: CancelDeadline(self.pick(0, 1)),
-            lambda: When(self.pick(*self.values), (Complete(),))])
-        makers += [lambda: SetDeadline(self.pick(0, 1), self.pick(0, 0, 1))] * 2
-        self.add(Saga(**self.reader(follows=False), handlers=self.handlers(3, makers),
-                      deadlines=self.handlers(2, makers), table=self.table() if sql else None,
-                      keeps_notes=False, unknown=self.pick("ignore", "dead_letter", "error")),
-                 READER_ACTIONS + ["retry deadlines"] * 2)
+        generate_sagas.saga(self, READER_ACTIONS)
 
     def associating_saga(self) -> None:
-        """Mostly, kind 1 takes a value and kind 2 releases it."""
-        self.keys, self.values = ["k0", "k1", "k2"][:self.pick(2, 2, 3)], range(self.pick(1, 1, 2))
-        names = list(NAMES.values())
-        makers = self.some([lambda: Associate(self.pick(*names), self.chance(0.6)),
-                            lambda: When(self.pick(*self.values), (Complete(),)),
-                            lambda: effects.Emit(0)], 0.25)
-        usual: list[Body] = [(Associate("b", True),) * self.chance(0.5), (Associate("a", True),),
-                             (Associate("a", False),), (), ()]
-        failing = self.pick(0.0, 0.0, 0.3)
-        handlers = tuple(
-            Handler(kind, self.with_failures(body + self.body(makers, 0.2, 2), failing))
-            for kind, body in enumerate(usual))
-        reader: dict[str, Any] = self.reader(follows=False) | {
-            "key_rule": "first", "on_error": self.pick("dead_letter_key", "dead_letter", "skip")}
-        self.add(AssociatingSaga(**reader, handlers=handlers, deadlines=(), table=None,
-                                 keeps_notes=False, unknown="ignore",
-                                 ignoring=tuple(name for name in names if self.chance(0.25))),
-                 ["pause", "resume", "resume", "delete", "retry key"])
-        self.appends([0, 0, 1, 1, 2, 2, 3, 3, 4], 8, 24)
+        generate_sagas.associating_saga(self)
 
     def job_options(self, unique: float) -> Options:
         return Options(self.pick(0, 0, 10, 30, 70), self.pick(0, 0, 1) if self.chance(unique)
