@@ -55,6 +55,16 @@ dialect.each(function(database)
       assert.same({ "B:2", "B:1", "C:6", "B:3", "B:4", "B:5" }, rig:ledger())
     end)
 
+    it("is not overtaken by a new message while earlier retries fill the batch", function()
+      start({ { "A", "dead_letter" }, { "B", "dead_letter" } }, 1)
+      mend()
+      rig:run()
+      rig.host:retry { all = true }
+      rig:append("B", "spec.Put", {})
+      rig:run()
+      assert.same({ "A:1", "B:2", "B:3" }, rig:ledger())
+    end)
+
     it("neither waits for the later one's next attempt nor advances it", function()
       start { { "B", "dead_letter" }, { "B", "retry" }, { "B" } }
       mend()

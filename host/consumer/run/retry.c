@@ -475,11 +475,12 @@ static void count_applied(struct consumer *c, const struct retry *a)
 }
 
 /* Updates the cached blocked keys. A key can be freed only if this batch held
- * all due rows. The keys are read again if earlier batches or later rows may
- * affect them. */
+ * all due rows. The keys are read again if other batches or later rows may
+ * affect them: a row that is left for the next batch may be a retried dead
+ * letter, whose key was free. */
 static void let_go(struct consumer *c, const struct batch *batch)
 {
-    if (batch->behind || (batch->whole && c->retries.cut))
+    if (batch->behind || batch->whole == c->retries.cut)
         c->held_known = false;
     c->retries.cut = !batch->whole;
     for (size_t i = 0; i < batch->count; i++) {
