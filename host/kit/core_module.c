@@ -14,6 +14,7 @@
 #include "kit/test_http.h"
 #include "kit/test_mock.h"
 #include "kit/test_probe.h"
+#include "run/host/host_live.h"
 #include "script/value/native.h"
 #include "script/value/value.h"
 
@@ -235,6 +236,32 @@ static int method_run(lua_State *L)
     lua_pushnumber(L, (lua_Number)progress.applied);
     lua_pushnumber(L, (lua_Number)progress.failed);
     return 2;
+}
+
+static struct host *started_host(lua_State *L)
+{
+    struct host *host = core_module_host(L, 1)->host;
+
+    luaL_argcheck(L, host != NULL, 1, "the host has not started");
+    return host;
+}
+
+/* host:live(): see host_live_enable; lasts until a restart */
+static int method_live(lua_State *L)
+{
+    host_live_enable(started_host(L));
+    return 0;
+}
+
+/* host:counts() -> shared commits, pipelined commits, bytes of cached states */
+static int method_counts(lua_State *L)
+{
+    const struct host_live_counts counts = host_live_counts(started_host(L));
+
+    lua_pushnumber(L, (lua_Number)counts.shared);
+    lua_pushnumber(L, (lua_Number)counts.pipelined);
+    lua_pushnumber(L, (lua_Number)counts.cached_bytes);
+    return 3;
 }
 
 static int method_redeliver(lua_State *L)
@@ -490,6 +517,7 @@ static const luaL_Reg host_methods[] = {
     {"advance", method_advance}, {"advance_to", method_advance_to},
     {"stand", method_stand},     {"freeze", method_freeze},
     {"now", method_now},         {"fail", method_fail},
+    {"live", method_live},       {"counts", method_counts},
     {"close", method_close},     {NULL, NULL},
 };
 

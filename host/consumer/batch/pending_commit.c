@@ -96,6 +96,7 @@ enum status pending_commit_send(struct consumer *c, const struct poll *poll,
         .page = c->page.count,
         .backlog = poll->mark - through,
         .sent_at = sent_at,
+        .sent = pending_commit->sent + 1,
     };
     for (size_t i = 0; i < c->page.count; i++)
         pending_commit->messages += c->page.messages[i].position <= through;

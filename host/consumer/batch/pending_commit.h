@@ -19,7 +19,7 @@
 #include "consumer/core/consumer.h"
 #include "consumer/core/poll.h"
 
-/** One per connection, initially zero. Only pending_commit.c uses the
+/** One per connection, initially zero. Only pending_commit.c writes the
  * fields. */
 struct pending_commit {
     struct consumer *owner; /* NULL: no commit is pending */
@@ -29,6 +29,7 @@ struct pending_commit {
     size_t page;            /* number of messages in the batch's page */
     int64_t backlog;        /* positions left to read after the batch */
     int64_t sent_at;        /* clock_monotonic when COMMIT was sent */
+    int64_t sent;           /* commits so far */
 };
 
 /** Whether the page of `poll` may be applied without reading the checkpoints

@@ -92,7 +92,7 @@ static enum status serve(struct readers *readers, bool *worked,
                          struct diag *diag)
 {
     struct host *host = readers->host;
-    bool any = false;
+    bool any = false, applied = false;
     enum status status;
 
     if (readers->shared.mark->mark - readers->after > TAIL_POSITIONS ||
@@ -109,7 +109,10 @@ static enum status serve(struct readers *readers, bool *worked,
          f = next_follower(readers, f))
         if (!f->unswitched && host_shadow_is_idle(f))
             shared_offer(&readers->shared, &f->declared.consumer);
-    return shared_run(&readers->shared, worked, diag);
+    status = shared_run(&readers->shared, &applied, diag);
+    host->live.shared += applied;
+    *worked |= applied;
+    return status;
 }
 
 static bool is_first_reader(const struct host *host, size_t index)
@@ -119,6 +122,18 @@ static bool is_first_reader(const struct host *host, size_t index)
             consumer_of(&host->consumers[index])->topic)
             return false;
     return true;
+}
+
+void host_live_enable(struct host *host)
+{
+    host->env.live = true;
+}
+
+struct host_live_counts host_live_counts(const struct host *host)
+{
+    return (struct host_live_counts){host->live.shared,
+                                     host->pending_commit.sent,
+                                     (int64_t)host->cached_bytes};
 }
 
 enum status host_live_step(struct host *host, bool *worked, struct diag *diag)

@@ -18,7 +18,19 @@ struct host;
 struct host_live {
     int64_t
         followed_at; /* when a consumer that had caught up last got a message */
+    int64_t shared;  /* shared transactions that have committed messages */
 };
+
+/** Shows a test which optimizations have run since the host was opened. */
+struct host_live_counts {
+    int64_t shared, pipelined; /* commits */
+    int64_t cached_bytes;      /* the current size of the cached states */
+};
+
+/** Testing kit: later rounds work like those of a host that runs until it is
+ * stopped. */
+void host_live_enable(struct host *host);
+struct host_live_counts host_live_counts(const struct host *host);
 
 /** Does nothing unless the host runs until it is stopped. Returns only errors
  * of the connection; the consumers' own steps meet any other error again. */
