@@ -68,6 +68,7 @@ class Application:
 
     batch: int
     partitions: int
+    live: bool  # the host works as under `moontide run`, with shared transactions
     ticks: tuple[Tick, ...]
     cases: tuple[Case, ...]
 

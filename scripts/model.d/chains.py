@@ -9,6 +9,7 @@ from collections.abc import Iterator
 
 from consumers import Consumer, Event, Model, Step
 from facts import Facts, Tables
+from side_by_side import START
 from state import World
 
 COPY = """\
@@ -62,14 +63,29 @@ class ChainModel(Model):
     def __init__(self, chain: Chain, world: World) -> None:
         super().__init__(chain, world)
         self.chain = chain
+        self.phase = ""
 
     def run(self) -> list[Event]:
+        self.phase = self.phase and "KEPT"
         return []
 
+    def before(self, tick: str) -> list[Step]:
+        if tick != "deploy" or self.phase != "BUILDING":
+            return []
+        self.phase = ""
+        return self.request("rebuild", self.name, {"cancel": True})
+
+    def after_run(self) -> list[Step]:
+        return [["await_switch", self.name]] if self.phase else []
+
     def act(self, action: str, key: str) -> list[Step]:
-        return [["rebuild", self.name, self.name]] if action == "rebuild" else []
+        if action == "side by side":
+            self.phase = "BUILDING"
+            return self.request("rebuild", self.name, START)
+        return [] if self.phase == "BUILDING" else [["rebuild", self.name, self.name]]
 
     def predict(self, facts: Facts) -> None:
+        facts[self.name, "phase", ""] = self.phase
         for (name, subject, key), state in list(facts.items()):
             if (name, subject) != (self.chain.source, "state"):
                 continue

@@ -127,6 +127,14 @@ class Model:
         """Performs an operator's action if it applies, and returns its steps for the product."""
         return []
 
+    def before(self, tick: str) -> list[Step]:
+        """The steps that must precede a tick."""
+        return []
+
+    def after_run(self) -> list[Step]:
+        """The steps that complete a run. After a `request`, the host runs again."""
+        return []
+
     def restart(self) -> None:
         pass
 

@@ -4,7 +4,7 @@ import dataclasses
 from typing import Literal
 
 from consumers import Consumer, Event, Model, Step, class_of
-from facts import Facts, OneOf, Undefined, add, case_of
+from facts import Facts, OneOf, add, case_of
 from operations import block, handler
 from state import Data, Failure, Message, World
 
@@ -30,9 +30,11 @@ class Reader(Consumer):
     key_rule: KeyRule
     on_error: Policy
     filters: bool
+    decides: bool  # on_error is a function
 
     def reader_options(self, key_option: str = "key") -> list[str]:
-        options = [*self.common_options(), f'on_error = "{self.on_error}",']
+        policy = f'support.policy "{self.on_error}"' if self.decides else f'"{self.on_error}"'
+        options = [*self.common_options(), f"on_error = {policy},"]
         if self.source != case_of(self.name):
             options.append('source = "event-capture",')
         elif self.filters:
@@ -58,7 +60,6 @@ class Entry:
     failures: int = 0
     due: int = 0
     failure: OneOf | None = None
-    revived: bool = False  # a DEAD_LETTER that an operator has retried
 
 
 class ReaderModel(Model):
@@ -95,8 +96,6 @@ class ReaderModel(Model):
 
     def run(self) -> list[Event]:
         self.emitted = []
-        if self.is_running() and self.may_overtake():
-            raise Undefined
         self.deliver_due()
         while self.is_running() and self.position < len(self.topic):
             event = self.topic[self.position]
@@ -104,12 +103,6 @@ class ReaderModel(Model):
             self.position += 1
             self.deliver_due()
         return self.emitted
-
-    def may_overtake(self) -> bool:
-        """After the first batch of retries, a new message can pass a retried dead letter."""
-        revived = {entry.key for entry in self.entries if entry.revived}
-        return sum(entry.status != "DEAD_LETTER" for entry in self.entries) > 1 and any(
-            key in revived for event in self.topic[self.position:] for key in self.keys(event))
 
     def deliver_due(self) -> None:
         while self.is_running() and (entry := self.next_entry()):
@@ -134,7 +127,8 @@ class ReaderModel(Model):
 
     def fail(self, entry: Entry, failure: Failure, policy: Policy) -> None:
         entry.failures += 1
-        entry.revived = False
+        if self.reader.decides and failure.kind == "error" and failure.permanent:
+            policy = "dead_letter"
         entry.failure = class_of(failure, self.bodies.get(entry.event.message.kind, ()))
         if entry.failures < self.reader.retry.attempts and not failure.permanent:
             entry.status = "FAILED"
@@ -159,7 +153,6 @@ class ReaderModel(Model):
 
     def release(self, entries: list[Entry]) -> None:
         for entry in entries:
-            entry.revived |= entry.status == "DEAD_LETTER"
             entry.status, entry.failures, entry.due = "FAILED", 0, 0
 
     def halted(self) -> list[Entry]:
@@ -172,7 +165,9 @@ class ReaderModel(Model):
         self.release(self.halted())
 
     def act(self, action: str, key: str) -> list[Step]:
-        name = self.reader.name_in(self.world.version)
+        return self.operate(self.reader.name_in(self.world.version), action, key)
+
+    def operate(self, name: str, action: str, key: str) -> list[Step]:
         failed = [entry for entry in self.entries if entry.status in FAILED]
         if action == "pause" and self.is_running():
             self.paused = True
@@ -200,12 +195,15 @@ class ReaderModel(Model):
 
     def predict(self, facts: Facts) -> None:
         super().predict(facts)
+        self.predict_failures(self.name, facts)
+
+    def predict_failures(self, name: str, facts: Facts) -> None:
         if not self.is_running():
-            facts[self.name, "stopped", ""] = "PAUSED" if self.paused else "HALTED"
+            facts[name, "stopped", ""] = "PAUSED" if self.paused else "HALTED"
         for entry in self.entries:
             number = entry.event.message.number
             if entry.status != "WAITING":
-                add(facts, (self.name, "failed", entry.key),
+                add(facts, (name, "failed", entry.key),
                     [number, entry.status, entry.failures, entry.failure])
             elif self.reader.on_error != "halt":  # a halt leaves open how much has been read
-                add(facts, (self.name, "waiting", entry.key), number)
+                add(facts, (name, "waiting", entry.key), number)

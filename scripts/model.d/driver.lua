@@ -19,6 +19,22 @@ write("database.txt", database)
 local host = testing.host { app = folder, database = database }
 local errors = moontide.array()
 local steps = {}
+local live = false
+local counts = { shared = 0, pipelined = 0, cached = 0 }
+local counted = { shared = 0, pipelined = 0 } -- before the last restart
+
+--- Programs before 0.4.0 can neither run live in the kit nor count.
+function steps.live()
+  live = host.core.live ~= nil
+  if live then host.core:live() end
+end
+
+local function count()
+  if not host.core.counts then return end
+  local shared, pipelined, cached_bytes = host.core:counts()
+  counts.shared, counts.pipelined = counted.shared + shared, counted.pipelined + pipelined
+  counts.cached = counts.cached + math.min(cached_bytes, 1)
+end
 
 function steps.run() host:run { failures = true } end
 
@@ -28,7 +44,18 @@ function steps.settle()
   steps.run()
 end
 
-function steps.restart() host:restart() end
+function steps.restart()
+  counted = { shared = counts.shared, pipelined = counts.pipelined }
+  host:restart()
+  if live then steps.live() end
+end
+
+--- On a server, a switch waits for the snapshots of other sessions.
+---@param name string
+function steps.await_switch(name)
+  local waiting = "SELECT 1 FROM MOONTIDE_REBUILDS WHERE projection = ? AND phase = 'BUILDING' AND old_snapshots <> ''"
+  while host:query(waiting, name)[1] do steps.run() end
+end
 
 function steps.redeliver() host:redeliver() end
 
@@ -75,7 +102,8 @@ end
 
 ---@param queries table<string, string>
 function steps.observe(queries)
-  local tables = { errors = errors }
+  count()
+  local tables = { errors = errors, counts = { counts } }
   for name, sql in pairs(queries) do tables[name] = moontide.array(host:query(sql)) end
   io.stdout:write(moontide.json.encode(tables), "\n")
   errors = moontide.array()

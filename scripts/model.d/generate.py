@@ -17,7 +17,8 @@ from consumers import Consumer, Handler, Retry
 from jobs import CancelJobs, Enqueue, JobListener, Options
 from listeners import Listener
 from operations import Body, Fail, Operation, Pcall, Try, When
-from projections import Add, KeyedProjection, Remove, SqlProjection
+from projections import Add, KeyedProjection, Projection, Remove, SqlProjection
+from races import without_races
 from sagas import Saga
 from state import Table
 
@@ -31,6 +32,8 @@ CASES = 24
 END = 100  # the times of actions and ticks are below this
 READER_ACTIONS = ["retry", "retry", "retry key", "delete", "pause", "resume", "resume",
                   "resume past"]
+SHADOW_ACTIONS = ["side by side", "rollback", "rollback", "end", "shadow retry", "shadow delete",
+                  "shadow resume", "shadow resume past"]
 
 
 class Generator:
@@ -71,16 +74,16 @@ class Generator:
                                       pick(2, -1), pick(None, 0, 1)),
             statements.Tally, statements.Query])
 
-    def effects(self) -> list[Maker]:
-        def dispatch(decision: bool) -> Operation:
-            amount = self.pick(1, 2, 2, 3, -2, -2, -3, effects.BROKEN_AMOUNT)
-            return effects.Dispatch(decision, amount, self.chance(0.3))
+    def dispatch(self, decision: bool) -> Operation:
+        amount = self.pick(1, 2, 2, 3, -2, -2, -3, effects.BROKEN_AMOUNT)
+        return effects.Dispatch(decision, amount, self.chance(0.3))
 
+    def effects(self) -> list[Maker]:
         readable = [item.name for item in self.consumers
                     if isinstance(item, KeyedProjection) and item.change != "rename"]
         makers: list[Maker] = [
             lambda: effects.Emit(self.pick(0, 1, 2)), lambda: effects.Publish(self.pick(0, 1)),
-            lambda: dispatch(False), lambda: dispatch(True)]
+            lambda: self.dispatch(False), lambda: self.dispatch(True)]
         if readable:
             makers.append(lambda: effects.Read(self.pick(*readable)))
         return self.some(makers, 0.45)
@@ -130,13 +133,22 @@ class Generator:
         if follows and sources and on_error != "halt" and self.chance(0.6):
             source, key_rule = self.pick(*sources), "stream"
         return self.common() | {"source": source, "on_error": on_error, "filters": self.chance(0.5),
+                                "decides": self.chance(0.2),
                                 "key_rule": "one" if on_error == "halt" else key_rule}
 
     def add(self, consumer: Consumer, actions: list[str]) -> None:
         self.consumers.append(consumer)
         for _ in range(self.pick(0, 1, 3, 6)):
-            self.actions.append(Operate(self.random.randrange(END), consumer.name,
-                                        self.pick(*actions), self.pick(*self.keys)))
+            self.operate(self.random.randrange(END), actions)
+        if isinstance(consumer, Projection) and self.chance(0.2):
+            start = self.random.randrange(END)
+            self.operate(start, ["side by side"])
+            for _ in range(self.pick(0, 2, 4)):
+                self.operate(self.random.randrange(start, END), SHADOW_ACTIONS)
+
+    def operate(self, time: int, actions: list[str]) -> None:
+        self.actions.append(Operate(time, self.consumers[-1].name, self.pick(*actions),
+                                    self.pick(*self.keys)))
 
     def appends(self, kinds: list[int], least: int = 4, most: int = 16) -> None:
         for time in self.times(least, most):
@@ -153,7 +165,8 @@ class Generator:
     def sql_projection(self) -> None:
         handlers = self.handlers(3, self.sql() or [statements.Tally])
         self.add(SqlProjection(**self.reader(), handlers=handlers, table=self.table(),
-                               keeps_notes=self.chance(0.6), change=self.pick("code", "rename")),
+                               keeps_notes=self.chance(0.6),
+                               change=self.pick("code", "code", "rename", "side-by-side")),
                  READER_ACTIONS + ["rebuild"] * 2)
 
     def keyed_projection(self) -> None:
@@ -161,14 +174,14 @@ class Generator:
         makers += self.some([lambda: When(self.pick(*self.values), (Remove(),))])
         projection = KeyedProjection(
             **self.reader(), handlers=self.handlers(3, makers, nests=False), table=None,
-            keeps_notes=False, change=self.pick("code", "code", "rename", "rebuild"),
+            keeps_notes=False, change=self.pick("code", "code", "rename", "rebuild", "side-by-side"),
             returns_state=self.chance(0.3), every_change=self.chance(0.3))
         self.add(projection, READER_ACTIONS + ["rebuild", "rebuild key", "rebuild keys"] * 2)
         renamed = projection.change == "rename"
         for _ in range(self.pick(0, 0, 1, 2)):
             self.add(Chain(**self.common(), handlers=(), table=None, keeps_notes=False,
                            source=self.consumers[-1].name, source_is_renamed=renamed,
-                           retracts=self.chance(0.6)), ["rebuild"])
+                           retracts=self.chance(0.6)), ["rebuild"] * 5 + ["side by side"])
             renamed = False
 
     def saga(self) -> None:
@@ -185,7 +198,8 @@ class Generator:
         """A job emits only later kinds, so that every history ends."""
         unique, requested = self.pick(0.0, 0.5, 0.8), self.pick(0.0, 0.0, 0.4, 1.0)
         sql = self.sql() if self.chance(0.3) else []
-        makers = sql + self.some([lambda: effects.Publish(0)], 0.3)
+        makers = sql + self.some([lambda: effects.Publish(0), lambda: self.dispatch(False),
+                                  lambda: self.dispatch(True)], 0.2)
         makers += self.some([lambda: CancelJobs(self.pick(0, 0, 1))]) if unique else []
         enqueue = self.some([lambda: Enqueue(2, self.job_options(unique))], 0.5)
         handlers = self.handlers(2, makers + enqueue) + self.handlers(3, makers)[2:]
@@ -220,8 +234,9 @@ def application(seed: int, number: int, areas: list[str]) -> Application:
               if chooser.random() < 0.4]
     ticks = [Tick(chooser.randrange(END), name) for name in names]
     ticks += [Tick(END, "run"), Tick(END, "advance"), Tick(END, "run"), Tick(END, "advance")]
+    timeline = tuple(sorted(ticks, key=lambda tick: tick.time))
     cases = (Generator(f"{seed}/{number}/{case}", f"c{case}", areas).case()
              for case in range(CASES))
     return Application(chooser.choice([1, 2, 3, 7, 5000, 5000, 5000]),
-                       chooser.choice([1, 2, 5, 16]),
-                       tuple(sorted(ticks, key=lambda tick: tick.time)), tuple(cases))
+                       chooser.choice([1, 2, 5, 16]), number % 3 != 2, timeline,
+                       tuple(without_races(case, timeline) for case in cases))

@@ -12,6 +12,7 @@ from facts import Facts, Undefined
 from state import Message, World
 
 HOUR = 60
+LAST_RUN = Tick(sys.maxsize, "run")
 
 
 @dataclasses.dataclass
@@ -49,11 +50,11 @@ class CaseModel:
         return model.emit(action.key, Message(action.kind, number, action.value), action.options,
                           self.dialect if action.from_sql else None)
 
-    def act_until(self, time: int) -> list[Step]:
+    def prepare(self, tick: Tick) -> list[Step]:
         steps = []
-        while self.actions and self.actions[0][1].time <= time:
+        while self.actions and self.actions[0][1].time <= tick.time:
             steps += self.act(*self.actions.pop(0))
-        return steps
+        return steps + [step for model in self.models.values() for step in model.before(tick.name)]
 
     def tick(self, name: str) -> None:
         self.world.now += HOUR * (name == "advance")
@@ -84,11 +85,11 @@ def predict(application: Application, dialect: str) -> Prediction:
     has_jobs = any(isinstance(item, jobs.JobListener) for item in application.consumers())
     has_deadlines = any(isinstance(item, sagas.Saga) and item.deadlines
                         for item in application.consumers())
-    prediction = Prediction([["run"]], [])
+    prediction = Prediction([["live"], ["run"]] if application.live else [["run"]], [])
     steps, version = prediction.steps, 0
-    for tick in (*application.ticks, Tick(sys.maxsize, "run")):
+    for tick in (*application.ticks, LAST_RUN):
         for case in list(cases):
-            steps += case.act_until(tick.time)
+            steps += case.prepare(tick)
             try:
                 case.tick(tick.name)
             except Undefined:
@@ -98,9 +99,14 @@ def predict(application: Application, dialect: str) -> Prediction:
         elif tick.name == "deploy":
             version += 1
             steps.append(["deploy", scripts(application, version)])
+        elif tick.name == "restart":
+            steps.append(["restart"])
         else:
+            steps += [["advance", 0, jobs.backdate(dialect, jobs.LEAD)]] if has_jobs else []
             steps.append([tick.name])
-        if tick.name in ("run", "redeliver"):
+            rest = [step for case in cases for model in case.models.values()
+                    for step in model.after_run()]
+            steps += rest + [["run"]] * any(step[0] == "call" for step in rest)
             steps += [["settle"]] if has_deadlines else []
             steps.append(["observe", observation.queries(application, version)])
             prediction.runs.append({case.name: case.facts() for case in cases})

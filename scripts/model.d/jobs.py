@@ -20,6 +20,9 @@ BACKDATED = {
     "mysql": "requested_at - INTERVAL {} MINUTE",
 }
 WAITING = ("pending", "delayed", "held", "scheduled")
+# Requests are made this many minutes older, because the order of a request and an emit of the same
+# moment depends on the precision of two clocks.
+LEAD = 5
 
 
 def backdate(dialect: str, minutes: int) -> str:
@@ -41,12 +44,12 @@ class Options:
                    "replace": self.unique is not None and self.replace}
         return {name: value for name, value in options.items() if value}
 
-    def enqueue(self, data: Data, message: Message, now: int, requested: bool = False) -> None:
+    def enqueue(self, data: Data, message: Message, now: int) -> None:
         if self.replace:
             cancel(data, self.unique)
         if not any(waits_with(job, self.unique) for job in data.jobs):
             due = now + self.after
-            data.jobs.append(Job(message, due, due, self.priority, self.unique, requested))
+            data.jobs.append(Job(message, due, due, self.priority, self.unique))
 
 
 def waits_with(job: Job, unique: int | None) -> bool:
@@ -132,7 +135,7 @@ class JobModel(Model):
         super().__init__(listener, world)
         self.listener = listener
         self.requests: list[tuple[str, Message, Options, int]] = []
-        self.paused = False
+        self.paused = self.awaits_requests = False
 
     def emit(self, key: str, message: Message, options: Options, dialect: str | None) -> list[Step]:
         """Emits a typed event, or requests it in SQL if there is a dialect."""
@@ -146,12 +149,18 @@ class JobModel(Model):
         options.enqueue(self.data.setdefault(key, Data()), message, self.world.now)
         return self.request("emit", event_type, payload, table)
 
+    def before(self, tick: str) -> list[Step]:
+        """A due job could start before a request of its key is taken. A pause fixes the order."""
+        self.awaits_requests = tick in ("run", "redeliver") and any(
+            self.next_job(key) is not None for key, *_ in self.requests)
+        return self.request("call", "jobs.pause", {"listener": self.name}) * self.awaits_requests
+
+    def after_run(self) -> list[Step]:
+        return self.request("call", "jobs.resume", {"listener": self.name}) * self.awaits_requests
+
     def run(self) -> list[Event]:
-        # A job can start before a host has taken an earlier request.
-        if any(self.next_job(key) is not None for key, *_ in self.requests):
-            raise Undefined
         for key, message, options, time in self.requests:
-            options.enqueue(self.data.setdefault(key, Data()), message, time, requested=True)
+            options.enqueue(self.data.setdefault(key, Data()), message, time - LEAD)
         self.requests = []
         for key in self.data:
             while (index := self.next_job(key)) is not None:
@@ -177,11 +186,7 @@ class JobModel(Model):
         else:
             queue = sorted((job.priority, job.created, index) for index, job in enumerate(jobs)
                            if self.is_due(job))
-        first = [jobs[item[2]] for item in queue if item[:2] == queue[0][:2]]
-        # A request's time can be less precise than that of an emit in the same moment.
-        if len({job.requested for job in first}) > 1:
-            raise Undefined
-        return queue[0][2] if first and self.is_due(first[0]) else None
+        return queue[0][2] if queue and self.is_due(jobs[queue[0][2]]) else None
 
     def attempt(self, key: str, index: int) -> None:
         jobs, now = self.data[key].jobs, self.world.now

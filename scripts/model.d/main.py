@@ -1,12 +1,15 @@
 """The command line of scripts/model."""
 
 import argparse
+import collections
+import concurrent.futures
 import dataclasses
 import itertools
 import os
 import pathlib
 import shlex
 import sys
+from collections.abc import Iterator
 
 import generate
 import product
@@ -28,6 +31,8 @@ def parse(description: str | None) -> argparse.Namespace:
            help="the servers need POSTGRES_URL or MARIADB_URL")
     option("--areas", nargs="+", choices=generate.AREAS, default=AGREED,
            help="the kinds of consumers; default " + " ".join(AGREED))
+    option("--jobs", type=int, default=1, metavar="N",
+           help="check N applications at once; default 1")
     option("--program", metavar="FILE", help="default build/release/moontide")
     option("--shrink", type=int, default=1, metavar="N",
            help="shrink the first N failures; default 1")
@@ -57,6 +62,7 @@ class Session:
                                      arguments.database,
                                      os.environ.get(SERVERS[arguments.database], ""))
         self.passed = self.failed = self.consumers = self.undefined = self.shrunk = 0
+        self.counts: collections.Counter[str] = collections.Counter()
 
     def differences(self, application: Application, case: str) -> list[str]:
         return product.check(application, self.target).differences.get(case, [])
@@ -97,7 +103,7 @@ class Session:
         print(f"FAIL application {number} {case}".rstrip(), *lines, sep="\n  ")
         print("  repeat:", self.command(number, *options), flush=True)
 
-    def check(self, number: int) -> None:
+    def application(self, number: int) -> Application:
         application = generate.application(self.arguments.seed, number, self.arguments.areas)
         if self.arguments.cases:
             application = only(application, self.arguments.cases.split(","))
@@ -105,9 +111,28 @@ class Session:
             application = shrink.masked(application, int(self.arguments.parts, 16))
         if self.arguments.write:
             product.write(application, self.target.dialect, self.arguments.write)
-        verdict = product.check(application, self.target)
+        return application
+
+    def verdicts(self) -> Iterator[tuple[int, Application, product.Verdict]]:
+        """Threads suffice, because most of the time is spent in the product."""
+        jobs, chosen = self.arguments.jobs, self.arguments.application
+        with concurrent.futures.ThreadPoolExecutor(jobs) as pool:
+            started = []
+            for number in itertools.count(chosen or 0):
+                application = self.application(number)
+                self.consumers += len(application.consumers())
+                started.append((number, application,
+                                pool.submit(product.check, application, self.target)))
+                last = chosen is not None or self.consumers >= self.arguments.consumers
+                while len(started) > (0 if last else 2 * jobs):
+                    number, application, future = started.pop(0)
+                    yield number, application, future.result()
+                if last:
+                    return
+
+    def record(self, number: int, application: Application, verdict: product.Verdict) -> None:
         count = len(application.consumers())
-        self.consumers += count
+        self.counts.update(verdict.counts)
         self.undefined += len(verdict.undefined)
         for case, lines in verdict.differences.items():
             self.failed += 1
@@ -115,16 +140,17 @@ class Session:
         if not verdict.differences:
             self.passed += 1
             print(f"pass application {number}: {count} consumers, batch {application.batch}, "
-                  f"{application.partitions} partitions", flush=True)
+                  f"{application.partitions} partitions{', live' * application.live}", flush=True)
 
 
 def main(description: str | None) -> None:
     arguments = parse(description)
     session = Session(arguments)
-    for number in itertools.count(arguments.application or 0):
-        session.check(number)
-        if arguments.application is not None or session.consumers >= arguments.consumers:
-            break
+    for result in session.verdicts():
+        session.record(*result)
+    counts = session.counts
+    print(f"{counts['shared']} shared and {counts['pipelined']} pipelined commits; "
+          f"{counts['cached']} runs kept cached states")
     print(f"checked {session.consumers} consumers on {arguments.database}; "
           f"the manual leaves the end of {session.undefined} cases open")
     print(f"{session.passed} passed, {session.failed} failed")

@@ -5,6 +5,7 @@ import json
 from application import Application
 from associations import PREFIX, AssociatingSaga
 from facts import Facts, Tables, add, case_of
+from side_by_side import SHADOW
 
 QUERIES = {
     "events": "SELECT global_position, aggregate_type, aggregate_id, payload FROM EVENT_STORE"
@@ -18,6 +19,7 @@ QUERIES = {
                    " u.status, u.failure_count, u.failure_reason"
                    " FROM CONSUMER_UNDELIVERED_MESSAGES u JOIN CONSUMERS c ON c.id = u.consumer_id"
                    " ORDER BY u.message_position",
+    "rebuilds": "SELECT projection, phase FROM MOONTIDE_REBUILDS",
     "sagas": "SELECT saga_type, saga_id, state_json, completed_at FROM SAGA_INSTANCES",
     "deadlines": "SELECT saga_type, saga_id, name, status, attempts FROM SAGA_DEADLINES"
                  " ORDER BY name",
@@ -37,7 +39,8 @@ def queries(application: Application, version: int) -> dict[str, str]:
 
 def consumer_of(name: str) -> str:
     """Removes the suffix of a new name, or of a declaration that belongs to a consumer."""
-    return "_".join(name.split("_")[:2])
+    stem, shadow, _ = name.partition(SHADOW)
+    return "_".join(stem.split("_")[:2]) + shadow
 
 
 def read_effects(tables: Tables, facts: Facts) -> None:
@@ -73,8 +76,19 @@ def read_failures(application: Application, tables: Tables, facts: Facts) -> Non
         elif "failure_reason" in row:
             add(facts, (name, "failed", key), [number, row["status"], row["failure_count"],
                                                row["failure_reason"].partition(":")[0]])
-        elif name not in halting:
+        elif name.removesuffix(SHADOW) not in halting:
             add(facts, (name, "waiting", key), number)
+
+
+def read_rebuilds(tables: Tables, facts: Facts) -> None:
+    """The failures of a kept version depend on the moment of the switch, so they are left out."""
+    kept = set()
+    for row in tables["rebuilds"]:
+        facts[consumer_of(row["projection"]), "phase", ""] = row["phase"]
+        if row["phase"] == "KEPT":
+            kept.add(consumer_of(row["projection"]) + SHADOW)
+    for name in [name for name in facts if name[0] in kept]:
+        del facts[name]
 
 
 def read_sagas(tables: Tables, facts: Facts) -> None:
@@ -95,6 +109,7 @@ def read(application: Application, tables: Tables) -> dict[str, Facts]:
         add(facts, (row["consumer"], "errors", ""), row["reason"])
     read_effects(tables, facts)
     read_failures(application, tables, facts)
+    read_rebuilds(tables, facts)
     read_sagas(tables, facts)
     for consumer in application.consumers():
         consumer.observed(tables, facts)

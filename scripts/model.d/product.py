@@ -31,6 +31,7 @@ class Verdict:
     # The first differences of each case. The name "" stands for the whole application.
     differences: dict[str, list[str]]
     undefined: set[str]  # the cases that were judged only in part
+    counts: dict[str, int] = dataclasses.field(default_factory=dict)  # see driver.lua
 
 
 def write(application: Application, dialect: str, folder: pathlib.Path) -> history.Prediction:
@@ -75,7 +76,8 @@ def compare(expected: Facts, seen: Facts) -> list[str]:
 
 
 def judge(application: Application, runs: list[dict[str, Facts]], seen: list[Tables]) -> Verdict:
-    verdict = Verdict({}, {case.name for case in application.cases} - runs[-1].keys())
+    verdict = Verdict({}, {case.name for case in application.cases} - runs[-1].keys(),
+                      seen[-1]["counts"][0])
     for number, (expected, tables) in enumerate(zip(runs, seen, strict=True), 1):
         observed = observation.read(application, tables)
         for case, facts in expected.items():

@@ -9,6 +9,7 @@ from consumers import Event, Step
 from delivery import Reader, ReaderModel
 from facts import Facts, Tables, Undefined
 from operations import Operation, block
+from side_by_side import Versions
 from state import Call, Data, Failure, Message, World
 
 
@@ -36,7 +37,13 @@ class Remove(Operation):
 class Projection(Reader):
     """`change` is what the first deployment does to it, beside changing its code."""
 
-    change: Literal["code", "rename", "rebuild"]
+    change: Literal["code", "rename", "rebuild", "side-by-side"]
+
+    def start(self, world: World) -> Versions:
+        return Versions(self, world)
+
+    def version_model(self, world: World) -> "ProjectionModel":
+        return ProjectionModel(self, world)
 
     def name_in(self, version: int) -> str:
         return self.name + "_new" if self.change == "rename" and version > 0 else self.name
@@ -44,8 +51,8 @@ class Projection(Reader):
     def declare(self, function: str, version: int, options: list[str]) -> list[str]:
         if self.name_in(version) != self.name:
             options.append("renamed_from = NAME,")
-        if self.change == "rebuild":
-            options.append(f'on_change = "rebuild", revision = {min(version, 1) + 1},')
+        if self.change in ("rebuild", "side-by-side"):
+            options.append(f'on_change = "{self.change}", revision = {min(version, 1) + 1},')
         return [block(f'moontide.{function} "{self.name_in(version)}" {{',
                       self.reader_options() + options, "}")]
 
@@ -54,6 +61,10 @@ class ProjectionModel(ReaderModel):
     def __init__(self, projection: Projection, world: World) -> None:
         super().__init__(projection, world)
         self.projection = projection
+
+    def applied(self) -> set[int]:
+        """The positions that are applied or skipped for all their keys."""
+        return set(range(self.position)) - {entry.position for entry in self.entries}
 
     def rebuild(self) -> None:
         self.position, self.paused = 0, False
@@ -75,9 +86,6 @@ class ProjectionModel(ReaderModel):
 
 @dataclasses.dataclass(frozen=True)
 class SqlProjection(Projection):
-    def start(self, world: World) -> ProjectionModel:
-        return ProjectionModel(self, world)
-
     def declarations(self, version: int) -> list[str]:
         tables = ["_rows"] + ["_notes"] * self.keeps_notes
         reset = [f'ctx:execute("DELETE FROM " .. NAME .. "{table}")' for table in tables]
@@ -91,7 +99,7 @@ class KeyedProjection(Projection):
     returns_state: bool
     every_change: bool
 
-    def start(self, world: World) -> "KeyedModel":
+    def version_model(self, world: World) -> "KeyedModel":
         return KeyedModel(self, world)
 
     def declarations(self, version: int) -> list[str]:
@@ -124,8 +132,7 @@ class KeyedModel(ProjectionModel):
         return self.old | self.data
 
     def run(self) -> list[Event]:
-        for name in [name for name in self.world.readable if name[0] == self.name]:
-            del self.world.readable[name]
+        self.world.readable = {}
         for key, data in self.states().items():
             self.world.readable[self.name, key] = [data.total] + [None] * (key in self.old)
         emitted = super().run()

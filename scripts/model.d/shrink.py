@@ -12,9 +12,6 @@ import time
 from collections.abc import Callable, Iterator
 from typing import Any
 
-import hypothesis
-from hypothesis import strategies
-
 from application import Application
 
 SECONDS = 60
@@ -42,6 +39,9 @@ def count_parts(application: Application) -> int:
 
 def smallest(count: int, fails: Callable[[int], bool]) -> int:
     """Returns a mask of `count` bits that fails, given that the full mask does."""
+    import hypothesis  # loading it takes as long as checking an application
+    from hypothesis import strategies
+
     best, end = (1 << count) - 1, time.monotonic() + SECONDS
 
     def still_fails(parts: list[bytes]) -> bool:

@@ -1,6 +1,5 @@
 """The data that handlers change, and one call of a handler."""
 
-import copy
 import dataclasses
 from typing import Any, NamedTuple
 
@@ -36,7 +35,6 @@ class Job(NamedTuple):
     due: int
     priority: int
     unique: int | None
-    requested: bool  # from SQL
     status: str = "pending"
     attempts: int = 0
     renewed: int = 0  # when an operator retried it
@@ -70,7 +68,8 @@ class Data:
 
     def copy(self) -> "Data":
         """The members hold only values that are never changed in place."""
-        return Data(**{name: copy.copy(value) for name, value in vars(self).items()})
+        return Data(**{name: value.copy() if isinstance(value, (list, dict, set)) else value
+                       for name, value in vars(self).items()})
 
 
 @dataclasses.dataclass

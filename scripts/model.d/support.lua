@@ -62,6 +62,13 @@ function support.id(...)
     "%1-%2-%3-%4-%5"))
 end
 
+--- An on_error function that keeps a permanent failure as a dead letter.
+---@param usual string
+---@return function
+function support.policy(usual)
+  return function(_, failure) return failure.permanent and failure.class == "error" and "dead_letter" or usual end
+end
+
 ---@param sign integer
 ---@return function
 function support.count(sign)

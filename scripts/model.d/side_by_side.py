@@ -1,0 +1,120 @@
+"""The two versions of a projection in a side-by-side rebuild (docs/side-by-side.md)."""
+
+from typing import TYPE_CHECKING
+
+from consumers import Event, Model, Step
+from facts import Facts, Undefined
+from state import World
+
+if TYPE_CHECKING:
+    from projections import Projection, ProjectionModel
+
+SHADOW = "@shadow"
+START = {"side_by_side": True, "restart": True}
+
+
+class Versions(Model):
+    """Each version has its own world, because the old one can keep the old scripts."""
+
+    def __init__(self, projection: "Projection", world: World) -> None:
+        super().__init__(projection, world)
+        self.projection = projection
+        self.live = self.second = projection.version_model(World())
+        self.phase = ""
+        self.replay_end = 0
+        self.automatic = False  # on_change has started the rebuild
+        self.can_return = False  # the state of the kept version is defined
+
+    def current_name(self) -> str:
+        return self.projection.name_in(self.world.version)
+
+    def running(self) -> list["ProjectionModel"]:
+        return [self.live, self.second] if self.phase == "BUILDING" else [self.live]
+
+    def receive(self, event: Event) -> None:
+        self.live.receive(event)
+
+    def begin(self) -> None:
+        self.second = self.projection.version_model(World(version=self.world.version))
+        self.second.topic = self.live.topic
+        self.phase, self.replay_end = "BUILDING", len(self.live.topic)
+
+    def end(self) -> list[Step]:
+        option = "cancel" if self.phase == "BUILDING" else "finish"
+        self.phase = ""
+        return self.request("rebuild", self.current_name(), {option: True})
+
+    def run(self) -> list[Event]:
+        live, shadow = self.live, self.second
+        applied, was_plain = live.applied(), not live.entries and live.is_running()
+        was_halted, start = shadow.is_halted(), shadow.position
+        readable = self.world.readable
+        for name in [name for name in readable if name[0] == self.name]:
+            del readable[name]
+        for version in self.running():
+            version.world.now = self.world.now
+            version.run()
+            for name, totals in version.world.readable.items():
+                readable[name] = readable.get(name, [None] * (self.phase == "BUILDING")) + totals
+        if self.phase != "BUILDING":
+            return []
+        undelivered = {entry.position for entry in shadow.entries}
+        if was_halted or undelivered & applied or any(
+                start <= entry.position < self.replay_end for entry in shadow.halted()):
+            return []
+        # The switch can come before or after the messages that follow the replay.
+        if shadow.is_halted() or undelivered & live.applied() or live.paused and (
+                start > 0 or len(live.topic) > self.replay_end):
+            raise Undefined
+        self.can_return = was_plain and not live.entries
+        self.live, self.second, shadow.paused = shadow, live, live.paused
+        self.phase, self.automatic = "KEPT", False
+        return []
+
+    def before(self, tick: str) -> list[Step]:
+        """Other scripts do not continue a rebuild, and a rename is refused until it is finished."""
+        change = self.projection.change
+        if tick == "deploy" and (self.phase == "BUILDING" and change != "side-by-side"
+                                 or self.phase and change == "rename"):
+            return self.end()
+        return []
+
+    def after_run(self) -> list[Step]:
+        return [["await_switch", self.current_name()]] if self.phase == "KEPT" else []
+
+    def restart(self) -> None:
+        for version in self.running():
+            version.world.version = self.world.version
+            version.restart()
+
+    def deploy(self) -> None:
+        if self.projection.change == "side-by-side":
+            self.begin()
+            self.automatic = True
+        else:
+            self.live.world.version = self.world.version
+            self.live.deploy()
+
+    def act(self, action: str, key: str) -> list[Step]:
+        name, building = self.current_name(), self.phase == "BUILDING"
+        if action == "side by side":
+            self.begin()
+            return self.request("rebuild", name, START)
+        if action == "end" and self.phase and not self.automatic:
+            return self.end()
+        if action == "rollback" and self.phase == "KEPT" and self.can_return:
+            if self.world.version > 0:  # it needs the previous scripts
+                return []
+            self.phase, self.replay_end = "BUILDING", 0
+            return self.request("rebuild", name, {"rollback": True})
+        if building and action.startswith("rebuild"):
+            return []
+        if building and action.startswith("shadow "):
+            return self.second.operate(name + SHADOW, action.removeprefix("shadow "), key)
+        return self.live.act(action, key)
+
+    def predict(self, facts: Facts) -> None:
+        self.live.predict(facts)
+        facts[self.name, "phase", ""] = self.phase
+        if self.phase == "BUILDING":
+            self.second.predict_failures(self.name + SHADOW, facts)
