@@ -26,6 +26,14 @@ def listed(name: str) -> list[str]:
     return [line for line in lines if line and not line.startswith("#")]
 
 
+def tier_of(job_name: str) -> Tier:
+    for line in reversed(listed("tiers.txt")):
+        tier, pattern = line.split(maxsplit=1)
+        if fnmatch.fnmatchcase(job_name, pattern):
+            return Tier[tier.upper()]
+    return Tier.FULL
+
+
 @dataclasses.dataclass
 class Job:
     step: str
@@ -50,8 +58,4 @@ class Job:
 
     @property
     def tier(self) -> Tier:
-        for line in reversed(listed("tiers.txt")):
-            tier, pattern = line.split(maxsplit=1)
-            if fnmatch.fnmatchcase(self.name, pattern):
-                return Tier[tier.upper()]
-        return Tier.FULL
+        return tier_of(self.name)

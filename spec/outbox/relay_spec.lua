@@ -106,21 +106,23 @@ dialect.each(function(database)
       assert.same({ a = "a1 a2" }, sink:accepted())
     end)
 
-    it("ignores an answer that comes after another host took the claim", function()
-      declare(LISTENER, 'timeout = "5m"')
-      sink:answer { a1 = "hang" }
-      say "a1"
-      local host = app:start("run", "--workers", "0")
-      sink:wait(1)
-      app.db:command "UPDATE OUTBOX SET claim_token = '0190f6a0-0000-7000-8000-00000000000a'"
-      sink:answer {}
-      say "a2 b1"
-      sink:wait(2)
-      host:signal "TERM"
-      assert.equal(0, host:wait(60).code)
-      assert.equal(1, count "status = 'processing'")
-      assert.same({ b = "b1" }, sink:accepted())
-    end)
+    for _, status in ipairs { 200, 413, 500 } do
+      it("ignores an answer that comes after another host took the claim: status " .. status, function()
+        declare(LISTENER, 'timeout = "5m"')
+        sink:answer { a1 = "hang" }
+        say "a1"
+        local host = app:start("run", "--workers", "0")
+        sink:wait(1)
+        app.db:command "UPDATE OUTBOX SET claim_token = '0190f6a0-0000-7000-8000-00000000000a'"
+        sink:answer { a1 = status }
+        say "a2 b1"
+        sink:wait(2)
+        host:signal "TERM"
+        assert.equal(0, host:wait(60).code)
+        assert.equal(1, count "status = 'processing'")
+        assert.same({ b = "b1" }, sink:accepted())
+      end)
+    end
 
     it("counts the timeouts of a message whose key fills the batch #slow", function()
       app:configure "outbox = { relay = true, batch = 2 },"
