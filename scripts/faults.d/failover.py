@@ -13,7 +13,7 @@ import threading
 import time
 from collections.abc import Callable
 
-from campaigns import Host, end_well, kill
+from campaigns import Host, Readiness, end_well, kill
 from databases import DEADLINE, ROOT, comes_true, wait_until
 from replicas import MariadbPair, Pair, PostgresPair
 from witnesses import Witnesses
@@ -87,8 +87,9 @@ class Clients:
 class Campaign:
     def __init__(self, rule: Rule, host: Host, pair: Pair, chance: random.Random) -> None:
         self.rule, self.pair, self.chance = rule, pair, chance
-        self.process = host.start("run", "--listen", "127.0.0.1:0", quiet=False)
-        wait_until(lambda: "running" in self.log() and "http://" in self.log(), "the host starts")
+        ready = Readiness()
+        self.process = host.start("run", "--listen", "127.0.0.1:0", quiet=False, readiness=ready)
+        wait_until(lambda: ready and "http://" in self.log(), "the host starts")
         self.clients = Clients(int(re.findall(r"http://127.0.0.1:(\d+)", self.log())[0]), chance)
         self.work()
         pair.catch_up()

@@ -1,3 +1,4 @@
+local await = require "spec.support.await"
 local broker = require "spec.support.broker"
 local process = require "spec.support.process"
 local sender = require "spec.broker.sender"
@@ -126,7 +127,7 @@ describe("a MongoDB outbox #conda", function()
     sink:wait(1)
     server:kill()
     sink:answer {}
-    process.wait_until(function() return host:err():find "MongoDB" end, 60, "the outage")
+    await.problem(host, "MongoDB")
     server:start()
     process.wait_until(function() return (sink:accepted().a or ""):find "a2" end, 60, "the second message")
     local requests = sink:requests()

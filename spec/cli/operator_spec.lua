@@ -170,7 +170,7 @@ dialect.each(function(database)
       assert.equal("RUNNING", world.state())
       local result = world.app:json("unsubscribe", "notes", "--force")
       assert.same({ true, PARTITIONS }, { result.gone, result.checkpoints_removed })
-      await.logged(host, "is stalled")
+      await.problem(host, "consumer=notes")
       assert.matches("unsubscribed while it ran", host:err(), 1, true)
       world.append { { "A" } }
       world.until_value("SELECT state FROM others", '{"n":2}', host)

@@ -1,4 +1,5 @@
 -- Checkpoints must not be applied to other rows than those that they counted.
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 local source = require "spec.support.source"
@@ -216,7 +217,7 @@ dialect.each(function(database)
       app:drain()
       app.shop:execute "ALTER TABLE events RENAME TO hidden"
       local host = app:start "run"
-      process.wait_until(function() return host:err():match "table:shop" end, 30, "the source's error")
+      await.problem(host, "table:shop")
       app:ok("unsubscribe", "copies", "--source", "table:shop", "--force")
       app.shop:execute "ALTER TABLE hidden RENAME TO events"
       process.wait_until(function()

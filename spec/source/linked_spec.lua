@@ -1,4 +1,5 @@
 -- Sources in databases that have no driver, on real H2 and HSQLDB servers.
+local await = require "spec.support.await"
 local cluster = require "spec.support.cluster"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -178,7 +179,7 @@ for _, kind in ipairs(KINDS) do
         local host = app:start "run"
         app:await("A", "1")
         server:stop "KILL"
-        process.wait_until(function() return host:err():find "is stalled: source 'shop'" end, 30)
+        await.problem(host, "table:shop")
         server:start()
         execute(append("'A'", 2))
         app:await("A", "1 2")

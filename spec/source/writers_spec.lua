@@ -1,3 +1,4 @@
+local await = require "spec.support.await"
 local cluster = require "spec.support.cluster"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -50,7 +51,7 @@ dialect.only("postgres", function(database)
     local host = app:start "run"
     app:await("A", "1")
     server:crash()
-    process.wait_until(function() return host:err():find "is stalled: source 'shop'" end, 30)
+    await.problem(host, "table:shop")
     server:start()
     app:add { { "A", 2 } }
     app:await("A", "1 2")

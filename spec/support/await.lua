@@ -154,6 +154,16 @@ function await.logged(host, text, times)
   await.state(host, ("%q in the log"):format(text), function() return await.lines(host, text) >= (times or 1) end)
 end
 
+--- problem(host, name): until the host has logged a warning or an error about this consumer, source or relay, in any
+--- wording. No table shows that one host cannot do its work.
+function await.problem(host, name)
+  await.state(host, "a problem with " .. name, function()
+    for level, rest in host:err():gmatch "level=(%l+)([^\n]*)" do
+      if (level == "warn" or level == "error") and rest:find(name, 1, true) then return true end
+    end
+  end)
+end
+
 --- outages(host): how many database errors the host has reported. Only the log can show them while the database is
 --- away. The cause has many wordings, so this counts the ending that they share.
 function await.outages(host)
