@@ -111,10 +111,12 @@ static enum status deliver(struct application *app, const struct split *s,
     handler.ops->batch_end(handler.code);
     handler_sql_free(sql);
     effects_free(effects);
-    if (status == STATUS_FAILED)
-        return diag_set(diag, STATUS_REFUSED,
-                        "a synchronous listener failed: %s", failure.reason);
-    return status;
+    if (status != STATUS_FAILED)
+        return status;
+    diag_set(diag, STATUS_REFUSED, "a synchronous listener failed: %s",
+             failure.reason);
+    diag->blame = failure.blame;
+    return STATUS_REFUSED;
 }
 
 static enum status write_split(struct application *app,

@@ -313,7 +313,7 @@ static enum status take_page(struct page *p, struct job_requests *state,
     if (status != STATUS_OK && status != STATUS_LOST && p->claimed)
         release(p);
     if (status != STATUS_OK && !backoff_helps(status) &&
-        p->accepted.count > 0) {
+        diag->blame != BLAME_HOST && p->accepted.count > 0) {
         if (p->all.count > 1) {
             state->singly_until = p->all.items[p->all.count - 1].arrival;
             return STATUS_OK;

@@ -41,6 +41,14 @@ enum status {
 #define DIAG_MESSAGE_SIZE 2048
 #define DIAG_NAME_SIZE    128
 
+/** The cause of a refused statement. Code that converts an error copies it. */
+enum blame {
+    BLAME_UNKNOWN, /* possibly the data of a message */
+    BLAME_SCRIPT,  /* a script's statement or its data */
+    BLAME_GRANT,   /* a script's statement lacks a privilege */
+    BLAME_HOST,    /* the host's own statement fails with any data */
+};
+
 /** Plain data, owned by the caller; may live on the stack. */
 struct diag {
     enum status status;
@@ -51,6 +59,8 @@ struct diag {
     /* PERMANENT: the statement fails with any parameters, for example because
      * it names a missing column. */
     bool malformed;
+    bool denied; /* PERMANENT: the database user lacks a privilege */
+    enum blame blame;
 };
 
 /** The word of a status, for logs and JSON. Never NULL. */

@@ -235,7 +235,7 @@ enum status db_execute(struct db *db, const struct db_sql *sql,
     queue_skip(&db->queue);
     status = db->driver->execute(db->session, sql, params, nparams, affected,
                                  diag);
-    db_core_note_denial(db, sql->origin, status, diag);
+    db_core_blame(sql->origin, status, diag);
     return db_core_settle(db, status, diag);
 }
 
@@ -373,5 +373,6 @@ enum status db_script(struct db *db, struct text script, enum db_origin origin,
     queue_skip(&db->queue);
     traits_expire(db);
     status = db->driver->script(db->session, script, origin, diag);
+    db_core_blame(origin, status, diag);
     return db_core_settle(db, status, diag);
 }

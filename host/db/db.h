@@ -19,7 +19,7 @@
  *   UNAVAILABLE  the database cannot work now (full disk, read-only or
  *                damaged file); the statement is not at fault
  *   FAILED       the statement ran past db_deadline
- *   PERMANENT    any other error, with the server's message
+ *   PERMANENT    any other error, with the server's message; see diag.blame
  */
 #ifndef HOST_DB_DB_H
 #define HOST_DB_DB_H

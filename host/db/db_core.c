@@ -1,7 +1,5 @@
 #include "db/db_core.h"
 
-#include "db/db_denial.h"
-
 /* --- the end of a call ------------------------------------------------------
  */
 
@@ -38,42 +36,21 @@ void db_core_lost(struct db *db, const struct diag *why)
     db->lost_why = why != NULL ? *why : (struct diag){0};
 }
 
-void db_core_note_denial(struct db *db, enum db_origin origin,
-                         enum status status, struct diag *diag)
+void db_core_blame(enum db_origin origin, enum status status, struct diag *diag)
 {
-    if (status != STATUS_PERMANENT || strcmp(diag->constraint, DB_DENIED) != 0)
+    if (status != STATUS_PERMANENT || diag->blame != BLAME_UNKNOWN)
         return;
-    diag->constraint[0] = '\0';
-    db->denied = true;
-    if (origin == DB_HOST)
-        db->host_denial = *diag;
-}
-
-bool db_was_denied(const struct db *db)
-{
-    return db->denied;
-}
-
-enum status db_denial_check(const struct db *db, struct diag *diag)
-{
-    if (db->host_denial.status == STATUS_OK)
-        return STATUS_OK;
-    return diag_set(diag, STATUS_CONFIG,
-                    "the database user lacks a privilege: %s",
-                    db->host_denial.message);
-}
-
-void db_denial_forget(struct db *db)
-{
-    db->denied = false;
-    db->host_denial.status = STATUS_OK;
+    if (origin == DB_SCRIPT || origin == DB_SCRIPT_READ)
+        diag->blame = diag->denied ? BLAME_GRANT : BLAME_SCRIPT;
+    else if (diag->denied || diag->malformed)
+        diag->blame = BLAME_HOST;
 }
 
 enum status db_core_settle(struct db *db, enum status status, struct diag *diag)
 {
     if (status == STATUS_OK)
         return STATUS_OK;
-    db_core_note_denial(db, DB_HOST, status, diag);
+    db_core_blame(DB_HOST, status, diag);
     if (status == STATUS_LOST)
         db_core_lost(db, diag);
     if (status == STATUS_PERMANENT) /* a table may have been altered */
@@ -97,8 +74,8 @@ struct diag *db_core_diag(struct db *db, struct diag *diag)
 void db_core_failed(struct db *db, const struct db_queued *item,
                     enum status status, struct diag *diag)
 {
-    db_core_note_denial(db, item->bulk ? item->table->origin : item->sql.origin,
-                        status, diag);
+    db_core_blame(item->bulk ? item->table->origin : item->sql.origin, status,
+                  diag);
     if (!db->doomed)
         db->failed_tag = item->tag;
     if (item->bulk && status == STATUS_PERMANENT &&

@@ -42,8 +42,6 @@ struct db {
     struct diag failure;
     char missing[DIAG_NAME_SIZE]; /* result of db_missing_table */
     bool malformed;               /* result of db_take_malformed */
-    bool denied;                  /* result of db_was_denied */
-    struct diag host_denial;      /* result of db_denial_check */
     enum db_origin query_origin;  /* of the latest query */
     int64_t failed_tag;
 
@@ -76,10 +74,10 @@ void db_core_failed(struct db *db, const struct db_queued *item,
                     enum status status, struct diag *diag);
 /** Marks an unanswered pending commit as LOST. */
 void db_core_lose(struct db *db);
-/** Records a missing privilege (db/db_denial.h). db_core_settle attributes it
- * to the host, unless this function is called first. */
-void db_core_note_denial(struct db *db, enum db_origin origin,
-                         enum status status, struct diag *diag);
+/** Sets diag.blame, unless it is set. db_core_settle assumes that the statement
+ * was the host's, so call this first for any other. */
+void db_core_blame(enum db_origin origin, enum status status,
+                   struct diag *diag);
 
 /** Returns PERMANENT, saying that `what` happened outside a transaction. */
 enum status db_core_outside(const char *what, struct diag *diag);

@@ -28,7 +28,7 @@ enum status db_query(struct db *db, const struct db_sql *sql,
         queue_skip(&db->queue);
     status = db->driver->query(db->session, sql, params, nparams, rows, diag);
     db->query_origin = sql->origin;
-    db_core_note_denial(db, sql->origin, status, diag);
+    db_core_blame(sql->origin, status, diag);
     if (status == STATUS_OK)
         (*rows)->db = db;
     return db_core_settle(db, status, diag);
@@ -126,7 +126,7 @@ enum status db_next(struct db_rows *rows, bool *more, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     status = rows->driver->next(rows, more, diag);
-    db_core_note_denial(db, db->query_origin, status, diag);
+    db_core_blame(db->query_origin, status, diag);
     return status == STATUS_OK ? STATUS_OK : db_core_settle(db, status, diag);
 }
 

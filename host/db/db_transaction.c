@@ -1,7 +1,6 @@
 #include "db/db.h"
 
 #include "db/db_core.h"
-#include "db/db_denial.h"
 #include "db/db_yield.h"
 
 enum begin { BEGIN_READ, BEGIN_WRITE, BEGIN_SCHEMA };
@@ -25,7 +24,6 @@ static enum status begin(struct db *db, enum begin what, struct diag *diag)
             diag_set(diag, STATUS_PERMANENT, "a transaction is already open"),
             diag);
     db->missing[0] = '\0';
-    db_denial_forget(db);
     status = db_core_ready(db, diag);
     if (status == STATUS_OK)
         status = driver_begin(db, what, diag);

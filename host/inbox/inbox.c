@@ -216,10 +216,12 @@ static enum status attempt(struct storing *s, struct diag *diag)
     return status;
 }
 
-static bool may_depend_on_content(enum status status)
+static bool may_depend_on_content(enum status status, const struct diag *diag)
 {
-    return status == STATUS_PERMANENT || status == STATUS_UNIQUE ||
-           status == STATUS_INVALID || status == STATUS_LIMIT;
+    if (status == STATUS_PERMANENT)
+        return diag->blame != BLAME_HOST;
+    return status == STATUS_UNIQUE || status == STATUS_INVALID ||
+           status == STATUS_LIMIT;
 }
 
 /* Whether the database accepts an empty event in place of the batch's first
@@ -277,11 +279,11 @@ static enum status store_or_isolate(struct storing *s, struct diag *diag)
     struct inbox_item *item = batch->items;
     enum status status = attempt(s, diag);
 
-    while (may_depend_on_content(status) && batch->taken > 1) {
+    while (may_depend_on_content(status, diag) && batch->taken > 1) {
         batch->taken /= 2;
         status = attempt(s, diag);
     }
-    if (!may_depend_on_content(status) || item->outcome == INBOX_IGNORED)
+    if (!may_depend_on_content(status, diag) || item->outcome == INBOX_IGNORED)
         return status;
     if (item->outcome == INBOX_STORED) {
         if (!accepts_other(s, false) && !accepts_other(s, true))
@@ -289,7 +291,7 @@ static enum status store_or_isolate(struct storing *s, struct diag *diag)
         /* Try the message again, because an outage may just have ended, or
          * another host may have stored the message. */
         status = attempt(s, diag);
-        if (!may_depend_on_content(status))
+        if (!may_depend_on_content(status, diag))
             return status;
         diag_wrap(diag, "the database refused the event");
         item->outcome = INBOX_REFUSED;

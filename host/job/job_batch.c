@@ -228,8 +228,10 @@ static enum status run_handlers(struct pass *p, struct diag *diag)
         batch->isolates |= task->journal.blocks;
         if (status != STATUS_OK)
             return status;
-        p->explained = verdict == APPLY_STUCK;
-        if (verdict == APPLY_STUCK)
+        p->explained = verdict == APPLY_STUCK ||
+                       (verdict == APPLY_FAILED &&
+                        p->failure.blame == BLAME_HOST);
+        if (p->explained)
             return STATUS_FAILED;
         task->done = verdict == APPLY_DONE;
         if (task->done)
@@ -300,8 +302,7 @@ static void explain(struct pass *p, enum status status, const struct diag *diag)
 
     if (status == STATUS_UNIQUE || !applier_is_fault(status))
         class = status_word(status);
-    failure_set(&p->failure, false, class, "%s%s%s", where,
-                *where != '\0' ? ": " : "", diag->message);
+    failure_of_statement(&p->failure, class, where, diag);
 }
 
 static enum status run(struct pass *p, struct diag *diag);
@@ -354,7 +355,11 @@ static enum status transact(struct pass *p, bool *blamed, struct diag *diag)
     (void)!db_lock_wait(db, DB_WAIT_USUAL, NULL);
     if (began)
         p->applier.ops->end(p->applier.self);
-    if (began && status == STATUS_LOST && ++p->tasks[0]->losses >= LOSSES_MAX)
+    if (began && applier_is_fault(status) &&
+        failure_check_blame(&p->failure, diag) != STATUS_OK)
+        status = diag->status;
+    if (began && status == STATUS_LOST && !db_is_fenced(db) &&
+        ++p->tasks[0]->losses >= LOSSES_MAX)
         fail(p, p->tasks[0]);
     *blamed = began && (status == STATUS_CONFLICT || applier_is_fault(status));
     return status;

@@ -6,11 +6,12 @@
  * same lock again. */
 #define LOCKED_US (CLOCK_SECOND / 5)
 
-static bool may_be_row(enum status status)
+static bool may_be_row(enum status status, const struct diag *diag)
 {
-    return status == STATUS_REFUSED || status == STATUS_PERMANENT ||
-           status == STATUS_UNIQUE || status == STATUS_INVALID ||
-           status == STATUS_LIMIT;
+    if (status == STATUS_PERMANENT)
+        return diag->blame != BLAME_HOST;
+    return status == STATUS_REFUSED || status == STATUS_UNIQUE ||
+           status == STATUS_INVALID || status == STATUS_LIMIT;
 }
 
 static enum status transact(const struct foreign_work *work, size_t from,
@@ -39,7 +40,7 @@ static enum status narrow(const struct foreign_work *work, size_t from,
     bool locked;
     enum status status = transact(work, from, to, DB_WAIT_BRIEF, diag);
 
-    if (!may_be_row(status) && status != STATUS_CONFLICT)
+    if (!may_be_row(status, diag) && status != STATUS_CONFLICT)
         return status;
     if (to - from > 1) {
         status = narrow(work, from, middle, diag);
@@ -62,7 +63,7 @@ enum status foreign_work_run(const struct foreign_work *work, size_t count,
     bool locked = status == STATUS_CONFLICT &&
                   clock_monotonic() - began >= LOCKED_US;
 
-    if (count == 0 || (!may_be_row(status) && !locked))
+    if (count == 0 || (!may_be_row(status, diag) && !locked))
         return status;
     status = foreign_rows_probe(work->rows, work->claim, diag);
     return status == STATUS_OK ? narrow(work, 0, count, diag) : status;

@@ -1,7 +1,5 @@
 #include "topic/erased_events.h"
 
-#include "db/db_denial.h"
-
 static enum status take_row(void *arg, size_t index, struct db_rows *row,
                             struct diag *diag)
 {
@@ -29,9 +27,7 @@ enum status erased_events_find(struct db *db, const char *table,
     if (status != STATUS_OK)
         return status;
     status = db_lookup(db, &rows, ids, count, take_row, erased, diag);
-    if (status == STATUS_PERMANENT) {
-        db_denial_forget(db);
+    if (status == STATUS_PERMANENT)
         return db_rollback_to(db, diag);
-    }
     return status == STATUS_OK ? db_release(db, diag) : status;
 }

@@ -3,7 +3,6 @@
 #include "base/hash.h"
 #include "consumer/batch/alias.h"
 #include "consumer/batch/entries.h"
-#include "db/db_denial.h"
 
 /* The jitter is deterministic, so that every host computes the same retry
  * time. */
@@ -80,7 +79,7 @@ struct outcome outcome_of(struct consumer *c, const struct unit *unit,
         enum error_policy policy = decide(c, unit, failures, failure);
 
         /* The message can be applied once the privilege is granted. */
-        if (policy == ON_ERROR_SKIP && db_was_denied(c->env->db))
+        if (policy == ON_ERROR_SKIP && failure->blame == BLAME_GRANT)
             policy = ON_ERROR_DEAD_LETTER;
         outcome.skip = policy == ON_ERROR_SKIP;
         if (outcome.skip)

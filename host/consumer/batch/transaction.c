@@ -3,7 +3,6 @@
 #include "consumer/batch/blocked.h"
 #include "consumer/batch/pending_commit.h"
 #include "consumer/batch/units.h"
-#include "db/db_denial.h"
 
 #include <assert.h>
 
@@ -99,10 +98,11 @@ static bool one_more_conflict(int *count, bool alone)
 
 /* Whether the error may be transient. A lost connection is counted as a
  * conflict, because a message's statement may end the connection on every
- * attempt. */
-static bool may_pass(enum status status)
+ * attempt. No message makes a server read-only. */
+static bool may_pass(const struct db *db, enum status status)
 {
-    return status == STATUS_CONFLICT || status == STATUS_LOST;
+    return status == STATUS_CONFLICT ||
+           (status == STATUS_LOST && !db_is_fenced(db));
 }
 
 /* The next pass records the message as failed without calling its handler. */
@@ -143,7 +143,7 @@ static enum status escalate(struct consumer *c, struct transaction *t,
         return STATUS_OK;
     if (is_blocked(c, t, status, diag))
         return STATUS_OK;
-    if (may_pass(status) && pass->refused == NULL) {
+    if (may_pass(c->env->db, status) && pass->refused == NULL) {
         bool enough = one_more_conflict(t->conflicts, single);
 
         if (enough && !single)
@@ -162,20 +162,18 @@ static enum status escalate(struct consumer *c, struct transaction *t,
     }
     /* Only a pass without savepoints sets `repeat`. */
     assert(status != STATUS_OK);
-    if (db_denial_check(c->env->db, diag) != STATUS_OK)
-        return diag->status;
     /* No savepoint caught the failure: the commit was refused, or one unit
      * ended the whole transaction. */
-    if (!single) {
-        t->outcome = TRANSACTION_SPLIT;
-        return STATUS_OK;
-    }
     if (c->batch.ended != NULL)
         t->failure = *c->batch.ended;
     else
         units_refusal(c, -1, diag, &t->failure);
-    pass->refused = &t->failure;
-    return STATUS_OK;
+    status = failure_check_blame(&t->failure, diag);
+    if (status == STATUS_OK && single)
+        pass->refused = &t->failure;
+    else if (status == STATUS_OK)
+        t->outcome = TRANSACTION_SPLIT;
+    return status;
 }
 
 /* Runs one batch in the open transaction, and ends that transaction. */

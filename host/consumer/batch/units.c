@@ -5,7 +5,6 @@
 #include "consumer/batch/entries.h"
 #include "consumer/core/attempt_slot.h"
 #include "consumer/core/observe.h"
-#include "db/db_denial.h"
 
 void units_add(struct consumer *c, const struct unit *unit)
 {
@@ -61,8 +60,7 @@ void units_refusal(struct consumer *c, int64_t tag, const struct diag *diag,
                         : diag->status == STATUS_FAILED ? "timeout"
                                                         : "sql";
 
-    failure_set(failure, false, class, "%s%s%s", where,
-                where[0] != '\0' ? ": " : "", diag->message);
+    failure_of_statement(failure, class, where, diag);
 }
 
 static void unit_failed(struct consumer *c, const struct units_run *run,
@@ -70,7 +68,6 @@ static void unit_failed(struct consumer *c, const struct units_run *run,
 {
     enum key_hold hold = run->fails(c, run->arg, unit, failure);
 
-    db_denial_forget(c->env->db);
     if (hold != KEY_FREE)
         undelivered_keys_hold(&c->batch.newly, c->batch.units[unit].key, hold);
 }
@@ -134,7 +131,6 @@ static enum status begin(struct consumer *c, const struct unit *units,
 static void unit_applied(struct consumer *c, const struct units_run *run,
                          size_t unit)
 {
-    db_denial_forget(c->env->db);
     alias_note_claims(c, &c->batch.units[unit]);
     unit_done(c, run, unit);
 }
@@ -200,7 +196,7 @@ static enum status unit_admit_alone(struct consumer *c,
 }
 
 /* Returns CONFIG if a unit failed because a table that its consumer declares is
- * missing, or because a statement of the host lacks a privilege. */
+ * missing, or because the host is at fault. */
 static enum status check_setup(const struct consumer *c,
                                const struct failure *failure, struct diag *diag)
 {
@@ -209,7 +205,7 @@ static enum status check_setup(const struct consumer *c,
 
     if (missing[0] == '\0' || ops->owns == NULL ||
         !ops->owns(c->applier.self, missing))
-        return db_denial_check(c->env->db, diag);
+        return failure_check_blame(failure, diag);
     return diag_set(diag, STATUS_CONFIG, "its table '%s' is missing: %s",
                     missing, failure->reason);
 }

@@ -17,6 +17,7 @@ void failure_set(struct failure *failure, bool permanent, const char *class,
     failure->permanent = permanent;
     failure->waits = failure->dead_letter = false;
     failure->snooze_us = 0;
+    failure->blame = BLAME_UNKNOWN;
     failure->trace[0] = '\0';
     va_start(args, format);
     vsnprintf(raw + used, sizeof(raw) - (size_t)used, format, args);
@@ -25,6 +26,25 @@ void failure_set(struct failure *failure, bool permanent, const char *class,
     cut = text_utf8_prefix_chars(text_of(failure->reason),
                                  FAILURE_REASON_CHARS);
     failure->reason[cut] = '\0';
+}
+
+void failure_of_statement(struct failure *failure, const char *class,
+                          const char *where, const struct diag *error)
+{
+    failure_set(failure, false, class, "%s%s%s", where,
+                *where != '\0' ? ": " : "", error->message);
+    failure->blame = error->blame;
+}
+
+enum status failure_check_blame(const struct failure *failure,
+                                struct diag *diag)
+{
+    if (failure->blame != BLAME_HOST)
+        return STATUS_OK;
+    return diag_set(diag, STATUS_CONFIG,
+                    "the database refuses a statement of the host; check its "
+                    "tables and privileges: %s",
+                    failure->reason);
 }
 
 void failure_of_flaw(struct failure *failure, struct text flaw)
@@ -64,6 +84,7 @@ void failure_recorded(struct failure *failure, struct text reason)
 {
     failure->permanent = failure->waits = failure->dead_letter = false;
     failure->snooze_us = 0;
+    failure->blame = BLAME_UNKNOWN;
     failure->trace[0] = '\0';
     text_clean(reason, failure->reason, sizeof(failure->reason));
 }

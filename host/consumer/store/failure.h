@@ -25,6 +25,7 @@ struct failure {
     bool waits;        /* no attempt was made; retry without limit */
     bool dead_letter;  /* permanent, and a dead letter under any policy */
     int64_t snooze_us; /* moontide.snooze: the delay that it asked for */
+    enum blame blame;
     char reason[FAILURE_REASON_SIZE];
     /* The script's stack, innermost frame first and one per line; may be "". */
     char trace[FAILURE_TRACE_SIZE];
@@ -34,6 +35,15 @@ struct failure {
  * unique, state, key, decode, row, late, revision, limit, crash, unknown. */
 void failure_set(struct failure *failure, bool permanent, const char *class,
                  const char *format, ...) PRINTF_LIKE(4, 5);
+
+/** Fills `failure` from a database error. `where` is "script:line" or "". */
+void failure_of_statement(struct failure *failure, const char *class,
+                          const char *where, const struct diag *error);
+
+/** Returns CONFIG for BLAME_HOST. Call it before a failure is recorded for a
+ * message. */
+enum status failure_check_blame(const struct failure *failure,
+                                struct diag *diag) MUST_CHECK;
 
 /** Fills `failure` for a message that has a flaw, which makes it a dead letter
  * under any policy. */

@@ -1,7 +1,5 @@
 #include "db/mysql/mysql_session.h"
 
-#include "db/db_denial.h"
-
 #include <errmsg.h>
 #include <inttypes.h>
 #include <mysqld_error.h>
@@ -147,7 +145,8 @@ static bool is_denied(unsigned code)
            code == ER_TABLEACCESS_DENIED_ERROR ||
            code == ER_COLUMNACCESS_DENIED_ERROR ||
            code == ER_PROCACCESS_DENIED_ERROR ||
-           code == ER_SPECIFIC_ACCESS_DENIED_ERROR;
+           code == ER_SPECIFIC_ACCESS_DENIED_ERROR ||
+           code == ER_NO_SUCH_USER; /* the definer of a trigger or view */
 }
 
 /* Parses "Duplicate entry '...' for key 'name'". The entry may contain any
@@ -269,9 +268,8 @@ enum status mysql_fault(struct db_session *session, unsigned code,
         diag->malformed = code == ER_PARSE_ERROR || code == ER_NO_SUCH_TABLE ||
                           code == ER_BAD_FIELD_ERROR ||
                           code == ER_WRONG_VALUE_COUNT_ON_ROW;
-    if (is_denied(code) && diag != NULL)
-        text_clean(TEXT_LITERAL(DB_DENIED), diag->constraint,
-                   sizeof(diag->constraint));
+    if (diag != NULL)
+        diag->denied = is_denied(code);
     if (code == ER_NO_SUCH_TABLE) /* "Table 'schema.name' doesn't exist" */
         diag_name_quoted(diag, copy, '\'');
     return STATUS_PERMANENT;

@@ -95,9 +95,11 @@ enum status postgres_columns_of(struct db_session *session, const char *table,
     if (status == STATUS_OK && PQntuples(result) == 0) {
         status = diag_set(diag, STATUS_PERMANENT, "there is no table %s",
                           name.data);
-        if (diag != NULL)
+        if (diag != NULL) {
             text_clean(text_of(table), diag->constraint,
                        sizeof(diag->constraint));
+            diag->malformed = true;
+        }
     }
     if (status == STATUS_OK) {
         found = keep(session, table, result);

@@ -1,6 +1,5 @@
 #include "db/postgres/postgres.h"
 
-#include "db/db_denial.h"
 #include "db/url.h"
 
 #include <stdio.h>
@@ -233,6 +232,8 @@ enum status postgres_error(struct db_session *session, const PGresult *result,
         status = STATUS_CONFLICT;
     if (strcmp(sqlstate, "26000") == 0 || strcmp(sqlstate, "42P05") == 0) {
         (void)report(result, STATUS_PERMANENT, diag);
+        if (diag != NULL)
+            diag->blame = BLAME_HOST;
         return diag_wrap(diag,
                          "a pooler between host and server mixes up prepared "
                          "statements: set prepare = false");
@@ -245,18 +246,19 @@ enum status postgres_error(struct db_session *session, const PGresult *result,
     if (strcmp(sqlstate, "55P03") == 0 && diag != NULL)
         text_clean(TEXT_LITERAL(DB_LOCK_TIMEOUT), diag->constraint,
                    sizeof(diag->constraint));
-    if (is_denied(result) && diag != NULL)
-        text_clean(TEXT_LITERAL(DB_DENIED), diag->constraint,
-                   sizeof(diag->constraint));
+    if (diag != NULL)
+        diag->denied = is_denied(result);
     if (session->read_only && strcmp(sqlstate, "42501") == 0)
         add_grant(session, result, diag);
     /* Malformed means a syntax error, or an unknown table, column or conflict
-     * target. */
+     * target. In a script, an unknown function may depend on a value's type. */
     if (status == STATUS_PERMANENT && diag != NULL)
         diag->malformed = postgres_error_is(result, "42601") ||
                           postgres_error_is(result, "42P01") ||
                           postgres_error_is(result, "42703") ||
-                          postgres_error_is(result, "42P10");
+                          postgres_error_is(result, "42P10") ||
+                          (postgres_error_is(result, "42883") &&
+                           session->origin == DB_HOST);
     /* Takes the table name from 'relation "name" does not exist', in any
      * language. */
     if (status == STATUS_PERMANENT && postgres_error_is(result, "42P01"))

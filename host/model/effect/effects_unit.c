@@ -29,8 +29,8 @@ enum status effects_unit_flush(struct db *db, int64_t time_limit,
     if (!applier_is_fault(status))
         return status;
     where = where_fn(arg, tag);
-    failure_set(failure, false, status == STATUS_UNIQUE ? "unique" : "sql",
-                "%s%s%s", where, *where != '\0' ? ": " : "", diag->message);
+    failure_of_statement(failure, status == STATUS_UNIQUE ? "unique" : "sql",
+                         where, diag);
     return STATUS_FAILED;
 }
 

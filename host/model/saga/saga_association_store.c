@@ -1,6 +1,5 @@
 #include "model/saga/saga_association_store.h"
 
-#include "db/db_denial.h"
 #include "schema/schema.h"
 #include "sql_statements.h"
 
@@ -135,9 +134,7 @@ enum status saga_association_store_delete(struct db *db,
                         instances, 1, NULL, diag);
     /* An application without associations needs no privilege on their table.
      * A row that outlives its saga is never used. */
-    if (status == STATUS_PERMANENT) {
-        db_denial_forget(db);
+    if (status == STATUS_PERMANENT)
         return db_rollback_to(db, diag);
-    }
     return status == STATUS_OK ? db_release(db, diag) : status;
 }

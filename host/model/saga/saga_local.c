@@ -57,5 +57,6 @@ enum status saga_local_run(struct saga_batch *batch,
                 "%s:%d: command '%.*s' of aggregate '%.*s': %s", d->file,
                 d->line, TEXT_ARGS(command.name), TEXT_ARGS(command.aggregate),
                 diag->message);
+    failure->blame = diag->blame;
     return STATUS_FAILED;
 }

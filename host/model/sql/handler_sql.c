@@ -1,7 +1,6 @@
 #include "model/sql/handler_sql.h"
 
 #include "base/memory.h"
-#include "db/db_denial.h"
 #include "db/shape.h"
 #include "model/sql/sql_redirect.h"
 #include "model/sql/upsert_plan.h"
@@ -484,10 +483,6 @@ enum status handler_sql_try_end(struct handler_sql *sql, bool keep,
         return note(sql, db_release(sql->db, diag));
     if (keep)
         return status;
-    /* A handler must not continue without a write that the host was denied. */
-    status = db_denial_check(sql->db, diag);
-    if (status != STATUS_OK)
-        return note(sql, status);
     /* drop the unsent statements queued inside the block, then roll back */
     sql->count = sql->sent;
     status = db_rollback_to(sql->db, diag);

@@ -153,6 +153,7 @@ static int raise_failed(struct handler_code *code, lua_State *L,
     if (status == STATUS_FAILED) {
         keep_fault(L, &code->fault, failure);
         diag_set(diag, STATUS_PERMANENT, "ctx:dispatch: %s", failure->reason);
+        diag->blame = failure->blame;
     } else if (status == STATUS_REFUSED || status == STATUS_INVALID ||
                status == STATUS_USAGE) {
         keep_fault(L, &code->fault, NULL);

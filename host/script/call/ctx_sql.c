@@ -355,11 +355,13 @@ int ctx_sql_upsert(lua_State *L)
  */
 
 /* A savepoint recovers from a failed statement, but not from a lost connection
- * or a conflict. */
-static bool is_statement_fault(enum status status)
+ * or a conflict. A handler must not continue without a write that failed
+ * through the host's fault. */
+static bool is_statement_fault(const struct diag *error)
 {
-    return status == STATUS_PERMANENT || status == STATUS_UNIQUE ||
-           status == STATUS_INVALID;
+    return error->blame != BLAME_HOST &&
+           (error->status == STATUS_PERMANENT ||
+            error->status == STATUS_UNIQUE || error->status == STATUS_INVALID);
 }
 
 /* Marks the call's buffered effects and deadlines, which a savepoint does not
@@ -408,12 +410,13 @@ static int give_up(struct handler_code *code, lua_State *L,
     back_to(code, asked);
     if (failure->outcome == LUA_CALL_TIMEOUT ||
         failure->outcome == LUA_CALL_MEMORY || failure->snooze_us > 0 ||
-        (host && !is_statement_fault(failure->host.status)))
+        (host && !is_statement_fault(&failure->host)))
         return lua_call_raise_failure(L, failure);
     if (status != STATUS_OK)
         return raise(code, L, &diag);
     memcpy(where, code->fault.where, sizeof(where));
-    code->fault = (struct handler_fault){.where = ""};
+    code->fault = (struct handler_fault){.blame = host ? failure->host.blame
+                                                       : code->fault.blame};
     lua_pushboolean(L, 0);
     if (host && where[0] != '\0')
         lua_pushfstring(L, "%s: %s", where, failure->message);

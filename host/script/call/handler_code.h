@@ -27,6 +27,7 @@ struct handler_failure_asked {
 struct handler_fault {
     char where[LIMITS_TEXT_SIZE]; /* empty if none failed */
     char class[16];               /* the failed command's class, or empty */
+    enum blame blame;             /* of the last error that ctx:try caught */
     bool permanent, waits;        /* copied from the command's failure */
 };
 

@@ -492,9 +492,12 @@ enum status handler_run(struct handler_code *code, enum handler_entry entry,
                  : report(code, &failure, job->failure, diag);
     if (status == STATUS_FAILED)
         add_where(job, entry);
-    if (status == STATUS_FAILED && outcome != LUA_CALL_OK)
+    if (status == STATUS_FAILED && outcome != LUA_CALL_OK) {
         text_clean(text_of(failure.trace), job->failure->trace,
                    sizeof(job->failure->trace));
+        job->failure->blame = outcome == LUA_CALL_HOST ? failure.host.blame
+                                                       : code->fault.blame;
+    }
     frame_restore(code, &frame);
     return status;
 }
