@@ -188,11 +188,17 @@ enum status db_commit(struct db *db, int64_t *failed_tag,
  * announced with db_announce are already available, so the caller can work
  * while the database writes.
  *
- * The next transaction may begin meanwhile. Its statements are sent only after
- * the commit's answer has arrived, and return CONFLICT if the commit failed.
+ * Any later statement or db_begin first waits for the commit's answer, and is
+ * not affected by the outcome.
  * Call db_commit_end only if this function returns OK.
  */
 enum status db_commit_begin(struct db *db, struct diag *diag) MUST_CHECK;
+/** Like db_begin, but does not wait for a pending commit. The statements are
+ * sent after that commit's answer, and return CONFLICT if it failed. */
+enum status db_begin_overlapping(struct db *db, struct diag *diag) MUST_CHECK;
+/** Microseconds from db_commit_begin until db_commit_end, or until other work
+ * took over the connection. Call it after db_commit_end. */
+int64_t db_commit_duration(const struct db *db);
 /** Returns the outcome of the commit that db_commit_begin started, as db_commit
  * would. It must be called before the next db_commit_begin. */
 enum status db_commit_end(struct db *db, int64_t *failed_tag,
@@ -253,7 +259,7 @@ enum status db_query(struct db *db, const struct db_sql *sql,
 void db_announce(struct db *db, const struct db_sql *sql,
                  const struct db_value *params, size_t nparams);
 /** Cancels all announcements; call it before freeing their parameters' data. No
- * transaction or pending commit may exist. */
+ * transaction may be open. */
 void db_withdraw(struct db *db);
 
 /** Moves to the next row; *more is false at the end. It also reports a failed

@@ -59,6 +59,8 @@ enum status db_commit_begin(struct db *db, struct diag *diag)
     if (db->pending_commit.active)
         return diag_set(diag, STATUS_PERMANENT,
                         "the result of an earlier commit was never read");
+    db->pending_commit.sent_at = clock_monotonic();
+    db->pending_commit.ended_at = 0;
     if (!leave || !db->in_transaction) {
         status = db_commit(db, NULL, diag);
         if (status == STATUS_OK)
@@ -115,10 +117,23 @@ static void wait_for_answer(struct db *db)
     doom_follower(db);
 }
 
+static void note_end(struct db_pending_commit *pending_commit)
+{
+    if (pending_commit->active && pending_commit->ended_at == 0)
+        pending_commit->ended_at = clock_monotonic();
+}
+
+int64_t db_commit_duration(const struct db *db)
+{
+    return db->pending_commit.ended_at - db->pending_commit.sent_at;
+}
+
 enum status db_core_clear(struct db *db, struct diag *diag)
 {
     if (db->pending_commit.active && !db->pending_commit.answered && !db->lost)
         wait_for_answer(db);
+    if (!db->in_transaction)
+        note_end(&db->pending_commit);
     return db_core_ready(db, diag);
 }
 
@@ -144,6 +159,7 @@ enum status db_commit_end(struct db *db, int64_t *failed_tag, struct diag *diag)
         db_core_lose(db);
     if (!pending_commit->answered)
         wait_for_answer(db);
+    note_end(pending_commit);
     pending_commit->active = false;
     if (failed_tag != NULL)
         *failed_tag = pending_commit->failed_tag;

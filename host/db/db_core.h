@@ -17,6 +17,7 @@ struct db_pending_commit {
     enum status status;
     struct diag diag;
     int64_t failed_tag;
+    int64_t sent_at, ended_at; /* see db_commit_duration; 0: not ended */
     int64_t time;  /* wait limit, a duration in microseconds; 0: none */
     int64_t *tags; /* tags of the statements that were sent */
     size_t ntags, capacity;

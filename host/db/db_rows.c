@@ -44,6 +44,7 @@ void db_announce(struct db *db, const struct db_sql *sql,
 void db_withdraw(struct db *db)
 {
     assert(!db->in_transaction);
+    (void)!db_core_clear(db, NULL);
     if (db->driver->withdraw != NULL)
         db->driver->withdraw(db->session);
 }

@@ -3,7 +3,7 @@
 #include "db/db_core.h"
 #include "db/db_yield.h"
 
-enum begin { BEGIN_READ, BEGIN_WRITE, BEGIN_SCHEMA };
+enum begin { BEGIN_READ, BEGIN_WRITE, BEGIN_OVERLAPPING, BEGIN_SCHEMA };
 
 static enum status driver_begin(struct db *db, enum begin what,
                                 struct diag *diag)
@@ -24,7 +24,8 @@ static enum status begin(struct db *db, enum begin what, struct diag *diag)
             diag_set(diag, STATUS_PERMANENT, "a transaction is already open"),
             diag);
     db->missing[0] = '\0';
-    status = db_core_ready(db, diag);
+    status = what == BEGIN_OVERLAPPING ? db_core_ready(db, diag)
+                                       : db_core_clear(db, diag);
     if (status == STATUS_OK)
         status = driver_begin(db, what, diag);
     if (status == STATUS_OK)
@@ -42,6 +43,11 @@ enum status db_begin(struct db *db, struct diag *diag)
     if (status != STATUS_OK)
         db_rollback(db);
     return status;
+}
+
+enum status db_begin_overlapping(struct db *db, struct diag *diag)
+{
+    return begin(db, BEGIN_OVERLAPPING, diag);
 }
 
 enum status db_begin_read(struct db *db, struct diag *diag)

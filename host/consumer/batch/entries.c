@@ -178,6 +178,7 @@ enum status entries_record(struct consumer *c, bool halt, struct diag *diag)
         halt |= c->batch.entries[i].status == UNDELIVERED_HALTED;
     if (status != STATUS_OK || !halt)
         return status;
+    c->batch.halts = true;
     c->row.state = CONSUMER_HALTED;
     c->row.halt_reason = HALT_APPLY_ERROR;
     return registry_set_state(env->db, env->catalog, &c->row, CONSUMER_HALTED,

@@ -80,11 +80,10 @@ enum status pending_commit_send(struct consumer *c, const struct poll *poll,
 {
     struct pending_commit *pending_commit = c->env->pending_commit;
     struct db *db = c->env->db;
-    int64_t sent_at = clock_monotonic();
     enum status status;
 
     assert(pending_commit->owner == NULL);
-    db_deadline(db, sent_at + c->env->time_limit);
+    db_deadline(db, clock_monotonic() + c->env->time_limit);
     status = db_commit_begin(db, diag);
     db_deadline(db, 0);
     if (status != STATUS_OK)
@@ -95,7 +94,6 @@ enum status pending_commit_send(struct consumer *c, const struct poll *poll,
         .after = poll->after,
         .page = c->page.count,
         .backlog = poll->mark - through,
-        .sent_at = sent_at,
         .sent = pending_commit->sent + 1,
     };
     for (size_t i = 0; i < c->page.count; i++)
@@ -119,16 +117,14 @@ enum status pending_commit_wait(struct pending_commit *pending_commit,
     if (status == STATUS_OK) {
         observe_applied(c, (int64_t)pending_commit->messages);
         consumer_committed(c);
-        consumer_adapt(c, pending_commit->page,
-                       clock_monotonic() - pending_commit->sent_at,
+        consumer_adapt(c, pending_commit->page, db_commit_duration(c->env->db),
                        pending_commit->backlog);
         return STATUS_OK;
     }
     *undone = true;
     blocked_suspect(c, status, diag);
-    applier_drop_cache(&c->applier);
+    consumer_abandon(c);
     move_to(c, pending_commit->stored, pending_commit->after);
-    c->batch.may_pipeline = false;
     /* Repeat the page on the locked path, which isolates a failing unit or
      * reads the changes of another process. */
     c->batch.per_unit = applier_is_fault(status);

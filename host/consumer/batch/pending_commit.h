@@ -28,7 +28,6 @@ struct pending_commit {
     size_t messages;        /* messages that the batch applies */
     size_t page;            /* number of messages in the batch's page */
     int64_t backlog;        /* positions left to read after the batch */
-    int64_t sent_at;        /* clock_monotonic when COMMIT was sent */
     int64_t sent;           /* commits so far */
 };
 
@@ -50,9 +49,9 @@ enum status pending_commit_send(struct consumer *consumer,
                                 struct diag *diag) MUST_CHECK;
 
 /** Waits for the pending commit, if there is one. Sets *undone if it failed.
- * Its consumer will then apply the page again, and a transaction that began
- * meanwhile must be rolled back. A status other than OK is a connection
- * error. */
+ * Its consumer will then apply the page again, and an overlapping transaction
+ * must be rolled back. A status other than OK is a connection error. Only code
+ * that relies on the consumer's cached checkpoints needs this function. */
 enum status pending_commit_wait(struct pending_commit *pending_commit,
                                 bool *undone, struct diag *diag) MUST_CHECK;
 

@@ -134,12 +134,10 @@ static enum status escalate(struct consumer *c, struct transaction *t,
     bool single = pass->count <= 1;
 
     db_rollback(c->env->db);
-    c->row.state = CONSUMER_RUNNING;
-    c->row.halt_reason = HALT_NONE;
     blocked_suspect(c, status, diag);
     /* A cached state may be outdated, so repeat the batch at once with the
      * stored states. */
-    if (applier_drop_cache(&c->applier) && status == STATUS_CONFLICT)
+    if (consumer_abandon(c) && status == STATUS_CONFLICT)
         return STATUS_OK;
     if (is_blocked(c, t, status, diag))
         return STATUS_OK;

@@ -151,6 +151,7 @@ bool consumer_is_behind(const struct consumer *c, int64_t mark)
 void consumer_committed(struct consumer *c)
 {
     c->checkpoints.saved_at = consumer_time(c->env);
+    c->batch.halts = false;
     if (c->row.state == CONSUMER_HALTED)
         log_write(
             c->env->log, LOG_ERROR,
@@ -158,6 +159,16 @@ void consumer_committed(struct consumer *c)
             "halted with %s: fix the handler; the message is retried when you "
             "save it, restart the host or run `moontide resume %s`",
             halt_reason_word(c->row.halt_reason), c->name.name);
+}
+
+bool consumer_abandon(struct consumer *c)
+{
+    if (c->batch.halts) {
+        c->row.state = CONSUMER_RUNNING;
+        c->row.halt_reason = HALT_NONE;
+    }
+    c->batch.halts = c->batch.may_pipeline = false;
+    return applier_drop_cache(&c->applier);
 }
 
 bool consumer_has_replayed(const struct consumer *c)

@@ -200,6 +200,7 @@ struct consumer_batch {
     struct skips skips;            /* stored skips within the page */
     struct undelivered_keys newly; /* keys that this batch blocks */
     struct consumer_aliases aliases;
+    bool halts;        /* `row` shows a halt that is not committed yet */
     bool met_recorded; /* some message already had a row */
     /* Failure of the handler whose statement ended the transaction, or NULL. */
     const struct failure *ended;
@@ -315,6 +316,11 @@ bool consumer_is_behind(const struct consumer *consumer, int64_t mark);
 /** Call it after each commit of messages. Records the time, and logs a halt if
  * there was one. */
 void consumer_committed(struct consumer *consumer);
+
+/** Resets all that was derived from a batch that did not commit, or whose
+ * commit is in doubt: its halt, the cached states, and the trust in the cached
+ * checkpoints. Returns whether the applier had cached states. */
+bool consumer_abandon(struct consumer *consumer);
 
 /** Whether this process's partitions have reached the end of the replay, so
  * that rebuild_finish must follow. */

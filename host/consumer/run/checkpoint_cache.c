@@ -30,11 +30,22 @@ void checkpoint_cache_pass(struct consumer *c, int64_t position)
             c->checkpoints.reached.position[c->leases.mine[i]] = position;
 }
 
+/* The result of a pending commit does not matter, because the checkpoints are
+ * read next. */
+static void abandon_pages(struct consumer *c)
+{
+    bool undone;
+
+    if (pending_commit_is_of(c))
+        (void)!pending_commit_wait(c->env->pending_commit, &undone, NULL);
+    consumer_abandon(c);
+    event_page_forget(&c->page);
+}
+
 void checkpoint_cache_forget(struct consumer *c)
 {
+    abandon_pages(c);
     copy_positions(&c->checkpoints.reached, &c->checkpoints.stored);
-    event_page_forget(&c->page);
-    applier_drop_cache(&c->applier);
     c->declaration.unchecked = true;
 }
 
@@ -61,10 +72,11 @@ enum status checkpoint_cache_load(struct consumer *c, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     struct checkpoint_lock lock = {.epoch = 0};
-    enum status status = checkpoint_read(env->db, env->catalog, c->row.id,
-                                         c->source, &c->checkpoints.stored,
-                                         &lock, diag);
+    enum status status;
 
+    abandon_pages(c);
+    status = checkpoint_read(env->db, env->catalog, c->row.id, c->source,
+                             &c->checkpoints.stored, &lock, diag);
     if (status != STATUS_OK)
         return status;
     copy_positions(&c->checkpoints.reached, &c->checkpoints.stored);
@@ -75,15 +87,13 @@ enum status checkpoint_cache_load(struct consumer *c, struct diag *diag)
     c->replay.incomplete = lock.incomplete;
     buffer_clear(&c->replay.swept);
     c->replay.finish_at = 0;
-    event_page_forget(&c->page);
     page_cache_clear(env->pages);
-    applier_drop_cache(&c->applier);
     /* If the checkpoints have not moved, the same messages caused the
      * conflicts, so the conflict count is kept across a reconnect. */
     if (!consumer_is_at(c, &c->checkpoints.before))
         c->batch.conflicts = 0;
     copy_positions(&c->checkpoints.before, &c->checkpoints.stored);
-    c->batch.may_pipeline = c->batch.per_unit = false;
+    c->batch.per_unit = false;
     fire_poll_now(c);
     c->retries = (struct consumer_retries){
         .any = lock.undelivered,
@@ -119,14 +129,8 @@ enum status checkpoint_cache_reload(struct consumer *c, struct diag *diag)
 {
     bool ran = consumer_runs(c);
     int64_t epoch = c->row.epoch;
-    enum status status;
-    bool undone;
+    enum status status = db_begin(c->env->db, diag);
 
-    /* The result of the pending commit does not matter, because the checkpoints
-     * are read next. */
-    if (pending_commit_is_of(c))
-        (void)!pending_commit_wait(c->env->pending_commit, &undone, NULL);
-    status = db_begin(c->env->db, diag);
     if (status != STATUS_OK)
         return status;
     status = checkpoint_cache_load(c, diag);

@@ -228,6 +228,7 @@ void page_committed(struct consumer *c, const struct poll *poll,
     entries_report(c);
     consumer_committed(c);
     blocked_end(c);
+    c->batch.may_pipeline = c->batch.nskipping == 0;
     if (c->batch.met_recorded) { /* a stored row now blocks its key */
         c->held_known = false;
         retry_turn_now(c);
@@ -261,7 +262,7 @@ static enum status page_apply_pipelined(struct consumer *c,
 
     *again = false;
     c->batch.ended = NULL;
-    status = db_begin(db, diag);
+    status = db_begin_overlapping(db, diag);
     if (status != STATUS_OK)
         return status;
     status = page_run(c, poll, false, pass, &through, diag);
@@ -279,14 +280,12 @@ static enum status page_apply_pipelined(struct consumer *c,
             status = transaction_commit(c, false, diag);
             if (status == STATUS_OK)
                 page_committed(c, poll, through);
-            c->batch.may_pipeline = status == STATUS_OK &&
-                                    c->batch.nskipping == 0;
         }
     }
     c->applier.ops->end(c->applier.self);
     if (status != STATUS_OK || *again || pass->repeat) {
         db_rollback(db);
-        applier_drop_cache(&c->applier);
+        consumer_abandon(c);
     }
     return before == STATUS_OK && *again ? STATUS_OK : status;
 }
@@ -326,7 +325,7 @@ static enum status page_apply_locked(struct consumer *c,
     status = transaction_run(c, &t, diag);
     if (t.outcome == TRANSACTION_COMMITTED) {
         page_committed(c, poll, page.through);
-        c->batch.may_pipeline = c->batch.nskipping == 0 && !t.pass.lock.skipped;
+        c->batch.may_pipeline &= !t.pass.lock.skipped;
     } else if (t.outcome == TRANSACTION_SPLIT) {
         c->batch.one_by_one = t.pass.count;
     }
@@ -377,7 +376,6 @@ enum status page_apply(struct consumer *c, const struct poll *poll,
         !applier_is_fault(status))
         return status;
     blocked_suspect(c, status, diag);
-    c->batch.may_pipeline = false;
     return page_apply_locked(c, poll, pass.repeat || status != STATUS_CONFLICT,
                              diag);
 }

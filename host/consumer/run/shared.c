@@ -235,7 +235,6 @@ static void member_committed(const struct shared_member *m, int64_t mark)
 
     if (m->applies) {
         page_committed(c, &m->moved, mark);
-        c->batch.may_pipeline = c->batch.nskipping == 0;
         c->live.applied_at = clock_monotonic();
     }
     for (size_t i = 0; i < m->moved.npartitions; i++)
@@ -257,10 +256,7 @@ static void member_failed(const struct shared_member *m, enum status status)
     stay_alone(c);
     if (!m->applies)
         return;
-    c->row.state = CONSUMER_RUNNING; /* its batch may have queued a halt */
-    c->row.halt_reason = HALT_NONE;
-    applier_drop_cache(&c->applier);
-    c->batch.may_pipeline = false;
+    consumer_abandon(c);
     c->live.wary = status == STATUS_CONFLICT;
 }
 

@@ -235,6 +235,8 @@ enum status host_step(struct host *host, struct host_progress *progress,
         status = host_live_step(host, &worked, diag);
     status = step_consumers(host, status, &worked, diag);
     status = step_tasks(host, status, &worked, diag);
+    if (status == STATUS_OK && !worked) /* a failed commit leaves work */
+        status = pending_commit_wait(&host->pending_commit, &worked, diag);
     count_progress(host, progress);
     if (status == STATUS_OK)
         status = host_retain(host, worked, diag);

@@ -246,9 +246,10 @@ enum status host_save(struct host *host, struct diag *diag)
 static enum status drop_answer(struct host *host, struct diag *diag)
 {
     enum status status;
+    bool undone;
 
     host->lose_answer = false;
-    status = host_wait_commit(host, NULL, diag);
+    status = pending_commit_wait(&host->pending_commit, &undone, diag);
     if (status != STATUS_OK)
         return status;
     host_forget_last_batch(host);
@@ -312,23 +313,6 @@ static enum status run_consumer(struct host *host, struct host_consumer *hosted,
     return status;
 }
 
-/* A pending commit that fails also fails the transaction that began after it.
- * That conflict is no error of this consumer, and needs no backoff. */
-static enum status settle_conflict(struct host *host, bool *worked,
-                                   struct diag *diag)
-{
-    struct diag why;
-    bool undone = false;
-    enum status status = host_wait_commit(host, &undone, &why);
-
-    *worked |= undone;
-    if (status != STATUS_OK) {
-        *diag = why;
-        return status;
-    }
-    return undone ? STATUS_OK : STATUS_CONFLICT;
-}
-
 enum status host_step_consumer(struct host *host, struct host_consumer *hosted,
                                bool *worked)
 {
@@ -356,7 +340,5 @@ enum status host_step_consumer(struct host *host, struct host_consumer *hosted,
         hosted->failed_in_rebuild = false;
         backoff_reset(&hosted->stall_backoff);
     }
-    if (status == STATUS_CONFLICT)
-        return settle_conflict(host, worked, &hosted->error);
     return status;
 }

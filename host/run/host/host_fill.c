@@ -73,10 +73,7 @@ static enum status switch_on(struct host *host, const char *projection,
     host->fill.empties |= !*ready;
     if (!*ready)
         return STATUS_OK;
-    status = host_wait_commit(host, NULL, diag);
-    if (status == STATUS_OK)
-        status = read_model_positions_mend(app->db, app->catalog, projection,
-                                           diag);
+    status = read_model_positions_mend(app->db, app->catalog, projection, diag);
     if (status == STATUS_OK)
         status = switch_until(host, projection, &switched, &left, diag);
     *ready = status == STATUS_OK && !left;
@@ -237,8 +234,7 @@ enum status host_fill_topics(struct host *host, bool *worked, struct diag *diag)
 
     if (fill->known && fill->count == 0)
         return STATUS_OK;
-    status = host_wait_commit(host, NULL, diag);
-    if (status == STATUS_OK && !fill->known)
+    if (!fill->known)
         status = find_unfilled(host, diag);
     if (status != STATUS_OK || fill->count == 0)
         return status;

@@ -104,9 +104,6 @@ static enum status expire(struct host *host, bool *worked, struct diag *diag)
     if (settings->inbox_keep_us == 0 ||
         llabs(now - inbox->expired_at) < EXPIRY_PAUSE_US)
         return STATUS_OK;
-    status = host_wait_commit(host, worked, diag);
-    if (status != STATUS_OK)
-        return status;
     status = inbox_expire(&inbox->env, settings->inbox_keep_us, limit, &more,
                           diag);
     *worked |= more;
@@ -130,9 +127,7 @@ enum status host_inbox_step(struct host *host, bool *worked, struct diag *diag)
 
         if (inbox_reader_delay(reader) > 0)
             continue;
-        status = host_wait_commit(host, worked, diag);
-        if (status == STATUS_OK)
-            status = inbox_reader_step(reader, worked, diag);
+        status = inbox_reader_step(reader, worked, diag);
     }
     return status == STATUS_OK ? expire(host, worked, diag) : status;
 }

@@ -166,9 +166,6 @@ enum status host_intake_step(struct host *host, enum status status,
                            (intake->has_table && !*worked));
     struct diag why;
 
-    if (can_continue(status) && (schedules || requests))
-        status = add_status(status, host_wait_commit(host, worked, &why), &why,
-                            diag);
     if (can_continue(status) && schedules)
         status = add_status(status, step_schedules(host, worked, &why), &why,
                             diag);

@@ -96,7 +96,6 @@ static bool drain(struct host *host)
         struct job_lane *lane = host->jobs->listeners[i].lane;
 
         waits |= job_lane_has_jobs(lane) &&
-                 host_wait_commit(host, NULL, &ignored) == STATUS_OK &&
                  job_lane_step(lane, NULL, &progress, &ignored) == STATUS_OK &&
                  job_lane_has_jobs(lane);
     }
@@ -262,7 +261,6 @@ enum status host_jobs_step(struct host *host, bool *worked, struct diag *diag)
 {
     struct host_jobs *jobs = host->jobs;
     struct job_progress progress = {.worked = false};
-    bool undone = false;
     int64_t now = 0;
     enum status status;
 
@@ -272,9 +270,7 @@ enum status host_jobs_step(struct host *host, bool *worked, struct diag *diag)
     arena_reset(&jobs->arena);
     jobs->heads.count = 0;
     jobs->due_at = JOB_NEVER;
-    status = host_wait_commit(host, &undone, diag);
-    if (status == STATUS_OK)
-        status = job_store_heads(&jobs->env, &jobs->heads, diag);
+    status = job_store_heads(&jobs->env, &jobs->heads, diag);
     if (status == STATUS_OK)
         status = job_store_now(&jobs->env, &now, diag);
     if (status == STATUS_OK && clock_monotonic() >= jobs->upkeep_at)
@@ -284,7 +280,7 @@ enum status host_jobs_step(struct host *host, bool *worked, struct diag *diag)
     jobs->poll_at = progress.worked ? 0 : clock_monotonic() + BUSY_POLL_US;
     host->before.applied += progress.completed;
     host->before.failed += progress.failed;
-    *worked |= progress.worked || undone;
+    *worked |= progress.worked;
     return status;
 }
 

@@ -56,10 +56,8 @@ void host_lease_free(struct host *host)
 
 enum status host_lease_close(struct host *host, struct diag *diag)
 {
-    enum status status = host_wait_commit(host, NULL, diag);
+    enum status status = coordinator_leave(&host->lease.coordinator, diag);
 
-    if (status == STATUS_OK)
-        status = coordinator_leave(&host->lease.coordinator, diag);
     if (status != STATUS_OK || host->options.supervised)
         return status;
     return high_water_mark_leave(host->app->db, host->app->catalog,
@@ -114,7 +112,7 @@ static void note_busy_routes(struct host *host)
 enum status host_lease_step(struct host *host, struct diag *diag)
 {
     struct coordinator *coordinator = &host->lease.coordinator;
-    enum status status;
+    enum status status = STATUS_OK;
 
     /* The supervisor sends heartbeats only once it is connected. */
     coordinator->beats = !host->options.supervised ||
@@ -122,8 +120,7 @@ enum status host_lease_step(struct host *host, struct diag *diag)
     note_busy_routes(host);
     if (coordinator_left(coordinator) > 0)
         return STATUS_OK;
-    status = host_wait_commit(host, NULL, diag);
-    if (status == STATUS_OK && coordinator_is_outdated(coordinator))
+    if (coordinator_is_outdated(coordinator))
         status = coordinator_join(coordinator, diag);
     if (status == STATUS_OK)
         status = coordinator_beat(coordinator, diag);
@@ -197,7 +194,7 @@ static enum status consumer_done(const struct consumer *c, int64_t mark,
 enum status host_lease_others_done(struct host *host, bool *done,
                                    struct diag *diag)
 {
-    enum status status = host_wait_commit(host, NULL, diag);
+    enum status status = STATUS_OK;
 
     *done = true;
     for (size_t i = 0; status == STATUS_OK && *done && i < host->nconsumers;

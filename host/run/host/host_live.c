@@ -92,13 +92,15 @@ static enum status serve(struct readers *readers, bool *worked,
                          struct diag *diag)
 {
     struct host *host = readers->host;
-    bool any = false, applied = false;
+    bool any = false, applied = false, undone;
     enum status status;
 
     if (readers->shared.mark->mark - readers->after > TAIL_POSITIONS ||
         !has_work(readers))
         return STATUS_OK;
-    status = host_wait_commit(host, worked, diag);
+    /* A member needs checkpoints that are known to be committed. */
+    status = pending_commit_wait(&host->pending_commit, &undone, diag);
+    *worked |= undone;
     if (status == STATUS_OK)
         status = read_tail(readers, &any, diag);
     if (status != STATUS_OK)

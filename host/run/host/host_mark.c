@@ -190,9 +190,6 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
             continue;
         }
         topic->announced = false;
-        status = host_wait_commit(host, NULL, diag);
-        if (status != STATUS_OK)
-            return status;
         if (host->options.supervised) /* the supervisor advances the mark */
             status = high_water_mark_read(host->app->db, host->app->catalog,
                                           topic->watch.topic,

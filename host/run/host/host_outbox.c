@@ -67,9 +67,7 @@ static enum status step_relay(struct host *host, struct relay *relay,
 
     if (relay_delay(relay) > 0)
         return STATUS_OK;
-    status = host_wait_commit(host, worked, diag);
-    if (status == STATUS_OK)
-        status = relay_step(relay, worked, diag);
+    status = relay_step(relay, worked, diag);
     host->outbox.sent += relay_sent(relay) - before;
     return status;
 }
@@ -105,8 +103,7 @@ void host_outbox_close(struct host *host, int64_t timeout_us)
     for (size_t i = 0; i < publishing->count; i++) {
         sender_stop(publishing->lanes[i].sender, until);
         settle_lane(host, &publishing->lanes[i]);
-        if (host_wait_commit(host, NULL, &ignored) == STATUS_OK)
-            (void)!sender_end_wait(publishing->lanes[i].sender, &ignored);
+        (void)!sender_end_wait(publishing->lanes[i].sender, &ignored);
     }
     publishing_close(publishing);
     host_lease_consumers(host);
@@ -164,9 +161,7 @@ static enum status step_delays(struct host *host, bool *worked,
          (own->delay_due_at == 0 || began < own->delay_due_at)))
         return STATUS_OK;
     own->delay_due_at = 0;
-    status = host_wait_commit(host, worked, diag);
-    if (status == STATUS_OK)
-        status = outbox_delay_first(&app->outbox, &first, diag);
+    status = outbox_delay_first(&app->outbox, &first, diag);
     if (status == STATUS_OK && first != INT64_MAX)
         status = deadline_clock(app->db, &app->clock, &now, diag);
     if (status == STATUS_OK && first <= now)

@@ -186,18 +186,6 @@ bool host_wakeup_take(struct host *host);
 /** Waits at most `us`. True if a notification or a wakeup ended the wait. */
 bool host_wait(struct host *host, int64_t us);
 
-/**
- * Waits for the pending commit, if there is one. Only a consumer's step may use
- * the connection while a commit is pending, so all other work calls this just
- * before its first statement. Calling it earlier would end the overlap between
- * handlers and commits.
- *
- * Sets *worked, which may be NULL, if the commit failed and its page must be
- * applied again.
- */
-enum status host_wait_commit(struct host *host, bool *worked,
-                             struct diag *diag) MUST_CHECK;
-
 /** Waits for `us` microseconds, ignoring notifications. A signal ends the wait
  * early. */
 void host_pause(struct host *host, int64_t us);

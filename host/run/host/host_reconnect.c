@@ -46,7 +46,6 @@ static enum status restore_registrations(struct host *host, struct diag *diag)
 /* It cannot fail, so no later error leaves a part of the old memory in use. */
 static void forget(struct host *host)
 {
-    (void)!host_wait_commit(host, NULL, NULL);
     for (size_t i = 0; i < host->nconsumers; i++)
         checkpoint_cache_forget(&host->consumers[i].declared.consumer);
     page_cache_clear(&host->pages);

@@ -230,9 +230,7 @@ enum status host_replies_step(struct host *host, bool *worked,
     }
     if (replies->poll_at == 0 || clock_monotonic() < replies->poll_at)
         return STATUS_OK;
-    status = host_wait_commit(host, worked, diag);
-    if (status == STATUS_OK)
-        status = deadline_clock(host->app->db, &host->app->clock, &now, diag);
+    status = deadline_clock(host->app->db, &host->app->clock, &now, diag);
     if (status == STATUS_OK)
         status = share(host, now, &first, diag);
     held = !host_replies_is_idle(host);

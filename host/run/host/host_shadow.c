@@ -409,7 +409,7 @@ enum status host_shadow_arrange(struct host *host, struct diag *diag)
 static enum status save_shadow(struct host *host, const struct shadow_watch *w,
                                struct diag *diag)
 {
-    enum status status = host_wait_commit(host, NULL, diag);
+    enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && i < host->nconsumers; i++) {
         struct host_consumer *hosted = &host->consumers[i];

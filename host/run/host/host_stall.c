@@ -56,9 +56,9 @@ enum status host_handle_error(struct host *host, struct host_consumer *hosted,
  * retry does not disturb other hosts. */
 static enum status begin_again(struct host *host, struct host_consumer *hosted)
 {
-    enum status status = host_wait_commit(host, NULL, &hosted->error);
+    enum status status = STATUS_OK;
 
-    if (status == STATUS_OK && hosted->declared.consumer.declaration.superseded)
+    if (hosted->declared.consumer.declaration.superseded)
         status = deployment_adopt(host->app, hosted->declared.declaration,
                                   &hosted->absence, &hosted->error);
     if (status == STATUS_OK)

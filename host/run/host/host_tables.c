@@ -79,9 +79,7 @@ static enum status halt_readers(struct host *host, struct host_topic *topic,
 
     if (t->news.state.restored_at <= t->restored_at)
         return STATUS_OK;
-    status = host_wait_commit(host, NULL, diag);
-    if (status == STATUS_OK)
-        status = table_readers_halt(&env, topic->name, &host->app->log, diag);
+    status = table_readers_halt(&env, topic->name, &host->app->log, diag);
     if (status != STATUS_OK)
         return status;
     t->restored_at = t->news.state.restored_at;
@@ -109,10 +107,8 @@ static enum status save(struct host *host, struct host_topic *topic,
          (now.mark > t->saved.mark &&
           clock_monotonic() - t->saved_at < SAVE_PAUSE_US)))
         return STATUS_OK;
-    status = host_wait_commit(host, NULL, diag);
-    if (status == STATUS_OK)
-        status = source_store_write(host->app->db, host->env.names, topic->name,
-                                    &now, diag);
+    status = source_store_write(host->app->db, host->env.names, topic->name,
+                                &now, diag);
     if (status == STATUS_OK) {
         t->saved = now;
         t->saved_at = clock_monotonic();
@@ -161,10 +157,7 @@ enum status host_table_refresh(struct host *host, struct host_topic *topic,
         return status;
     }
     source_attach(t->source, host_wakeup_send, host);
-    if (source_is_closed(t->source))
-        status = host_wait_commit(host, NULL, diag);
-    if (status == STATUS_OK)
-        status = source_take_news(t->source, &t->news, diag);
+    status = source_take_news(t->source, &t->news, diag);
     if (failed && t->news.status == STATUS_OK)
         end_stalls(host, topic);
     if (status != STATUS_OK || t->news.status != STATUS_OK ||

@@ -19,9 +19,6 @@ enum status host_tags_step(struct host *host, bool *worked, struct diag *diag)
     tags->poll_at = now + POLL_US;
     if (!tagging_is_used(host->app->script))
         return STATUS_OK;
-    status = host_wait_commit(host, worked, diag);
-    if (status != STATUS_OK)
-        return status;
     index = tagging_index(host->app, host->app->script);
     index.pending_after = tags->pending_after;
     status = tag_index_update(&index, now + SLICE_US, &done, diag);

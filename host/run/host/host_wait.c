@@ -1,5 +1,4 @@
-/* The places where a host waits: for time to pass, and for a commit. */
-#include "consumer/batch/pending_commit.h"
+/* Waits for time to pass or for a notification. */
 #include "run/host/host_parts.h"
 
 #include <poll.h>
@@ -30,15 +29,4 @@ void host_pause(struct host *host, int64_t us)
 
     while (now < until && host_wait(host, until - now))
         now = clock_monotonic();
-}
-
-enum status host_wait_commit(struct host *host, bool *worked, struct diag *diag)
-{
-    bool undone;
-    enum status status = pending_commit_wait(&host->pending_commit, &undone,
-                                             diag);
-
-    if (worked != NULL)
-        *worked |= undone;
-    return status;
 }

@@ -140,10 +140,8 @@ enum status host_refresh_states(struct host *host, struct diag *diag)
         .found = arena_alloc_zero(&arena, host->nconsumers + 1),
     };
     int64_t now;
-    enum status status = host_wait_commit(host, NULL, diag);
+    enum status status = db_begin(app->db, diag);
 
-    if (status == STATUS_OK)
-        status = db_begin(app->db, diag);
     if (status == STATUS_OK)
         status = application_clock(app, &now, diag);
     if (status == STATUS_OK) {
@@ -169,16 +167,13 @@ enum status host_retain(struct host *host, bool busy, struct diag *diag)
 {
     int64_t now = consumer_time(&host->env);
     bool events, sagas;
-    enum status status;
+    enum status status = STATUS_OK;
 
     if (host->options.supervised)
         return STATUS_OK;
     events = retainer_is_due(&host->retainer, host->app, now, busy);
     sagas = saga_retainer_is_due(&host->saga_retainer, now);
-    if (!events && !sagas)
-        return STATUS_OK;
-    status = host_wait_commit(host, NULL, diag);
-    if (status == STATUS_OK && events)
+    if (events)
         status = retainer_step(&host->retainer, host->app, now, diag);
     if (status == STATUS_OK && sagas)
         status = saga_retainer_step(&host->saga_retainer, host->app, now, diag);
@@ -193,14 +188,10 @@ bool host_retains_more(const struct host *host)
 enum status host_compact(struct host *host, struct diag *diag)
 {
     int64_t now = consumer_time(&host->env);
-    enum status status;
 
     if (host->options.supervised ||
         now < compactor_due(&host->compactor, host->app, now))
         return STATUS_OK;
-    status = host_wait_commit(host, NULL, diag);
-    if (status != STATUS_OK)
-        return status;
     return compactor_step(&host->compactor, host->app, now, diag);
 }
 

@@ -236,14 +236,6 @@ static void take_over(struct host *host, struct script *script, bool accept)
     host_shadow_open(host, old);
 }
 
-static enum status claim(struct host *host, const struct deployment *deployment,
-                         struct diag *diag)
-{
-    enum status status = host_wait_commit(host, NULL, diag);
-
-    return status == STATUS_OK ? deployment_claim(deployment, diag) : status;
-}
-
 static enum status deploy_projections(struct application *app,
                                       struct script *script, struct diag *diag)
 {
@@ -262,8 +254,7 @@ void host_contest(struct host *host, bool accept,
 {
     struct diag ignored; /* the next round gets the same error */
 
-    if (host_wait_commit(host, NULL, &ignored) != STATUS_OK ||
-        deployment_contest(host->app, accept, contest, &ignored) != STATUS_OK)
+    if (deployment_contest(host->app, accept, contest, &ignored) != STATUS_OK)
         *contest = (struct deployment_contest){.verdict = DEPLOYMENT_LEAVE};
 }
 
@@ -273,9 +264,9 @@ enum status host_switch(struct host *host, struct script *script,
     struct application *app = host->app;
     const struct deployment deployment = {app, script, terms->instances,
                                           terms->ninstances, terms->accept};
-    enum status status = host_wait_commit(host, NULL, diag);
+    enum status status = STATUS_OK;
 
-    if (status == STATUS_OK && !terms->checked)
+    if (!terms->checked)
         status = reload_check(app, script, terms->accept, diag);
     if (status == STATUS_OK)
         status = host_save(host, diag);
@@ -300,7 +291,7 @@ enum status host_switch(struct host *host, struct script *script,
         return status;
     host_tasks_close(host, 2 * CLOCK_SECOND, SENDER_BATCH_US);
     if (!terms->checked)
-        status = claim(host, &deployment, diag);
+        status = deployment_claim(&deployment, diag);
     if (status != STATUS_OK)
         return status; /* the next round opens the tasks again */
     /* Errors of the new scripts must not be suppressed as repeats. */

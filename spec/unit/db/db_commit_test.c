@@ -14,7 +14,7 @@ static void each_transaction_is_committed_before_the_next(void **state)
 
     make_table(f);
     for (int i = 0; i < 5; i++) {
-        begin(f);
+        ok(f, db_begin_overlapping(f->db, &f->diag));
         insert_later(f, i, i);
         if (i > 0)
             ok(f, db_commit_end(f->db, NULL, &f->diag));
@@ -34,7 +34,7 @@ static void a_statement_that_follows_sees_what_was_committed(void **state)
     insert_later(f, 1, 1);
     ok(f, db_commit_begin(f->db, &f->diag));
     assert_int_equal(count(f), 1);
-    begin(f);
+    ok(f, db_begin_overlapping(f->db, &f->diag));
     insert_later(f, 2, 2);
     assert_int_equal(count(f), 2);
     commit(f);
@@ -51,7 +51,7 @@ static void an_end_that_nobody_asked_for_forbids_another_begin(void **state)
     begin(f);
     insert_later(f, 1, 1);
     ok(f, db_commit_begin(f->db, &f->diag));
-    begin(f);
+    ok(f, db_begin_overlapping(f->db, &f->diag));
     insert_later(f, 2, 2);
     assert_int_equal(db_commit_begin(f->db, &f->diag), STATUS_PERMANENT);
     ok(f, db_commit_end(f->db, NULL, &f->diag));
@@ -84,7 +84,7 @@ static void a_failure_names_the_statement_and_dooms_what_followed(void **state)
     insert_later(f, 8, 8);
     left = db_commit_begin(f->db, &f->diag) == STATUS_OK;
     if (left) {
-        begin(f);
+        ok(f, db_begin_overlapping(f->db, &f->diag));
         insert_later(f, 9, 9);
         assert_int_equal(try_run(f, f->db, "INSERT INTO t (a) VALUES (10)"),
                          STATUS_CONFLICT);
@@ -100,6 +100,24 @@ static void a_failure_names_the_statement_and_dooms_what_followed(void **state)
     assert_int_equal(count(f), 2);
 }
 
+static void a_failure_does_not_affect_other_work(void **state)
+{
+    struct fixture *f = *state;
+    bool left;
+
+    make_table(f);
+    run(f, "INSERT INTO t (a) VALUES (7)");
+    begin(f);
+    insert_later(f, 7, 7);
+    left = db_commit_begin(f->db, &f->diag) == STATUS_OK;
+    begin(f);
+    insert_later(f, 9, 9);
+    commit(f);
+    if (left)
+        assert_int_equal(db_commit_end(f->db, NULL, &f->diag), STATUS_UNIQUE);
+    assert_int_equal(count(f), 2);
+}
+
 static void a_rollback_of_what_followed_does_not_touch_it(void **state)
 {
     struct fixture *f = *state;
@@ -108,7 +126,7 @@ static void a_rollback_of_what_followed_does_not_touch_it(void **state)
     begin(f);
     insert_later(f, 1, 1);
     ok(f, db_commit_begin(f->db, &f->diag));
-    begin(f);
+    ok(f, db_begin_overlapping(f->db, &f->diag));
     insert_later(f, 2, 2);
     db_rollback(f->db);
     ok(f, db_commit_end(f->db, NULL, &f->diag));
@@ -184,7 +202,7 @@ static void a_connection_that_ends_before_the_answer_is_lost(void **state)
     ok(f, db_queue(f->db, &change, NULL, 0, 1, 0, &f->diag));
     ok(f, db_commit_begin(f->db, &f->diag));
     ok(f, try_run(f, other, end));
-    begin(f);
+    ok(f, db_begin_overlapping(f->db, &f->diag));
     insert_later(f, 2, 2);
     assert_int_equal(db_flush(f->db, NULL, &f->diag), STATUS_LOST);
     assert_int_equal(db_commit_end(f->db, NULL, &f->diag), STATUS_LOST);
@@ -217,6 +235,7 @@ int main(void)
         on_every_driver(an_end_that_nobody_asked_for_forbids_another_begin),
         on_every_driver(nothing_to_commit_has_an_end_too),
         on_every_driver(a_failure_names_the_statement_and_dooms_what_followed),
+        on_every_driver(a_failure_does_not_affect_other_work),
         on_every_driver(a_rollback_of_what_followed_does_not_touch_it),
         on_postgres(what_was_announced_is_there_while_the_server_writes),
         on_postgres(a_failing_announcement_does_not_touch_the_commit),
