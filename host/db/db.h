@@ -89,6 +89,8 @@ enum db_can {
      * before the wait, not their latest versions. */
     DB_SEES_EARLIER = 1 << 6,
     DB_CAN_UNDO_DDL = 1 << 7,
+    /* Even DB_WAIT_NONE waits long enough to complete a deadlock. */
+    DB_ALWAYS_WAITS = 1 << 8,
 };
 
 /** Opens a connection. UNAVAILABLE if the database cannot be reached, BUSY if
@@ -144,7 +146,8 @@ enum db_wait {
     /* The shortest wait that outlasts a small transaction. It applies to the
      * host's statements too. */
     DB_WAIT_SHORT,
-    DB_WAIT_NONE, /* like LEAST, but it applies to the host's statements too */
+    DB_WAIT_BATCH, /* like SHORT, but it outlasts another worker's batch */
+    DB_WAIT_NONE,  /* like LEAST, but it applies to the host's statements too */
 };
 
 /** The busy timeout of a connection that must not wait for a locked table.
@@ -159,8 +162,7 @@ bool db_is_lock_timeout(const struct diag *diag);
 
 /** Sets the lock wait limit inside a transaction. A statement that exceeds it
  * returns CONFLICT. A driver may exempt the host's statements from YIELD and
- * LEAST. The caller restores DB_WAIT_USUAL, at the latest after the
- * transaction. */
+ * LEAST. The limit ends with the transaction. */
 enum status db_lock_wait(struct db *db, enum db_wait wait,
                          struct diag *diag) MUST_CHECK;
 

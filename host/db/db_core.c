@@ -120,4 +120,6 @@ void db_core_ended(struct db *db)
     db->broken = false;
     db->failed_tag = -1;
     queue_clear(&db->queue);
+    if (db->yield == DB_WAIT_USUAL) /* this sends no statement */
+        (void)!db_lock_wait(db, DB_WAIT_USUAL, NULL);
 }

@@ -351,8 +351,6 @@ static enum status transact(struct pass *p, bool *blamed, struct diag *diag)
     p->step->rivals.count = 0;
     for (size_t i = 0; i < p->count; i++)
         p->tasks[i]->done = false;
-    /* This sends no statement yet, so the result can be ignored. */
-    (void)!db_lock_wait(db, DB_WAIT_USUAL, NULL);
     if (began)
         p->applier.ops->end(p->applier.self);
     if (began && applier_is_fault(status) &&

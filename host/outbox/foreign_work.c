@@ -24,10 +24,7 @@ static enum status transact(const struct foreign_work *work, size_t from,
         status = db_lock_wait(db, wait, diag);
     if (status == STATUS_OK)
         status = work->run(work, from, to, diag);
-    status = outbox_commit(db, status, diag);
-    /* This sends no statement yet, so the result can be ignored. */
-    (void)!db_lock_wait(db, DB_WAIT_USUAL, NULL);
-    return status;
+    return outbox_commit(db, status, diag);
 }
 
 /* Halves a failing range until each row at fault is isolated. */

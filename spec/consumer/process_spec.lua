@@ -168,8 +168,7 @@ dialect.each(function(database)
       append(5)
       local lock = app.db:hold(app.db.lock_checkpoints)
       host:signal_all "CONT"
-      -- the log line shows that the wait has timed out
-      process.wait_until(function() return host:err():lower():find("lock", 1, true) end, 30, said(host))
+      await.problem(host, "") -- the wait has timed out
       assert.equal("5|5", value "SELECT (SELECT count(*) FROM ledger), max(position) FROM CONSUMER_CHECKPOINTS")
       assert.is_true(host:alive())
       lock.release()

@@ -7,12 +7,19 @@
 
 #define LOG_AFTER_US (2 * CLOCK_SECOND)
 
+enum db_wait blocked_wait(const struct consumer *c)
+{
+    if (c->live.may_be_blocked)
+        return DB_WAIT_SHORT;
+    return c->env->others_wait ? DB_WAIT_BATCH : DB_WAIT_USUAL;
+}
+
 /* A run that ends when it is idle would mistake a rest for idleness. */
 void blocked_suspect(struct consumer *c, enum status status,
                      const struct diag *why)
 {
     if (c->env->live && status == STATUS_CONFLICT && db_is_lock_timeout(why))
-        c->live.wary = true;
+        c->live.may_be_blocked = true;
 }
 
 bool blocked_note(struct consumer *c, int64_t took_us, const struct diag *why)
@@ -48,7 +55,7 @@ void blocked_end(struct consumer *c)
     if (c->batch.conflicts > 0 || c->fire.conflicts > 0 ||
         (c->retries.any && c->retries.conflicts > 0))
         return;
-    c->live.wary = c->live.block_logged = false;
+    c->live.may_be_blocked = c->live.block_logged = false;
     c->live.blocked_at = c->live.rests_until = 0;
 }
 

@@ -1,13 +1,16 @@
 /*
  * Blocked -- keeps a consumer that waits for a lock from delaying the other
- * consumers of its worker. After a lock timeout or a failed shared transaction,
- * it waits only briefly for locks until it commits. If such a wait times out,
- * the consumer rests between its tries.
+ * work of its worker. The first wait is just long enough for another worker's
+ * batch. After a lock timeout or a failed shared transaction, the consumer
+ * waits only briefly until it commits, and rests between its tries.
  */
 #ifndef HOST_CONSUMER_BATCH_BLOCKED_H
 #define HOST_CONSUMER_BATCH_BLOCKED_H
 
 #include "consumer/core/consumer.h"
+
+/** The lock wait for the consumer's next transaction. */
+enum db_wait blocked_wait(const struct consumer *consumer);
 
 /** Makes the consumer's next lock waits brief if the error is a lock timeout.
  */

@@ -62,7 +62,8 @@ static enum status begin(struct consumer *c, enum db_wait wait, bool *run,
 enum status transaction_begin(struct consumer *c, bool *run,
                               struct checkpoint_lock *lock, struct diag *diag)
 {
-    return begin(c, DB_WAIT_USUAL, run, lock, diag);
+    return begin(c, c->env->others_wait ? blocked_wait(c) : DB_WAIT_USUAL, run,
+                 lock, diag);
 }
 
 enum status transaction_commit(struct consumer *c, bool per_unit,
@@ -215,16 +216,13 @@ enum status transaction_run(struct consumer *c, struct transaction *t,
         t->pass = (struct transaction_pass){.began = consumer_time(c->env),
                                             .per_unit = t->pass.per_unit,
                                             .refused = t->pass.refused};
-        t->brief = c->live.wary;
-        status = begin(c, t->brief ? DB_WAIT_SHORT : DB_WAIT_USUAL, &run,
-                       &t->pass.lock, diag);
+        t->brief = c->live.may_be_blocked;
+        status = begin(c, blocked_wait(c), &run, &t->pass.lock, diag);
         if (status == STATUS_OK && run)
             status = run_pass(c, t, diag);
         else if (is_blocked(c, t, status, diag))
             status = STATUS_OK;
-        (void)!db_lock_wait(c->env->db, DB_WAIT_USUAL, NULL);
     }
-    blocked_suspect(c, status, diag);
     if (t->outcome == TRANSACTION_COMMITTED)
         blocked_end(c);
     return status;

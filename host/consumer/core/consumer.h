@@ -44,7 +44,8 @@ struct consumer_env {
     size_t *cached_bytes;
     struct attempt_slot *slot; /* shows the supervisor each call; may be NULL */
     bool live;                 /* the host runs until it is stopped */
-    bool hurried; /* consumers that have caught up are getting messages */
+    bool hurried;     /* consumers that have caught up are getting messages */
+    bool others_wait; /* a lock wait would delay other work of this round */
     int64_t lock_timeout; /* the usual wait for a lock, in microseconds */
 };
 
@@ -206,7 +207,7 @@ struct consumer_batch {
     const struct failure *ended;
 };
 
-/** How a projection of a live host follows its topic. Written by shared.c,
+/** How a consumer of a live host follows its topic. Written by shared.c,
  * blocked.c and step.c. Times are clock_monotonic. */
 struct consumer_live {
     bool cache_aged;    /* the applier's cache has outlived an idle period */
@@ -216,8 +217,8 @@ struct consumer_live {
      * transactions of its own for a while. */
     int64_t alone_until;
     struct backoff alone;
-    bool wary; /* the projection may be blocked, so its next page waits only
-                  briefly for locks */
+    /* A lock wait or a shared transaction has failed since the last commit. */
+    bool may_be_blocked;
     int64_t blocked_at;  /* start of the current wait for a lock, or 0 */
     int64_t rests_until; /* no page is read before this time */
     bool block_logged;

@@ -1,5 +1,6 @@
 #include "consumer/run/checkpoint_cache.h"
 
+#include "consumer/batch/blocked.h"
 #include "consumer/batch/pending_commit.h"
 #include "consumer/batch/transaction.h"
 #include "consumer/core/declared.h"
@@ -251,5 +252,6 @@ enum status checkpoint_cache_save(struct consumer *c, struct diag *diag)
     }
     copy_positions(&c->checkpoints.stored, &c->checkpoints.reached);
     c->checkpoints.saved_at = consumer_time(c->env);
+    blocked_end(c);
     return STATUS_OK;
 }

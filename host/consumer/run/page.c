@@ -265,7 +265,9 @@ static enum status page_apply_pipelined(struct consumer *c,
     status = db_begin_overlapping(db, diag);
     if (status != STATUS_OK)
         return status;
-    status = page_run(c, poll, false, pass, &through, diag);
+    status = db_lock_wait(db, blocked_wait(c), diag);
+    if (status == STATUS_OK)
+        status = page_run(c, poll, false, pass, &through, diag);
     before = pending_commit_wait(c->env->pending_commit, again, &settled);
     if (before != STATUS_OK) {
         *diag = settled;

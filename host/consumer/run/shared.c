@@ -41,7 +41,7 @@ static bool is_plain(const struct consumer *c)
 {
     return c->held_known && !c->leases.changed && !c->declaration.unchecked &&
            !c->batch.per_unit && c->batch.one_by_one == 0 &&
-           c->batch.conflicts == 0 && !c->live.wary && !recovers(c);
+           c->batch.conflicts == 0 && !c->live.may_be_blocked && !recovers(c);
 }
 
 static bool may_share(const struct shared *shared, const struct consumer *c)
@@ -217,7 +217,6 @@ static enum status transact(struct shared *shared, struct diag *diag)
     if (status == STATUS_OK)
         status = transaction_commit(first, false, diag);
     db_rollback(db);
-    (void)!db_lock_wait(db, DB_WAIT_USUAL, NULL);
     return status;
 }
 
@@ -257,18 +256,20 @@ static void member_failed(const struct shared_member *m, enum status status)
     if (!m->applies)
         return;
     consumer_abandon(c);
-    c->live.wary = status == STATUS_CONFLICT;
+    c->live.may_be_blocked = status == STATUS_CONFLICT;
 }
 
-enum status shared_run(struct shared *shared, bool *applied, struct diag *diag)
+static enum status run_group(struct shared *shared, bool *applied,
+                             struct diag *diag)
 {
     struct diag why = {.status = STATUS_OK};
-    enum status status = shared->count > 0 ? transact(shared, &why) : STATUS_OK;
+    enum status status = transact(shared, &why);
 
-    if (status == STATUS_OK && shared->count > 1)
+    if (status == STATUS_OK && (shared->count > 1 || shared->members->applies))
         log_write(shared->members[0].consumer->env->log, LOG_DEBUG, NULL,
-                  "%zu projections reached position %lld in one transaction",
-                  shared->count, (long long)shared->mark->mark);
+                  "%zu projection%s reached position %lld in one transaction",
+                  shared->count, shared->count > 1 ? "s" : "",
+                  (long long)shared->mark->mark);
     if (status != STATUS_OK)
         log_write(shared->members[0].consumer->env->log, LOG_DEBUG, NULL,
                   "a transaction of %zu projections is repeated for each: %s",
@@ -283,10 +284,38 @@ enum status shared_run(struct shared *shared, bool *applied, struct diag *diag)
         *applied |= m->applies && status == STATUS_OK;
         page_trim(m->consumer);
     }
-    mem_free(shared->members);
-    shared->members = NULL;
-    shared->count = 0;
     if (status != STATUS_LOST && status != STATUS_UNAVAILABLE)
         return STATUS_OK;
     return diag_set(diag, status, "%s", why.message);
+}
+
+/* Returns how many of the members can use one transaction. A database that
+ * always waits for locks allows only one member that writes read models. */
+static size_t group_size(const struct shared_member *members, size_t count)
+{
+    size_t writers = 0;
+
+    if ((db_abilities(members->consumer->env->db) & DB_ALWAYS_WAITS) == 0)
+        return count;
+    for (size_t i = 0; i < count; i++)
+        if (members[i].applies && ++writers > 1)
+            return i;
+    return count;
+}
+
+enum status shared_run(struct shared *shared, bool *applied, struct diag *diag)
+{
+    struct shared group = *shared;
+    enum status status = STATUS_OK;
+
+    for (size_t at = 0; status == STATUS_OK && at < shared->count;
+         at += group.count) {
+        group.members = shared->members + at;
+        group.count = group_size(group.members, shared->count - at);
+        status = run_group(&group, applied, diag);
+    }
+    mem_free(shared->members);
+    shared->members = NULL;
+    shared->count = 0;
+    return status;
 }

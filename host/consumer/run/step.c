@@ -199,6 +199,8 @@ enum status step_consumer(struct consumer *c,
                           const struct high_water_mark *mark, bool *worked,
                           struct diag *diag)
 {
+    const bool brief = c->live.may_be_blocked;
+    const int64_t began = brief ? clock_monotonic() : 0;
     enum status status = STATUS_OK;
 
     *worked = false;
@@ -206,6 +208,11 @@ enum status step_consumer(struct consumer *c,
         status = step(c, mark, worked, diag);
     else
         applier_drop_cache(&c->applier);
+    /* A wait outside a batch, such as that of a save, needs a rest too. */
+    if (brief && status == STATUS_CONFLICT && db_is_lock_timeout(diag) &&
+        blocked_left(c) == 0)
+        (void)blocked_note(c, clock_monotonic() - began, diag);
+    blocked_suspect(c, status, diag);
     fire_note(c);
     return status;
 }

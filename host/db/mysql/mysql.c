@@ -429,7 +429,7 @@ static int64_t round_trips(const struct db_session *session)
  * statement. */
 static const char *lock_wait(struct db_session *session, enum db_wait wait)
 {
-    session->script_wait = wait;
+    session->script_wait = wait == DB_WAIT_BATCH ? DB_WAIT_SHORT : wait;
     return NULL;
 }
 

@@ -15,7 +15,7 @@ static const struct mysql_server mariadb = {
 };
 
 static const struct mysql_server oracle = {
-    .dialect = {.name = "mysql8", .can = DB_CAN_MANY_HOSTS},
+    .dialect = {.name = "mysql8", .can = DB_CAN_MANY_HOSTS | DB_ALWAYS_WAITS},
     .oldest = 80400,
     .collation = "utf8mb4_0900_bin",
     .key_type = "VARCHAR(255) COLLATE utf8mb4_0900_bin",

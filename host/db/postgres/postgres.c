@@ -59,7 +59,7 @@ static void set_deadline(struct db_session *session, int64_t at_us)
 }
 
 /* The server looks for a deadlock after deadlock_timeout, by default 1 s. */
-static const char *lock_wait(struct db_session *session, enum db_wait wait)
+static const char *wait_statement(struct db_session *session, enum db_wait wait)
 {
     if (wait == DB_WAIT_LEAST || wait == DB_WAIT_NONE)
         return "SELECT set_config('lock_timeout', '20', true)";
@@ -71,6 +71,16 @@ static const char *lock_wait(struct db_session *session, enum db_wait wait)
                    "SELECT set_config('lock_timeout', '%lld', true)",
                    (long long)(session->busy_timeout / 1000));
     return session->usual_wait;
+}
+
+/* A limit that is set before the first statement travels with BEGIN, which
+ * saves a round trip. */
+static const char *lock_wait(struct db_session *session, enum db_wait wait)
+{
+    if (!session->begin_pending)
+        return wait_statement(session, wait);
+    session->first_wait = wait_statement(session, wait);
+    return NULL;
 }
 
 static int64_t round_trips(const struct db_session *session)
@@ -89,6 +99,7 @@ static enum status begin(struct db_session *session, bool write,
     session->in_transaction = true;
     session->writes = write && !session->read_only;
     session->begin_pending = true;
+    session->first_wait = NULL;
     session->nsteps = 0;
     return STATUS_OK;
 }

@@ -156,6 +156,10 @@ static enum status send_first(struct db_session *session, bool idle,
     if (status == STATUS_OK && session->begin_pending && session->writes &&
         session->pooled)
         status = send_server_check(session, diag);
+    if (status == STATUS_OK && session->begin_pending &&
+        session->first_wait != NULL)
+        status = postgres_pipe_text(session, PG_SENT_SETTING,
+                                    session->first_wait, diag);
     return status == STATUS_OK ? send_steps(session, diag) : status;
 }
 

@@ -162,6 +162,16 @@ static enum status refresh(struct host *host, enum status status,
     return status;
 }
 
+/* Consumers, publishers and inboxes have leases; the listeners of jobs do not.
+ */
+static bool has_several_tasks(const struct host *host)
+{
+    return host->lease.coordinator.count +
+               script_event_types(host->app->script)->nlisteners +
+               script_schedules(host->app->script)->count >
+           1;
+}
+
 /* Steps each consumer. A conflict in one consumer does not prevent the other
  * consumers from running. Returns the round's first error, which may be the
  * given `status`. */
@@ -169,6 +179,7 @@ static enum status step_consumers(struct host *host, enum status status,
                                   bool *worked, struct diag *diag)
 {
     host->pages.enabled = host->nconsumers > 1;
+    host->env.others_wait = host->env.live && has_several_tasks(host);
     for (size_t i = 0; i < host->nconsumers && !host_round_ends(status); i++) {
         struct host_consumer *hosted = &host->consumers[i];
         enum status own;
@@ -181,6 +192,7 @@ static enum status step_consumers(struct host *host, enum status status,
         if (status == STATUS_OK)
             status = own;
     }
+    host->env.others_wait = false;
     if (!*worked)
         page_cache_clear(&host->pages);
     return status;
