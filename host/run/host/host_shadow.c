@@ -405,11 +405,14 @@ enum status host_shadow_arrange(struct host *host, struct diag *diag)
 }
 
 /* Saves the shadow's cached checkpoints, because the switch compares stored
- * checkpoints. */
+ * checkpoints. A new phase moves all consumers in memory, so none may own a
+ * pending commit. */
 static enum status save_shadow(struct host *host, const struct shadow_watch *w,
                                struct diag *diag)
 {
-    enum status status = STATUS_OK;
+    bool undone;
+    enum status status = pending_commit_wait(&host->pending_commit, &undone,
+                                             diag);
 
     for (size_t i = 0; status == STATUS_OK && i < host->nconsumers; i++) {
         struct host_consumer *hosted = &host->consumers[i];
