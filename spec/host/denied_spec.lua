@@ -63,6 +63,56 @@ dialect.servers(function(database)
       end)
     end
 
+    it("keeps a message whose handler raises the error that ctx:try has caught", function()
+      start([[m.listener "l" { start = "beginning", on_error = "skip", retry = { attempts = 1 },
+        on = { ["thing.Happened"] = function(_, ctx)
+          assert(ctx:try(function() ctx:execute "INSERT INTO seen VALUES (1)" end))
+        end } }]], "seen")
+      run()
+      assert.equal(2, app:count "CONSUMER_UNDELIVERED_MESSAGES")
+    end)
+
+    it("stalls a job listener if the host needs it inside ctx:try", function()
+      start([[{ m.event_type "Asked" { store = "typed", fields = {} },
+        m.aggregate "a" { snapshot = { every = 1 }, commands = { go = function() return m.event("Went", {}) end },
+          apply = { Went = function() end } },
+        m.listener "ask" { start = "beginning",
+          on = { ["thing.Happened"] = function(_, ctx) ctx:emit("Asked", {}) end } },
+        m.listener "l" { delivery = "deferred", retry = { attempts = 1 }, on = { Asked = function(_, ctx)
+          ctx:try(function() ctx:dispatch("a", "1", "go", {}) end)
+        end } } }]], "AGGREGATE_SNAPSHOTS")
+      assert.matches("listener 'l' is stalled.*denied", run().err)
+      grant "AGGREGATE_SNAPSHOTS"
+      assert.equal(0, run().code)
+      assert.equal(2, app:count "EVENT_STORE WHERE aggregate_type = 'a'")
+    end)
+
+    if database.name == "postgres" then -- it has deferred triggers
+      for kind, declarations in pairs {
+        consumer = [[m.listener "l" { start = "beginning", on_error = "skip", retry = { attempts = 1 },
+          on = { ["thing.Happened"] = function(_, ctx) ctx:execute "INSERT INTO checked VALUES (1)" end } }]],
+        ["job listener"] = [[{ m.event_type "Asked" { store = "typed", fields = {} },
+          m.listener "ask" { start = "beginning",
+            on = { ["thing.Happened"] = function(_, ctx) ctx:emit("Asked", {}) end } },
+          m.listener "l" { delivery = "deferred", retry = { attempts = 1 },
+            on = { Asked = function(_, ctx) ctx:execute "INSERT INTO checked VALUES (1)" end } } }]],
+      } do
+        it(("stalls a %s if the commit needs it"):format(kind), function()
+          start(declarations, "seen")
+          app.db:execute [[CREATE TABLE checked (n INT);
+            CREATE FUNCTION see() RETURNS trigger LANGUAGE plpgsql
+              AS 'BEGIN INSERT INTO seen SELECT count(*) FROM seen; RETURN NULL; END';
+            CREATE CONSTRAINT TRIGGER see AFTER INSERT ON checked INITIALLY DEFERRED
+              FOR EACH ROW EXECUTE FUNCTION see()]]
+          grant "checked"
+          assert.matches("stalled.*permission denied", run().err)
+          grant "seen"
+          assert.equal(0, run().code)
+          assert.equal(2, app:count "seen")
+        end)
+      end
+    end
+
     it("can be caught by ctx:try if the handler's statement needs it", function()
       start([[m.listener "l" { start = "beginning", on = { ["thing.Happened"] = function(_, ctx)
         assert(not ctx:try(function() ctx:execute "INSERT INTO seen VALUES (1)" end))

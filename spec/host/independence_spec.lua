@@ -2,6 +2,7 @@
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
+local running = require("spec.support.await").running
 
 local CONFIG = 'partitions = 2, reload = { watch = false }, poll = { max_interval = "20ms" }'
 
@@ -11,15 +12,15 @@ local function counter(name, on)
   return m.projection(name) { fields = { n = m.types.integer() }, initial = function() return { n = 0 } end, on = on }
 end
 local function count(state) state.n = state.n + 1 end
-local function sell(_, ctx) ctx:update "UPDATE stock SET n = n - 1" end
+local function sell(_, ctx) ctx:update("UPDATE stock SET n = n - ?", ctx.attempt) end
 return ]]
 
 dialect.servers(function(database)
   describe("a consumer", function()
     local app, host
 
-    local function create(script, config)
-      app = application.new { database = database, config = CONFIG .. (config or ""),
+    local function create(script)
+      app = application.new { database = database, config = CONFIG,
         handlers = { ["all.lua"] = PRELUDE .. script } }
       app.db:execute "CREATE TABLE stock (n BIGINT PRIMARY KEY); INSERT INTO stock VALUES (10)"
       app:ok("run", "--until-idle")
@@ -37,8 +38,7 @@ dialect.servers(function(database)
       create 'counter("visits", { Seen = count })'
       local held = app.db:hold "BEGIN; UPDATE CONSUMER_CHECKPOINTS SET position = 0;"
       finally(function() held.release() end)
-      host = app:start("run", "--workers", "1")
-      wait(function() return host:err():find "running %d+ consumer" end)
+      host = running(app, "run", "--workers", "1")
     end)
 
     for kind, seller in pairs {
@@ -50,20 +50,36 @@ dialect.servers(function(database)
         deadlines = { sell = function(_, deadline, ctx) sell(deadline, ctx) end } }]],
     } do
       it(("rests between brief waits once its %s has timed out on a lock #slow"):format(kind), function()
-        create(('{ counter("visits", { Seen = count }), %s }'):format(seller),
-          ', lease = { duration = "4s", heartbeat = "200ms" }')
+        create(('{ counter("visits", { Seen = count }), %s }'):format(seller))
         local held = app.db:hold "BEGIN; SELECT 1 FROM stock FOR UPDATE;"
         finally(function() held.release() end)
         host = app:start("run", "--workers", "1")
         app:append { { type = "Sold" } }
-        -- Only a resting consumer reports its wait.
-        wait(function() return host:err():find "waits for a lock" end)
-        app:append { { type = "Seen" } }
-        await("visits", 1)
+        wait(held.blocks)
+        -- If each visit cost a full lock timeout, the seller would use an attempt.
+        for n = 1, 14 do
+          app:append { { type = "Seen" } }
+          await("visits", n)
+        end
         held.commit()
-        await("stock", 9)
+        await("stock", kind == "retry" and 8 or 9)
       end)
     end
+
+    it("has a short lock timeout from its first page on", function()
+      create [[{ counter("visits", { Seen = count }), m.sql_projection "seller" { on = { Sold = sell } } }]]
+      local postgres = database.name == "postgres"
+      app.db:execute("CREATE TABLE timeouts (setting VARCHAR(20));" .. (postgres
+        and "CREATE RULE note AS ON UPDATE TO stock DO INSERT INTO timeouts VALUES (current_setting('lock_timeout'))"
+        or "CREATE TRIGGER note AFTER UPDATE ON stock FOR EACH ROW \z
+          INSERT INTO timeouts VALUES (@@innodb_lock_wait_timeout)"))
+      host = running(app, "run", "--workers", "1")
+      for n = 9, 7, -1 do -- the later pages are pipelined
+        app:append { { type = "Sold" } }
+        await("stock", n)
+      end
+      assert.equal(3, app:count "timeouts WHERE setting IN ('250ms', '50ms', '1')")
+    end)
 
     if database.name ~= "postgres" then return end -- its rows show their transaction
 

@@ -65,6 +65,12 @@ dialect.each(function(database)
       wait(function() return number "SELECT count(*) FROM seen" == appended end)
     end
 
+    -- Whether `count` projections took the shared path for the last event. On MySQL, each commits separately.
+    local function shared(count)
+      local members = database.oracle and "projections?" or count .. " projections"
+      return host:err():find(("%s reached position %d in one transaction"):format(members, appended))
+    end
+
     local function start(config)
       app = application.new { database = database, config = CONFIG .. (config or "") }
       appended = 0
@@ -80,7 +86,7 @@ dialect.each(function(database)
       wait(function()
         append_to_all()
         await_all()
-        return host:err():find(("5 projections reached position %d in one transaction"):format(appended))
+        return shared(5)
       end)
     end
 
@@ -149,6 +155,17 @@ dialect.each(function(database)
       await_all()
     end)
 
+    it("skip a message that another process has marked as skipped", function()
+      start()
+      app.db:command(([[INSERT INTO CONSUMER_SKIPPED_MESSAGES
+        (id, consumer_id, source_name, partition_no, message_position, resolved_key, every_key)
+        SELECT id, id, 'event-store', 0, %d, '', TRUE FROM CONSUMERS WHERE consumer_name = 'p1']]):format(appended + 1))
+      append "k1"
+      append "k1"
+      app:ok("read", "p1", "k1", "--wait", tostring(appended))
+      assert.equal(appended - 1, total "p1")
+    end)
+
     it("continue from a row that was edited by hand", function()
       start()
       local n = number "SELECT n FROM p1 WHERE read_model_id = 'k1'"
@@ -188,13 +205,13 @@ dialect.each(function(database)
     end)
 
     -- InnoDB rolls back the smaller of two deadlocked transactions at once.
-    it("hold no row of one projection while they wait for a row of another #slow", function()
+    it("hold no row of one projection while they wait for a row of another", function()
       start()
       for _, pair in ipairs { { "p3", "p1" }, { "p1", "p3" } } do
         wait(function()
           append "k1"
           await_all()
-          return host:err():find(("projections reached position %d in one transaction"):format(appended))
+          return shared "%d+"
         end)
         local lock = "SELECT 1 FROM %s WHERE read_model_id = 'k1' FOR UPDATE;"
         local held = app.db:hold("BEGIN; " .. lock:format(pair[1]))
