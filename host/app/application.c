@@ -255,17 +255,22 @@ static enum status prepare_tables(struct application *app,
     return declared_table_script(app, declaration, diag);
 }
 
-enum status application_tables(struct application *app,
+enum status application_tables_of(struct application *app,
+                                  const struct declaration *declaration,
+                                  struct diag *diag)
+{
+    return prepare_tables(app, app->script, NULL, declaration, diag);
+}
+
+static enum status prepare_all(struct application *app,
                                const struct script *script,
                                const struct script *former, struct diag *diag)
 {
     size_t count = 0;
     const struct declaration *declarations = script_declarations(script,
                                                                  &count);
-    enum status status = needed_rights_host(app, script, diag);
+    enum status status = publishing_prepare(app, script, diag);
 
-    if (status == STATUS_OK)
-        status = publishing_prepare(app, script, diag);
     if (status == STATUS_OK)
         status = inboxes_prepare(app, script, diag);
     if (status == STATUS_OK)
@@ -301,6 +306,20 @@ enum status application_tables(struct application *app,
         status = contracts_review(app, script, former, diag);
     if (status == STATUS_OK && former == NULL)
         status = statistics_refresh(app->db, &app->settings->names, diag);
+    return status;
+}
+
+enum status application_tables(struct application *app,
+                               const struct script *script,
+                               const struct script *former, struct diag *diag)
+{
+    enum status status = needed_rights_host(app, script, diag);
+
+    if (status == STATUS_OK)
+        status = optional_tables_survey(app, diag);
+    if (status == STATUS_OK)
+        status = prepare_all(app, script, former, diag);
+    app->tables_surveyed = false;
     return status;
 }
 

@@ -48,6 +48,7 @@ struct application {
     struct http_client *http;  /* for ctx:http */
     char typed_version[DIGEST_LEN + 1]; /* see typed_events_prepare */
     struct typed_names typed_names;
+    bool tables_surveyed;    /* see optional_tables_survey */
     bool has_failure_traces; /* their optional table is usable */
     bool has_job_details;    /* see struct typed_env */
     /** Set by the testing kit: replaces every destination. */
@@ -103,6 +104,11 @@ enum status application_tables(struct application *app,
                                const struct script *script,
                                const struct script *former,
                                struct diag *diag) MUST_CHECK;
+/** Prepares the tables of one declaration of the running scripts, as if it were
+ * new. */
+enum status application_tables_of(struct application *app,
+                                  const struct declaration *declaration,
+                                  struct diag *diag) MUST_CHECK;
 /** Reads the time against which ages are measured: the database's clock plus
  * clock_offset. A host with a wrong clock therefore cannot delete rows
  * early. */

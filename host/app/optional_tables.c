@@ -7,31 +7,49 @@
 
 #define READ_WRITE (RIGHT_SELECT | RIGHT_INSERT | RIGHT_UPDATE | RIGHT_DELETE)
 
-enum status optional_tables_require(struct application *app, uint64_t tables,
-                                    struct diag *diag)
+static enum status prepare(struct application *app, uint64_t tables,
+                           bool create, struct diag *diag)
 {
     const struct schema_options schema = {
         .names = &app->settings->names,
         .partitions = app->settings->partitions,
-        .create = app->settings->schema_create,
+        .create = create,
         .optional = tables,
     };
+    enum status status = schema_prepare(app->db, &schema, diag);
+
+    if (status == STATUS_CONFIG && !create)
+        return diag_append(diag, "; run `moontide schema upgrade`, or apply "
+                                 "that script from `moontide schema print`");
+    if (status != STATUS_OK)
+        return status;
+    return keys_require(app->db, schema.names, tables, NULL, diag);
+}
+
+enum status optional_tables_survey(struct application *app, struct diag *diag)
+{
+    enum status status = prepare(app, TABLES_ALL & ~TABLES_CORE, false, diag);
+
+    app->tables_surveyed = status == STATUS_OK;
+    return backoff_helps(status) ? status : STATUS_OK;
+}
+
+enum status optional_tables_require(struct application *app, uint64_t tables,
+                                    struct diag *diag)
+{
+    const struct settings *settings = app->settings;
     struct rights_wanted wanted[TABLE_COUNT];
     size_t count = 0;
-    enum status status;
+    enum status status = STATUS_OK;
 
     for (int id = 0; id < TABLE_COUNT; id++)
         if ((tables & TABLE_BIT(id)) != 0)
-            wanted[count++] = (struct rights_wanted){schema.names->table[id],
+            wanted[count++] = (struct rights_wanted){settings->names.table[id],
                                                      READ_WRITE};
     if (count == 0)
         return STATUS_OK;
-    status = schema_prepare(app->db, &schema, diag);
-    if (status == STATUS_CONFIG && !schema.create)
-        return diag_append(diag, "; run `moontide schema upgrade`, or apply "
-                                 "that script from `moontide schema print`");
-    if (status == STATUS_OK)
-        status = keys_require(app->db, schema.names, tables, NULL, diag);
+    if (!app->tables_surveyed)
+        status = prepare(app, tables, settings->schema_create, diag);
     if (status != STATUS_OK)
         return status;
     return rights_check(app->db, wanted, count, diag);

@@ -20,6 +20,12 @@ enum status optional_tables_require(struct application *app, uint64_t tables,
 enum status optional_tables_try(struct application *app, uint64_t tables,
                                 bool *usable, struct diag *diag) MUST_CHECK;
 
+/** Inspects all optional tables at once, and sets app->tables_surveyed if they
+ * are complete. Until the caller clears that, the functions above check only
+ * privileges. Fails only if the database is unavailable. */
+enum status optional_tables_survey(struct application *app,
+                                   struct diag *diag) MUST_CHECK;
+
 /** Whether the table exists and may be read. It changes nothing. */
 bool optional_tables_can_read(struct application *app, enum table_id id);
 
