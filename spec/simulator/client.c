@@ -6,6 +6,7 @@
 #include "broker.h"
 #include "chance.h"
 #include "observer.h"
+#include "refusal.h"
 #include "trace.h"
 
 #define KEYS       5
@@ -39,7 +40,7 @@ static void note_result(struct client *client, enum status status,
         observer_record("INSERT INTO confirmed VALUES (%d)", drafts[i].n);
     if (status == STATUS_OK)
         return;
-    if (!backoff_helps(status))
+    if (!backoff_helps(status) && !refusal_explains(diag))
         trace_fail("a request failed: %s", diag->message);
     trace_log("a request failed: %s", diag->message);
     (void)!db_reopen(client->app.db, diag);
@@ -130,7 +131,7 @@ static void send_request(struct client *client)
 
     if (kind >= count)
         kind = chance_below(count);
-    if (client->plan->no_sagas &&
+    if ((client->plan->parts & PLAN_SAGAS) == 0 &&
         (kinds[kind] == place_order || kinds[kind] == send_parcel))
         kind = 0;
     kinds[kind](client);
@@ -171,8 +172,7 @@ void client_start(struct client *client, const struct plan *plan,
 
     *client = (struct client){.plan = plan, .nodes = nodes};
     if (application_open(plan_settings(plan, 1),
-                         APPLICATION_DATABASE | APPLICATION_SCRIPTS |
-                             APPLICATION_TABLES,
+                         APPLICATION_DATABASE | APPLICATION_SCRIPTS,
                          &client->app, &diag) != STATUS_OK ||
         command_open(&client->app, &client->aggregates, &diag) != STATUS_OK)
         trace_fail("%s", diag.message);

@@ -19,7 +19,7 @@ struct client {
     bool stop, stopped;
 };
 
-/** Creates the schema, and then starts the client's task. */
+/** Creates the host's own tables, and then starts the client's task. */
 void client_start(struct client *client, const struct plan *plan,
                   struct node *nodes);
 

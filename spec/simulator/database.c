@@ -4,12 +4,10 @@
 #include "chance.h"
 #include "db/driver_list.h"
 #include "fault.h"
+#include "observer.h"
+#include "refusal.h"
+#include "reuse.h"
 #include "task.h"
-
-#include <sqlite3.h>
-#include <stdlib.h>
-
-#define JULIAN_1970_MS INT64_C(210866760000000)
 
 struct connection {
     struct connection *next;
@@ -25,7 +23,6 @@ static const struct db_driver *const real = &db_sqlite_driver;
 
 static struct {
     struct db_driver driver;
-    sqlite3_vfs vfs;
     struct connection *connections;
     uint64_t id;
     bool stopped, pooled;
@@ -89,6 +86,8 @@ static bool enter(struct call *call, struct db_session *session,
 static enum status leave(struct call *call)
 {
     call->connection->in_call = false;
+    if (call->status == STATUS_LOST)
+        cut(call->connection);
     task_shield(false);
     return fault_after(call->fault) ? lose(call->connection, call->diag)
                                     : call->status;
@@ -111,6 +110,27 @@ static enum status begin(struct db_session *session, bool write,
     return leave(&call);
 }
 
+/* Runs the statements before the first one that the server refuses. */
+static enum status run_allowed(struct db_session *session,
+                               const struct db_queued *queue, size_t count,
+                               enum db_end end, size_t *failed,
+                               struct diag *diag)
+{
+    for (size_t i = 0; i < count; i++) {
+        enum status status = queue[i].bulk
+                                 ? refusal_of_rows(queue[i].table, true, diag)
+                                 : refusal_of_statement(&queue[i].sql, diag);
+
+        if (status == STATUS_OK)
+            continue;
+        if (real->run(session, queue, i, DB_END_NONE, failed, diag) ==
+            STATUS_OK)
+            *failed = i;
+        return diag->status;
+    }
+    return real->run(session, queue, count, end, failed, diag);
+}
+
 static enum status run(struct db_session *session,
                        const struct db_queued *queue, size_t count,
                        enum db_end end, size_t *failed, struct diag *diag)
@@ -120,9 +140,13 @@ static enum status run(struct db_session *session,
     *failed = count;
     if (enter(&call, session, end == DB_END_NONE ? "the queue" : "COMMIT",
               diag))
-        call.status = real->run(session, queue, count, end, failed, diag);
-    if (call.status == STATUS_OK && end != DB_END_NONE)
+        call.status = run_allowed(session, queue, count, end, failed, diag);
+    if (call.status == STATUS_OK && end != DB_END_NONE) {
         call.connection->in_transaction = call.connection->writes = false;
+        /* A retry would remove the evidence. */
+        if (refusal_end() != 0)
+            observer_require("always: no refusal");
+    }
     return leave(&call);
 }
 
@@ -133,6 +157,8 @@ static enum status execute(struct db_session *session, const struct db_sql *sql,
     struct call call;
 
     if (enter(&call, session, sql->text.data, diag))
+        call.status = refusal_of_statement(sql, diag);
+    if (call.status == STATUS_OK)
         call.status = real->execute(session, sql, params, nparams, affected,
                                     diag);
     return leave(&call);
@@ -145,7 +171,9 @@ static enum status query(struct db_session *session, const struct db_sql *sql,
     struct call call;
 
     if (enter(&call, session, sql->text.data, diag))
-        call.status = real->query(session, sql, params, nparams, rows, diag);
+        call.status = refusal_of_statement(sql, diag);
+    if (call.status == STATUS_OK)
+        call.status = reuse_query(session, sql, params, nparams, rows, diag);
     if (call.status == STATUS_OK && call.fault == FAULT_LOSE_AFTER) {
         real->rows_close(*rows);
         *rows = NULL;
@@ -161,6 +189,8 @@ static enum status lookup(struct db_session *session,
     struct call call;
 
     if (enter(&call, session, "a lookup", diag))
+        call.status = refusal_of_rows(table, false, diag);
+    if (call.status == STATUS_OK)
         call.status = real->lookup(session, table, keys, nkeys, fn, arg, diag);
     return leave(&call);
 }
@@ -233,7 +263,7 @@ static enum status reach(struct diag *diag)
     task_sleep(chance_below(2 * MILLISECOND));
     return server.stopped
                ? diag_set(diag, STATUS_UNAVAILABLE, "the server is down")
-               : STATUS_OK;
+               : refusal_of_connection(diag);
 }
 
 static enum status connect_session(const struct db_options *options,
@@ -245,7 +275,7 @@ static enum status connect_session(const struct db_options *options,
 
     task_shield(true);
     if (status == STATUS_OK)
-        status = real->connect(options, session, diag);
+        status = reuse_connect(options, session, diag);
     if (status == STATUS_OK) {
         c = mem_alloc(sizeof(*c));
         *c = (struct connection){.next = server.connections,
@@ -265,7 +295,7 @@ static void disconnect(struct db_session *session)
 
     *link = c->next;
     mem_free(c);
-    real->disconnect(session);
+    reuse_disconnect(session);
 }
 
 /* SQLite's connection is kept, because preparing its statements again would
@@ -327,32 +357,9 @@ void database_start(void)
     server.id++;
 }
 
-/* --- SQLite's view of the system ------------------------------------------ */
-
-static int current_time(sqlite3_vfs *vfs, sqlite3_int64 *julian_ms)
-{
-    (void)vfs;
-    *julian_ms = JULIAN_1970_MS + clock_now(NULL) / MILLISECOND;
-    return SQLITE_OK;
-}
-
-static int randomness(sqlite3_vfs *vfs, int size, char *bytes)
-{
-    (void)vfs;
-    chance_fill(bytes, (size_t)size);
-    return size;
-}
-
 void database_open(void)
 {
     struct db_driver *driver = &server.driver;
-
-    server.vfs = *sqlite3_vfs_find(NULL);
-    server.vfs.zName = "simulator";
-    server.vfs.xCurrentTimeInt64 = current_time;
-    server.vfs.xRandomness = randomness;
-    if (sqlite3_vfs_register(&server.vfs, true) != SQLITE_OK)
-        abort();
 
     *driver = *real;
     driver->listener = NULL;

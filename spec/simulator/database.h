@@ -7,7 +7,6 @@
 
 #include <stdbool.h>
 
-/** Gives SQLite the virtual clock and the run's random numbers. */
 void database_open(void);
 
 /** Closes the connections of the current task, as the end of a process does. */

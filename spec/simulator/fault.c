@@ -1,16 +1,20 @@
 #include "fault.h"
 
 #include "chance.h"
+#include "observer.h"
 #include "plan.h"
+#include "refusal.h"
 #include "task.h"
 #include "trace.h"
 
 /* Most calls are idle polls, where a fault can do little harm. */
 #define WRITE_BIAS 12
+/* A start writes so often that few hosts would live to process a message. */
+#define START_BIAS 2
 
 static const char *const names[FAULT_KINDS] = {
-    "none",        "conflict",   "lose-before", "lose-after",
-    "kill-before", "kill-after", "freeze"};
+    "none",       "conflict", "lose-before", "lose-after", "kill-before",
+    "kill-after", "freeze",   "deny",        "disk-full",  "read-only"};
 
 static struct fault_plan current;
 
@@ -29,6 +33,7 @@ void fault_follow(struct fault_plan plan)
 
 static enum fault choose(bool writes)
 {
+    const int bias = task_process()->starting ? START_BIAS : WRITE_BIAS;
     enum fault fault;
 
     if (current.call != 0) {
@@ -36,7 +41,7 @@ static enum fault choose(bool writes)
         return --current.call == 0 ? current.kind : FAULT_NONE;
     }
     if (current.odds == 0 ||
-        !chance_one_in(writes ? current.odds / WRITE_BIAS : current.odds))
+        !chance_one_in(writes ? current.odds / bias : current.odds))
         return FAULT_NONE;
     fault = (enum fault)(1 + chance_below(FAULT_KINDS - 1));
     return (current.kinds & 1U << fault) != 0 ? fault : FAULT_NONE;
@@ -64,6 +69,8 @@ enum fault fault_before(const char *call, bool writes)
         return fault;
     trace_count(names[fault]);
     trace_log("FAULT %s at %.*s", names[fault], (int)strcspn(call, "\n"), call);
+    observer_record("INSERT INTO faults VALUES (%Q)", names[fault]);
+    refusal_start(fault);
     if (fault == FAULT_KILL_BEFORE)
         die();
     if (fault == FAULT_FREEZE)

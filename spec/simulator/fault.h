@@ -12,6 +12,9 @@ enum fault {
     FAULT_KILL_BEFORE,
     FAULT_KILL_AFTER,
     FAULT_FREEZE, /* the process stops for longer than a lease */
+    FAULT_DENY,   /* this kind and the next ones last; see refusal.h */
+    FAULT_DISK_FULL,
+    FAULT_READ_ONLY,
     FAULT_KINDS,
 };
 

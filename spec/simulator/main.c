@@ -9,6 +9,8 @@
 #include "database.h"
 #include "observer.h"
 #include "operator.h"
+#include "refusal.h"
+#include "storage.h"
 #include "trace.h"
 
 #include <stdlib.h>
@@ -25,12 +27,6 @@ struct run {
     struct buffer why; /* the last broken rule */
 };
 
-static void require(struct run *run, const char *rules)
-{
-    if (!observer_check(rules, &run->why))
-        trace_fail("%s", run->why.data);
-}
-
 /* The database goes back to an earlier copy, while all processes keep their
  * memory. New events then reuse the lost positions. */
 static void fail_over(struct run *run, int64_t lag_us)
@@ -39,7 +35,7 @@ static void fail_over(struct run *run, int64_t lag_us)
     observer_copy();
     task_signal(run->client.task);
     task_sleep(lag_us);
-    require(run, "always: ");
+    observer_require("always: ");
     database_stop(run->plan.pooled);
     observer_restore();
     observer_record("INSERT INTO failovers DEFAULT VALUES");
@@ -72,8 +68,9 @@ static void inject_faults(struct run *run)
     }
     task_sleep(end - task_now());
     fault_follow((struct fault_plan){.odds = 0});
+    task_sleep(refusal_end() - task_now());
     trace_log("CALM");
-    require(run, "always: ");
+    observer_require("always: ");
 }
 
 static bool is_finished(struct run *run)
@@ -94,8 +91,7 @@ static void await_end(struct run *run)
     run->client.stop = run->operator_state.calm = true;
     while (!is_finished(run)) {
         if (task_now() > deadline) {
-            require(run, "always: ");
-            (void)is_finished(run);
+            observer_require("always: ");
             trace_fail("the work did not end: %s", run->why.data);
         }
         task_sleep(CHECK_US);
@@ -108,23 +104,23 @@ static void direct(void *arg)
     const struct plan *plan = &run->plan;
 
     trace_log("PLAN %d nodes with %d, %d and %d workers, batch %d, %d "
-              "partitions%s%s",
+              "partitions%s%s%s",
               plan->nodes, plan->workers[0], plan->workers[1], plan->workers[2],
               plan->batch, plan->partitions, plan->pooled ? ", a pooler" : "",
-              plan->no_sagas ? ", no sagas" : "");
-    observer_open(plan);
-    if (plan->no_sagas)
-        observer_record("INSERT INTO undeclared VALUES ('timer')");
+              plan->parts & PLAN_SAGAS ? ", sagas" : "",
+              plan->parts & PLAN_EXTRAS ? ", extras" : "");
     client_start(&run->client, plan, run->nodes);
+    observer_open(plan);
     for (int i = 0; i < plan->nodes; i++)
         node_start(&run->nodes[i], plan, plan->workers[i]);
     operator_start(&run->operator_state, plan, run->nodes);
     inject_faults(run);
+    observer_expect_tables();
     await_end(run);
     /* A frozen process must get its chance to repeat the work of others. */
     task_sleep(task_last_thaw() + CHECK_US - task_now());
     await_end(run);
-    require(run, "always: ");
+    observer_require("always: ");
     observer_mix();
     trace_pass();
 }
@@ -145,6 +141,7 @@ int main(int argc, char **argv)
     else
         plan_draw(&run.plan);
     trace_open();
+    storage_open();
     database_open();
     (void)task_spawn(task_new_process("director", false), direct, &run);
     task_schedule(database_end_task);

@@ -3,6 +3,8 @@
 #include "base/memory.h"
 #include "chance.h"
 #include "partition/instance.h"
+#include "refusal.h"
+#include "run/host/host_parts.h"
 #include "run/host/reload.h"
 #include "run/host/start.h"
 #include "supervision.h"
@@ -100,15 +102,27 @@ static void run_host(struct life *life, struct host *host)
     enum status status;
 
     trace_log("started release %d", worker->release);
+    worker->process->starting = false;
+    memcpy(worker->process->instance, host->env.instance, UUID_TEXT_LEN);
     worker->host = host;
     if (node->deployed == 0)
         node->deployed = worker->release;
     status = host_run(host, &node->stop, &diag);
-    if (status != STATUS_OK && status != STATUS_STOPPED)
+    if (status != STATUS_OK && refusal_explains(&diag))
+        trace_log("the host ended: %s", diag.message);
+    else if (status != STATUS_OK && status != STATUS_STOPPED)
         trace_fail("a running host ended: %s", diag.message);
     worker->host = NULL;
     if (host_close(host, &diag) != STATUS_OK)
         trace_log("the stop failed: %s", diag.message);
+}
+
+/* Scripts that have the former name of a projection cannot be deployed. */
+static bool is_outdated(const struct node_worker *worker,
+                        const struct diag *diag)
+{
+    return worker->release == 1 &&
+           strstr(diag->message, "'ledger' was renamed") != NULL;
 }
 
 static void run_worker(void *arg)
@@ -148,9 +162,11 @@ static void run_worker(void *arg)
     }
     if (status == STATUS_OK || status == STATUS_STOPPED)
         return;
-    if (!backoff_helps(status))
+    if (!backoff_helps(status) && !refusal_explains(&diag) &&
+        !is_outdated(worker, &diag))
         trace_fail("a host did not start: %s", diag.message);
     trace_log("the start failed: %s", diag.message);
+    task_sleep(CLOCK_SECOND); /* stands in for the backoff before a restart */
 }
 
 void node_spawn_worker(struct node *node, int index)
@@ -160,6 +176,7 @@ void node_spawn_worker(struct node *node, int index)
     worker->node = node;
     worker->process = task_new_process(node->nworkers > 0 ? "worker" : "host",
                                        true);
+    worker->process->starting = true;
     worker->task = task_spawn(worker->process, run_worker, worker);
     if (node->nworkers > 0)
         instance_new_id(&(struct uuid_source){.left = 0}, worker->instance);

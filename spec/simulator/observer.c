@@ -15,6 +15,7 @@ static struct {
         sqlite3_stmt *offenders; /* NULL until its first use */
     } rules[RULES_MAX];
     int count;
+    bool early; /* hosts may not have created their tables yet */
 } observer;
 
 static void require(bool succeeded, const char *what)
@@ -33,26 +34,36 @@ static int add_rule(void *arg, int count, char **values, char **columns)
     return SQLITE_OK;
 }
 
-void observer_open(const struct plan *plan)
+static void load(const struct plan *plan, const char *file)
 {
-    struct buffer rules = BUFFER_EMPTY;
+    struct buffer sql = BUFFER_EMPTY;
     char path[PATH_MAX];
     struct diag diag;
 
-    (void)snprintf(path, sizeof(path), "%s/1/rules.sql", plan->folder);
-    if (buffer_read_file(&rules, path, SIZE_MAX, &diag) != STATUS_OK)
+    (void)snprintf(path, sizeof(path), "%s/1-0/%s", plan->folder, file);
+    if (buffer_read_file(&sql, path, SIZE_MAX, &diag) != STATUS_OK)
         trace_fail("%s", diag.message);
+    observer_record("%s", sql.data);
+    buffer_free(&sql);
+}
+
+void observer_open(const struct plan *plan)
+{
     require(sqlite3_open(plan->database, &observer.db) == SQLITE_OK &&
                 sqlite3_open(":memory:", &observer.copy) == SQLITE_OK,
             "opening");
-    observer_record("PRAGMA journal_mode = WAL; PRAGMA temp_store = MEMORY; %s",
-                    rules.data);
+    observer_record("PRAGMA temp_store = MEMORY");
+    observer.early = true;
+    load(plan, "rules.sql");
+    if ((plan->parts & PLAN_EXTRAS) != 0)
+        load(plan, "extras.sql");
+    if ((plan->parts & PLAN_SAGAS) == 0)
+        observer_record("INSERT INTO undeclared VALUES ('timer')");
     require(sqlite3_exec(observer.db,
                          "SELECT name FROM temp.sqlite_schema"
                          " WHERE name LIKE '%: %' ORDER BY rowid",
                          add_rule, NULL, NULL) == SQLITE_OK,
             "listing the rules");
-    buffer_free(&rules);
 }
 
 void observer_record(const char *format, ...)
@@ -94,10 +105,13 @@ static bool holds(struct rule *rule, struct buffer *why)
     while (rule->offenders != NULL && rows++ < ROWS_SHOWN &&
            (code = sqlite3_step(rule->offenders)) == SQLITE_ROW)
         describe_row(rule->offenders, why);
+    if (code == SQLITE_ERROR && observer.early &&
+        strstr(sqlite3_errmsg(observer.db), "no such table") != NULL)
+        code = SQLITE_DONE;
     if (code != SQLITE_ROW && code != SQLITE_DONE)
         buffer_printf(why, "; %s", sqlite3_errmsg(observer.db));
     (void)sqlite3_reset(rule->offenders);
-    return code == SQLITE_DONE && rows == 1;
+    return code == SQLITE_DONE && rows <= 1;
 }
 
 bool observer_check(const char *prefix, struct buffer *why)
@@ -107,6 +121,19 @@ bool observer_check(const char *prefix, struct buffer *why)
             !holds(&observer.rules[i], why))
             return false;
     return true;
+}
+
+void observer_expect_tables(void)
+{
+    observer.early = false;
+}
+
+void observer_require(const char *prefix)
+{
+    static struct buffer why;
+
+    if (!observer_check(prefix, &why))
+        trace_fail("%s", why.data);
 }
 
 static int mix_row(void *arg, int count, char **values, char **columns)

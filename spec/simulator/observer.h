@@ -18,6 +18,12 @@ void observer_record(const char *format, ...);
  * returns false and describes the first offending rows in `why`. */
 bool observer_check(const char *prefix, struct buffer *why);
 
+/** From now on, a rule that names a missing table is broken. */
+void observer_expect_tables(void);
+
+/** Like observer_check, but a broken rule fails the run. */
+void observer_require(const char *prefix);
+
 /** Adds the application's results to the digest of the trace. */
 void observer_mix(void);
 

@@ -3,6 +3,7 @@
 #include "base/backoff.h"
 #include "chance.h"
 #include "ops/ops.h"
+#include "refusal.h"
 #include "trace.h"
 
 #define COUNT(array) ((int)(sizeof(array) / sizeof(*(array))))
@@ -82,7 +83,8 @@ static enum status call(struct operator_state *state, const char *op,
     if (status == STATUS_OK)
         trace_count(op);
     else if (!backoff_helps(status) && status != STATUS_REFUSED &&
-             status != STATUS_USAGE && status != STATUS_FAILED)
+             status != STATUS_USAGE && status != STATUS_FAILED &&
+             !refusal_explains(&diag))
         trace_fail("%s failed: %s", op, diag.message);
     return status;
 }

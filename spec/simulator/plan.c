@@ -6,6 +6,17 @@
 #include <limits.h>
 #include <stdlib.h>
 
+/* A refusal stops the work that other faults need, so few runs have both. */
+static unsigned draw_faults(void)
+{
+    const unsigned brief = (1U << FAULT_DENY) - 1;
+    const unsigned kinds = (unsigned)chance_below(1 << FAULT_KINDS);
+
+    if (chance_one_in(6))
+        return (kinds & ~brief) | 1U << FAULT_DENY;
+    return chance_one_in(6) ? kinds : kinds & brief;
+}
+
 void plan_draw(struct plan *plan)
 {
     static const int batches[] = {1, 3, 8, 500};
@@ -21,14 +32,19 @@ void plan_draw(struct plan *plan)
     plan->failovers = chance_one_in(2) ? 1 + chance_below(2) : 0;
     plan->pooled = chance_one_in(4);
     plan->deploys = chance_one_in(3);
-    plan->faults.kinds = (unsigned)chance_below(1 << FAULT_KINDS);
+    plan->faults.kinds = draw_faults();
     plan->faults.odds = 300 << chance_below(3);
-    plan->no_sagas = plan->failovers > 0 && chance_one_in(2);
+    /* A poll for deadlines reads the marks again, and hides outdated ones. */
+    if (plan->failovers == 0 || chance_one_in(2))
+        plan->parts |= PLAN_SAGAS;
+    if (chance_one_in(4))
+        plan->parts |= PLAN_EXTRAS;
 }
 
 void plan_short(struct plan *plan, int call, enum fault kind)
 {
     plan->nodes = 1;
+    plan->parts = PLAN_SAGAS | PLAN_EXTRAS;
     plan->batch = 8;
     plan->partitions = 2;
     plan->duration_us = CLOCK_SECOND;
@@ -61,8 +77,8 @@ const struct settings *plan_settings(const struct plan *plan, int release)
     set_number("MOONTIDE_OUTBOX_BATCH", plan->batch, "");
     set_number("MOONTIDE_PARTITIONS", plan->partitions, "");
     set_number("MOONTIDE_LEASE_DURATION", PLAN_LEASE_US / 1000, "ms");
-    (void)snprintf(path, sizeof(path), "%s/%d%s/moontide.conf.lua",
-                   plan->folder, release, plan->no_sagas ? "-no-sagas" : "");
+    (void)snprintf(path, sizeof(path), "%s/%d-%u/moontide.conf.lua",
+                   plan->folder, release, plan->parts);
     (void)snprintf(url, sizeof(url), "sqlite:%s", plan->database);
     if (settings_load(&source, settings, &diag) != STATUS_OK)
         trace_fail("%s", diag.message);

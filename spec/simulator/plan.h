@@ -14,6 +14,9 @@
 #define PLAN_RELEASES 3
 #define PLAN_LEASE_US (2 * CLOCK_SECOND)
 
+/** The optional files of app/handlers. */
+enum plan_part { PLAN_SAGAS = 1, PLAN_EXTRAS = 2 };
+
 struct plan {
     const char
         *folder; /* has the application's releases; see scripts/simulate */
@@ -27,8 +30,7 @@ struct plan {
     int failovers;
     bool pooled; /* a failover leaves idle connections open */
     bool deploys;
-    /* A poll for deadlines reads the marks again, and hides outdated ones. */
-    bool no_sagas;
+    unsigned parts; /* enum plan_part */
     struct fault_plan faults;
 };
 

@@ -4,7 +4,9 @@
 #include "base/backoff.h"
 #include "consumer/recovery/crash_record.h"
 #include "node.h"
+#include "observer.h"
 #include "partition/instance.h"
+#include "refusal.h"
 #include "run/upkeep/compactor.h"
 #include "run/upkeep/mark_keeper.h"
 #include "trace.h"
@@ -96,6 +98,8 @@ static enum status replace_workers(struct supervisor *s, struct diag *diag)
             continue;
         if (worker != NULL && record_exit(s, worker, diag) != STATUS_OK)
             return diag->status;
+        if (worker != NULL)
+            observer_record("INSERT INTO replaced_workers DEFAULT VALUES");
         node->workers[i] = NULL;
         if (!node->stop && (i == 0 || node->deployed != 0))
             node_spawn_worker(node, i);
@@ -159,7 +163,7 @@ void supervision_run(void *node)
                 mark_keeper_notified(&s.marks);
             continue;
         }
-        if (!backoff_helps(status))
+        if (!backoff_helps(status) && !refusal_explains(&diag))
             trace_fail("the supervisor failed: %s", diag.message);
         s.connected &= status != STATUS_LOST && status != STATUS_UNAVAILABLE;
         task_sleep(backoff_next(&backoff));

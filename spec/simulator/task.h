@@ -6,6 +6,7 @@
 #define SPEC_SIMULATOR_TASK_H
 
 #include "base/clock.h"
+#include "base/uuid.h"
 
 #define MILLISECOND (CLOCK_SECOND / 1000)
 
@@ -13,7 +14,9 @@
 struct process {
     char name[32];
     int id;
-    bool mortal; /* a fault may kill it */
+    char instance[UUID_TEXT_LEN + 1]; /* of its host, once that runs */
+    bool mortal;                      /* a fault may kill it */
+    bool starting;                    /* it does not process messages yet */
     bool killed;
     int tasks; /* those that have not ended */
     int64_t frozen_until;

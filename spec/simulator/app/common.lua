@@ -17,7 +17,8 @@ end
 ---@param key string|integer
 ---@param n integer
 function common.note(ctx, consumer, key, n)
-  ctx:execute("INSERT INTO notes (consumer, key, n) VALUES (?, ?, ?)", consumer, tostring(key), n)
+  ctx:execute("INSERT INTO notes (consumer, key, n, attempt) VALUES (?, ?, ?, ?)",
+    consumer, tostring(key), n, ctx.attempt)
 end
 
 return common

@@ -7,6 +7,8 @@ CREATE TEMP TABLE offered (place INTEGER PRIMARY KEY, id TEXT, delivered INTEGER
 CREATE TEMP TABLE received (
   place INTEGER PRIMARY KEY, destination TEXT, id TEXT, type TEXT, key TEXT, payload TEXT);
 CREATE TEMP TABLE failovers (place INTEGER PRIMARY KEY);
+CREATE TEMP TABLE faults (kind TEXT);
+CREATE TEMP TABLE replaced_workers (place INTEGER PRIMARY KEY);
 
 -- The consumers of `Added` that this run's application lacks.
 CREATE TEMP TABLE undeclared (consumer TEXT);
@@ -22,11 +24,16 @@ CREATE TEMP TRIGGER forget_lost_writes AFTER INSERT ON failovers BEGIN
   DELETE FROM offered WHERE delivered AND id NOT IN (SELECT message_id FROM events WHERE message_id NOT NULL);
 END;
 
+-- extras.sql replaces these two.
+CREATE TEMP VIEW extras_expected AS SELECT '', '', 0, 0 WHERE 0;
+CREATE TEMP VIEW extras_applied AS SELECT '', '', 0, 0 WHERE 0;
+
 -- The numbers that each consumer must apply. `place` orders those of one key.
 CREATE TEMP VIEW expected (consumer, key, n, place) AS
 WITH added AS MATERIALIZED (SELECT key, n, place FROM events WHERE type = 'Added')
 SELECT value, added.key, n, place
   FROM added, json_each('["lists", "mirror", "echoes", "journal", "relay", "work", "mail", "partner"]')
+UNION ALL SELECT * FROM extras_expected
 UNION ALL SELECT 'teams', 'all', n, place FROM added
 UNION ALL SELECT 'teams', 'team' || (n % 3), n, place FROM added
 UNION ALL SELECT value, '' || n, n, place FROM added, json_each('["tally", "timer"]')
@@ -39,6 +46,7 @@ UNION ALL SELECT 'parcel', '' || p.n, s.n, s.place
 
 CREATE TEMP VIEW applied (consumer, key, n, place) AS
 SELECT consumer, key, n, place FROM notes
+UNION ALL SELECT * FROM extras_applied
 UNION ALL SELECT 'lists', read_model_id, value, key FROM lists, json_each(state, '$.seen')
 UNION ALL SELECT 'mirror', read_model_id, value, key FROM mirror, json_each(state, '$.seen')
 UNION ALL SELECT 'teams', read_model_id, value, key FROM teams, json_each(state, '$.seen')
@@ -63,6 +71,18 @@ GROUP BY consumer, key, nth;
 
 CREATE TEMP VIEW "always: no event is skipped, repeated or reordered" AS
 SELECT * FROM pairs WHERE applied NOT NULL AND applied IS NOT expected;
+
+-- The checkpoints alone would hide a missing check of the lease.
+CREATE TABLE unleased_moves (consumer TEXT, partition_no INTEGER, position INTEGER);
+CREATE TRIGGER check_lease AFTER UPDATE OF position ON consumer_checkpoints
+WHEN new.position > old.position AND current_instance() <> '' BEGIN
+  INSERT INTO unleased_moves SELECT consumer_name, partition_no, new.position
+  FROM consumers JOIN partition_ownership USING (consumer_type, consumer_name)
+  WHERE id = new.consumer_id AND partition_no = new.partition_no AND instance_id IS NOT current_instance();
+END;
+
+CREATE TEMP VIEW "always: only the owner of a lease advances its checkpoint" AS
+SELECT * FROM unleased_moves;
 
 CREATE TEMP VIEW "always: a confirmed write is stored" AS
 SELECT n FROM confirmed EXCEPT SELECT n FROM events;
@@ -91,6 +111,25 @@ SELECT * FROM (
   FROM event_capture_records WHERE event_type = 'Tick')
 WHERE gap <> 2;
 
+CREATE TEMP VIEW "always: no refusal of the database is blamed on a message" AS
+SELECT * FROM (
+  SELECT 'message' AS kind, failure_reason AS reason FROM consumer_undelivered_messages
+  UNION ALL SELECT 'deadline', failure_reason FROM saga_deadlines
+  UNION ALL SELECT 'step', failure_reason FROM saga_steps
+  UNION ALL SELECT 'job', last_error FROM moontide_jobs
+  UNION ALL SELECT 'job request', last_error FROM moontide_job_requests
+  UNION ALL SELECT 'outbox', last_error FROM outbox
+  UNION ALL SELECT 'outbox claim', last_error FROM moontide_outbox_claims
+  UNION ALL SELECT 'inbox', reason FROM moontide_inbox_letters)
+WHERE reason LIKE '%simulated refusal%';
+
+-- Other faults can look like the crash of a worker, which counts as an attempt.
+CREATE TEMP VIEW "always: a refusal of the database uses no attempt" AS
+SELECT consumer, n, attempt FROM notes JOIN events USING (n)
+WHERE attempt > 1 + (payload ->> 'flaky' AND consumer IN ('relay', 'work')) AND payload ->> 'needs' = 1
+  AND NOT EXISTS (SELECT 1 FROM failovers)
+  AND NOT EXISTS (SELECT 1 FROM faults WHERE kind NOT IN ('deny', 'disk-full', 'read-only'));
+
 -- A scan waits for ever if a failover has lost its parcel. The version that a side-by-side
 -- rebuild has replaced keeps its undelivered messages for a rollback.
 CREATE TEMP VIEW "finally: no work is left" AS
@@ -103,6 +142,7 @@ SELECT consumer_name AS kind, resolved_key || ' ' || status || ' ' || ifnull(fai
 UNION ALL SELECT 'deadline', saga_type || ' ' || saga_id || ' ' || status FROM saga_deadlines
 UNION ALL SELECT 'job', listener || ' ' || status FROM moontide_jobs WHERE status <> 'done'
 UNION ALL SELECT 'outbox', outbox_route || ' ' || status FROM outbox WHERE status NOT IN ('published', 'cancelled')
+UNION ALL SELECT 'job request', status FROM moontide_job_requests
 UNION ALL SELECT 'inbox', reason FROM moontide_inbox_letters
 UNION ALL SELECT 'consumer', consumer_name || ' ' || state FROM consumers
   WHERE state <> 'RUNNING' AND consumer_name NOT LIKE '%@%'
@@ -122,6 +162,11 @@ EXCEPT SELECT payload ->> 'seat' FROM events WHERE type = 'Claimed';
 CREATE TEMP VIEW "finally: a payment is voided unless its order is completed" AS
 SELECT n FROM events WHERE type = 'Paid' AND n IN (SELECT n FROM events WHERE type = 'Ordered')
 EXCEPT SELECT n FROM events WHERE type IN ('Reserved', 'Voided');
+
+-- A new worker cannot always tell a lost schedule from a removed one; see docs/failover.md.
+CREATE TEMP VIEW "finally: the schedule is registered" AS
+SELECT 'tick' WHERE NOT EXISTS (SELECT 1 FROM failovers, replaced_workers)
+EXCEPT SELECT schedule_name FROM moontide_schedules;
 
 CREATE TEMP VIEW "finally: the schedule is not late" AS
 SELECT next_at FROM moontide_schedules WHERE unixepoch(next_at) < unixepoch() - 1;

@@ -1,0 +1,60 @@
+#include "storage.h"
+
+#include "chance.h"
+#include "task.h"
+
+#include <malloc.h>
+#include <sqlite3.h>
+#include <stdlib.h>
+
+#define JULIAN_1970_MS INT64_C(210866760000000)
+#define HEAP_STEP      (64 << 20)
+
+static int current_time(sqlite3_vfs *vfs, sqlite3_int64 *julian_ms)
+{
+    (void)vfs;
+    *julian_ms = JULIAN_1970_MS + clock_now(NULL) / MILLISECOND;
+    return SQLITE_OK;
+}
+
+static int randomness(sqlite3_vfs *vfs, int size, char *bytes)
+{
+    (void)vfs;
+    chance_fill(bytes, (size_t)size);
+    return size;
+}
+
+static void current_instance(sqlite3_context *context, int count,
+                             sqlite3_value **args)
+{
+    (void)count, (void)args;
+    sqlite3_result_text(context, task_process()->instance, -1, NULL);
+}
+
+/* A trigger in rules.sql needs to know which host is writing. */
+static int add_function(sqlite3 *db, char **error,
+                        const sqlite3_api_routines *api)
+{
+    (void)error, (void)api;
+    return sqlite3_create_function(db, "current_instance", 0, SQLITE_UTF8, NULL,
+                                   current_instance, NULL, NULL);
+}
+
+void storage_open(void)
+{
+    static sqlite3_vfs vfs;
+
+    /* One thread has all connections, so it needs no mutex or file lock.
+     * SQLite's locks between the connections remain. */
+    if (sqlite3_config(SQLITE_CONFIG_SINGLETHREAD) != SQLITE_OK ||
+        sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0) != SQLITE_OK)
+        abort();
+    vfs = *sqlite3_vfs_find("unix-excl");
+    vfs.xCurrentTimeInt64 = current_time;
+    vfs.xRandomness = randomness;
+    if (sqlite3_vfs_register(&vfs, true) != SQLITE_OK ||
+        sqlite3_auto_extension((void (*)(void))add_function) != SQLITE_OK)
+        abort();
+    /* Each temporary table would otherwise grow and shrink the heap. */
+    (void)mallopt(M_TOP_PAD, HEAP_STEP);
+}
