@@ -315,6 +315,7 @@ enum status application_tables(struct application *app,
 {
     enum status status = needed_rights_host(app, script, diag);
 
+    app->typed_version[0] = '\0'; /* a failover may have lost those tables */
     if (status == STATUS_OK)
         status = optional_tables_survey(app, diag);
     if (status == STATUS_OK)

@@ -4,6 +4,7 @@
 #include "app/projection_rename.h"
 #include "app/side_by_side.h"
 #include "consumer/store/code_mark.h"
+#include "consumer/store/former.h"
 
 static enum status check_on_change(struct application *app,
                                    const struct script *script,
@@ -84,4 +85,28 @@ enum status projection_deploy(struct application *app,
             status = update_mark(app, &list[i], diag);
     }
     return status;
+}
+
+enum status projection_deploy_lost(struct application *app,
+                                   const struct declaration *d, bool *lost,
+                                   struct diag *diag)
+{
+    const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
+    const char *successor = NULL;
+    struct arena arena = ARENA_EMPTY;
+    struct consumer_row row;
+    enum status status = db_begin_read(app->db, diag);
+
+    if (status == STATUS_OK)
+        status = registry_read(app->db, app->catalog, &name, &row, diag);
+    if (status == STATUS_OK && !row.exists)
+        status = former_read(app->db, app->catalog, d->name, &arena, &successor,
+                             diag);
+    db_rollback(app->db);
+    *lost = status == STATUS_OK && !row.exists && successor == NULL;
+    arena_free(&arena);
+    if (!*lost)
+        return status;
+    status = projection_rename(app, app->script, diag);
+    return status == STATUS_OK ? application_tables_of(app, d, diag) : status;
 }

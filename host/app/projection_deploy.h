@@ -13,4 +13,14 @@ enum status projection_deploy(struct application *app,
                               const struct script *script,
                               struct diag *diag) MUST_CHECK;
 
+/**
+ * Sets *lost if a projection of the running scripts is unknown to the database,
+ * and was neither renamed nor unsubscribed: a failover has lost its
+ * registration. Its renamed_from is then applied and its tables are prepared,
+ * so that it can start. Errors as for application_tables.
+ */
+enum status projection_deploy_lost(struct application *app,
+                                   const struct declaration *declaration,
+                                   bool *lost, struct diag *diag) MUST_CHECK;
+
 #endif

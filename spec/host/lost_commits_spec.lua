@@ -7,11 +7,14 @@ local ledger = require "spec.support.ledger"
 local outage = require "spec.support.outage"
 local process = require "spec.support.process"
 local proxy = require "spec.support.proxy"
+local states = require "spec.support.await"
 local webhook_sink = require "spec.support.webhook_sink"
 
 local await = outage.await
 local CONFIG = 'partitions = 1, reload = { watch = false }, lease = { duration = "10m", heartbeat = "200ms" }, '
 local OTHER = { type = "thing.Ignored" }
+local OTHER_PROJECTION = [[return require("moontide").projection "other" {
+  on = { ["thing.Ignored"] = function(state) state.seen = true end } }]]
 
 local function set_mark(app, topic, position)
   app.db:execute(("UPDATE HIGH_WATER_MARK_STORE SET high_water_mark = %d WHERE topic_name = '%s'")
@@ -108,6 +111,24 @@ dialect.servers(function(database)
       assert.is_true(applied(3))
     end)
 
+    it("a replacement worker registers a lost projection and creates its table", function()
+      app:ok("run", "--until-idle")
+      local restore = outage.copy(app)
+      app:write("handlers/other.lua", OTHER_PROJECTION)
+      app:append { OTHER }
+      local proxied = proxy.start(app, {})
+      local host = states.running(app, "run", "--workers", "1", "--database", proxied.url)
+      await(host, function() return app:count "other" == 1 end)
+
+      proxied:leave()
+      process.signal(host:worker(), "KILL")
+      app.db:execute "DROP TABLE other"
+      restore()
+      app:append { OTHER }
+      proxied:come_back()
+      await(host, function() return app:count "CONSUMERS" == 2 and app:count "other" == 1 end)
+    end)
+
     it("a route sends the event that reuses the position and key of one that it has sent", function()
       local sink = webhook_sink(app)
       app:write("handlers/route.lua", ([[local m = require "moontide"
@@ -135,6 +156,74 @@ dialect.servers(function(database)
 end)
 
 dialect.only("postgres", function()
+  describe("after a failover has lost a deployment", function()
+    local app, server, restore, host
+
+    before_each(function()
+      app = application.new {}
+      server = outage.server(app, "postgres", (CONFIG:gsub("heartbeat", 'rebalance = "200ms", %0')))
+      app:write("ledger.sql", ledger.TABLE)
+      app:write("handlers/ledger.lua", ledger.HANDLER)
+      app:append { {}, {} }
+      app:ok("run", "--until-idle")
+      restore = outage.copy(app)
+    end)
+
+    after_each(function() app:close() end)
+
+    local function deploy(file, script)
+      app:write(file, script)
+      host = states.running(app, "run", "--workers", "0")
+    end
+
+    local function fail_over()
+      host:signal "STOP"
+      server:crash()
+      server:start()
+      app.db:execute "DROP TABLE IF EXISTS other, typed_said" -- the copy lacks them
+      restore()
+      app:append { {} }
+      host:signal "CONT"
+      await(host, function() return checkpoint(app, "event-store") == 3 end)
+    end
+
+    it("a host repeats a rename instead of applying the events again", function()
+      deploy("handlers/ledger.lua", (ledger.HANDLER:gsub('"ledger" {', '"book" { renamed_from = "ledger",')))
+      fail_over()
+      assert.equal("book", app.db:value "SELECT max(consumer_name) FROM CONSUMERS")
+      finish(app, host)
+    end)
+
+    it("a host creates the table of a typed event again", function()
+      deploy("handlers/said.lua", [[local m = require "moontide"
+        return { m.event_type "Said" { store = "typed", fields = { n = m.types.integer() } },
+          m.listener "hear" { delivery = "deferred", on = { Said = function() end } } }]])
+      fail_over()
+      assert.equal(0, app:count "typed_said")
+    end)
+
+    it("a host registers its schedule again", function()
+      deploy("handlers/tick.lua", [[return require("moontide").schedule "tick" { every = "1h", emit = "Tick" }]])
+      fail_over()
+      await(host, function() return app:count "MOONTIDE_SCHEDULES" == 1 end)
+    end)
+
+    it("a host registers a consumer again that was stalled", function()
+      deploy("handlers/other.lua", OTHER_PROJECTION)
+      local function runs()
+        return tonumber(app.db:value "SELECT count(*) FROM PARTITION_MEMBERS WHERE consumer_name = 'other'") > 0
+      end
+      await(host, runs)
+      app.db:execute "DELETE FROM CONSUMER_CHECKPOINTS \z
+        WHERE consumer_id IN (SELECT id FROM CONSUMERS WHERE consumer_name = 'other')"
+      app:append { OTHER }
+      await(host, function() return not runs() end)
+      fail_over()
+      app:append { OTHER }
+      await(host, function() return app:count "other" == 1 end)
+    end)
+  end)
+
   it("a host behind a pooler does not trust its unsaved progress on another server", function()
     local app = application.new {}
     finally(function() app:close() end)

@@ -350,9 +350,9 @@ void consumer_limit_batch(struct consumer *consumer, size_t limit);
 /** Makes the next page check the lease first and wait for its own commit. */
 void consumer_disable_pipeline(struct consumer *consumer);
 
-/** For a replacement worker: a projection may start only if it is registered.
- * Otherwise a later deployment has renamed it, and it would replay its events
- * onto the renamed projection's rows. */
+/** For a start that follows a deployment: a projection must be registered,
+ * unless a failover has lost it. Otherwise a later deployment has renamed it,
+ * and it would replay its events onto the renamed projection's rows. */
 void consumer_join(struct consumer *consumer);
 
 /** Limits the next batch of retries to one message. */

@@ -1,5 +1,6 @@
 /* Starts, steps and frees the consumers of a host. */
 #include "app/declared_table.h"
+#include "app/projection_deploy.h"
 #include "app/rebuild_run.h"
 #include "base/memory.h"
 #include "consumer/core/declared.h"
@@ -106,10 +107,26 @@ static enum status move_saga(struct application *app, struct consumer *c,
     return checkpoint_cache_reload(c, diag);
 }
 
-static enum status check_owner(struct consumer *c, struct diag *diag)
+/* A projection that a failover has lost has no owner. If its tables cannot be
+ * prepared, it stalls as if it had another one. */
+static enum status check_owner(struct host *host, struct host_consumer *hosted,
+                               struct diag *diag)
 {
-    enum status status = db_begin_read(c->env->db, diag);
+    struct consumer *c = &hosted->declared.consumer;
+    bool lost = false;
+    enum status status = STATUS_OK;
 
+    if (c->declaration.joins && !host_shadow_may_switch(hosted))
+        status = projection_deploy_lost(host->app, hosted->declared.declaration,
+                                        &lost, diag);
+    if (lost) {
+        host->may_lack_schedules = true;
+        c->declaration.superseded = status != STATUS_OK &&
+                                    !backoff_helps(status);
+        return status;
+    }
+    if (status == STATUS_OK)
+        status = db_begin_read(c->env->db, diag);
     if (status == STATUS_OK)
         status = declared_owns(c, diag);
     db_rollback(c->env->db);
@@ -130,7 +147,7 @@ static enum status start_hosted(struct host *host, struct host_consumer *hosted,
     status = host_table_may_start(host, hosted, &ready, diag);
     if (status != STATUS_OK || !ready)
         return status;
-    status = check_owner(&declared->consumer, diag);
+    status = check_owner(host, hosted, diag);
     if (status == STATUS_OK)
         status = declared_table_on_change(host->app, declared->declaration,
                                           &recreate, diag);

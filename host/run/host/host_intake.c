@@ -10,16 +10,19 @@
 #define BUSY_POLL_US (CLOCK_SECOND / 20)
 /* Polling interval for changes to schedules, such as a resume. */
 #define SCHEDULE_POLL_US (CLOCK_SECOND / 2)
-/* How often a host looks for a requests table that it could not use. */
+/* The longest wait before a host looks again for a requests table that it could
+ * not use. */
 #define REOPEN_US (30 * CLOCK_SECOND)
 
 /* All times are monotonic. */
 struct host_intake {
     int64_t schedules_at;
     int64_t *retry_at; /* per schedule; 0 unless its last step has failed */
+    bool *removed;     /* per schedule: its row was deleted */
     struct diag schedule_error;
     bool serves, has_table;
     int64_t requests_at;
+    struct backoff reopen;
     struct job_requests requests;
 };
 
@@ -32,13 +35,17 @@ void host_intake_open(struct host *host)
     host->intake = mem_alloc(sizeof(*host->intake));
     host->intake->retry_at = mem_alloc(
         script_schedules(script)->count * sizeof(int64_t) + 1);
+    host->intake->removed = mem_alloc(script_schedules(script)->count + 1);
+    host->intake->reopen = backoff_make(CLOCK_SECOND, REOPEN_US);
     host->intake->serves = job_requests_are_served(script);
 }
 
 void host_intake_close(struct host *host)
 {
-    if (host->intake != NULL)
-        mem_free(host->intake->retry_at);
+    if (host->intake == NULL)
+        return;
+    mem_free(host->intake->removed);
+    mem_free(host->intake->retry_at);
     mem_free(host->intake);
     host->intake = NULL;
 }
@@ -80,6 +87,38 @@ static enum status step_schedule(struct host *host, size_t index,
     return STATUS_OK;
 }
 
+/* A row that disappears together with the server was not replicated. Otherwise
+ * a later deployment has removed the schedule. */
+static enum status check_row(struct host *host, const struct typed_env *env,
+                             size_t index, const struct schedule_rows *rows,
+                             struct diag *diag)
+{
+    struct application *app = host->app;
+    const struct schedule_declaration *s = &script_schedules(app->script)
+                                                ->items[index];
+    const bool missing = schedule_store_find(rows, s->name) == NULL;
+    bool *removed = &host->intake->removed[index];
+    struct schedule_row *row;
+    enum status status;
+
+    *removed &= missing;
+    if (!missing || *removed)
+        return STATUS_OK;
+    if (host->may_lack_schedules)
+        return schedules_register(app, s, diag);
+    /* Behind a pooler, only a write transaction notices another server. */
+    status = schedule_store_lock(env, s->name, false, &row, diag);
+    db_rollback(app->db);
+    *removed = status == STATUS_OK && row == NULL;
+    if (*removed)
+        log_write(
+            &app->log, LOG_WARN, &(struct log_about){.alike = s->name},
+            "schedule '%s' does not fire, because the database no longer has "
+            "it; unless a later deployment has removed it, restart this host",
+            s->name);
+    return status;
+}
+
 static enum status step_schedules(struct host *host, bool *worked,
                                   struct diag *diag)
 {
@@ -93,6 +132,9 @@ static enum status step_schedules(struct host *host, bool *worked,
     struct diag why;
     enum status status = schedule_store_list(&env, &rows, diag);
 
+    for (size_t i = 0; status == STATUS_OK && i < list->count; i++)
+        status = check_row(host, &env, i, &rows, diag);
+    host->may_lack_schedules &= status != STATUS_OK;
     if (status == STATUS_OK)
         status = application_clock(app, &now, diag);
     if (status != STATUS_OK)
@@ -136,6 +178,8 @@ static enum status step_requests(struct host *host, bool *worked,
     intake->has_table = status == STATUS_OK;
     if (intake->has_table)
         status = job_requests_step(host->app, &intake->requests, &took, diag);
+    if (status == STATUS_OK)
+        backoff_reset(&intake->reopen);
     *worked |= took;
     host->before.failed += intake->requests.refused;
     intake->requests_at = took ? 0 : clock_monotonic() + BUSY_POLL_US;
@@ -145,7 +189,7 @@ static enum status step_requests(struct host *host, bool *worked,
               "cannot take job requests: %s", diag->message);
     intake->requests = (struct job_requests){.waiting = false};
     intake->has_table = false;
-    intake->requests_at = clock_monotonic() + REOPEN_US;
+    intake->requests_at = clock_monotonic() + backoff_next(&intake->reopen);
     return STATUS_OK;
 }
 

@@ -107,10 +107,11 @@ struct host {
     struct retainer retainer;
     struct saga_retainer saga_retainer;
     struct compactor compactor;
-    struct wake *wake;      /* during host_run, unless options.wait is set */
-    struct backoff backoff; /* after conflicts and lost connections */
-    int64_t refreshed_at;   /* monotonic */
-    uint64_t server_id;     /* the server that has the registrations */
+    struct wake *wake;       /* during host_run, unless options.wait is set */
+    struct backoff backoff;  /* after conflicts and lost connections */
+    int64_t refreshed_at;    /* monotonic */
+    uint64_t server_id;      /* the server that has the registrations */
+    bool may_lack_schedules; /* a failover may have lost their rows */
     bool lose_answer;
     bool error_logged;
     int64_t conflicted_at; /* monotonic start of consecutive conflicts, or 0 */

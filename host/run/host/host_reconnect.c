@@ -6,40 +6,60 @@
 #include "db/traits.h"
 #include "run/host/host_parts.h"
 
+/* Whether the former server may have lacked the consumer too. The database
+ * records the removal of a projection, so its start can decide that. */
+static bool may_be_unsubscribed(const struct host_consumer *hosted)
+{
+    return hosted->stalled && hosted->error.status == STATUS_REFUSED &&
+           !hosted->declared.consumer.declaration.superseded &&
+           !declaration_is_projection(hosted->declared.declaration);
+}
+
 /* On the same server, a missing row means that an operator has unsubscribed the
  * consumer. On another server, its registration was not replicated. */
-static enum status restore_registrations(struct host *host, struct diag *diag)
+static enum status restore_registration(struct host *host,
+                                        struct host_consumer *hosted,
+                                        struct diag *diag)
 {
     struct application *app = host->app;
-    bool has_tables = false;
+    struct consumer *c = &hosted->declared.consumer;
+    struct consumer_row row;
+    enum status status;
 
-    for (size_t i = 0; i < host->nconsumers; i++) {
-        struct host_consumer *hosted = &host->consumers[i];
-        const struct consumer_name *name = &hosted->declared.consumer.name;
-        struct consumer_row row;
-        enum status status;
-
-        if (!hosted->started || hosted->stalled)
-            continue;
-        status = registry_read(app->db, app->catalog, name, &row, diag);
-        if (status == STATUS_OK && row.exists &&
-            strcmp(row.id, hosted->declared.consumer.row.id) == 0)
-            continue;
-        if (status == STATUS_OK && !has_tables)
-            status = application_tables(app, app->script, NULL, diag);
-        if (backoff_helps(status))
+    if (hosted->started) {
+        status = registry_read(app->db, app->catalog, &c->name, &row, diag);
+        if (status != STATUS_OK || (row.exists ? strcmp(row.id, c->row.id) == 0
+                                               : may_be_unsubscribed(hosted)))
             return status;
-        if (status != STATUS_OK) { /* the consumer will stall */
-            log_write(&app->log, LOG_ERROR, NULL, "%s", diag->message);
-            continue;
-        }
-        has_tables = true;
         hosted->started = false;
         hosted->added = true;
         log_write(&app->log, LOG_WARN,
-                  &(struct log_about){.consumer = name->name},
+                  &(struct log_about){.consumer = c->name.name},
                   "is unknown to the new primary; registering it again");
     }
+    consumer_join(c);
+    return STATUS_OK;
+}
+
+/* The worker then starts the lost consumers as its replacement would. */
+static enum status restore_registrations(struct host *host, struct diag *diag)
+{
+    struct application *app = host->app;
+    bool lost = false;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < host->nconsumers; i++) {
+        status = restore_registration(host, &host->consumers[i], diag);
+        lost |= host->consumers[i].added && !host->consumers[i].started;
+    }
+    if (status != STATUS_OK)
+        return status;
+    host->may_lack_schedules = true;
+    status = application_tables(app, app->script, app->script, diag);
+    if (status == STATUS_OK || backoff_helps(status) || lost)
+        return status;
+    /* The server may only have restarted, so the running work continues. */
+    log_write(&app->log, LOG_ERROR, NULL, "%s", diag->message);
     return STATUS_OK;
 }
 

@@ -275,6 +275,7 @@ static void add_consumers(struct host *host, struct shadow_watch *w,
         declared_consumer_init(&hosted->declared, host->app, &host->env,
                                declaration_source(d, i));
         consumer_keep_halt(&hosted->declared.consumer);
+        consumer_join(&hosted->declared.consumer);
     }
     host->app->script = current;
 }

@@ -212,7 +212,8 @@ static void follow(struct host_consumer *hosted,
         consumer_keep_halt(c);
 }
 
-static void take_over(struct host *host, struct script *script, bool accept)
+static void take_over(struct host *host, struct script *script,
+                      const struct reload_terms *terms)
 {
     struct application *app = host->app;
     struct script *old = app->script;
@@ -224,7 +225,9 @@ static void take_over(struct host *host, struct script *script, bool accept)
     script_watch(script, host->options.slot);
     consumers = host_make_consumers(host, script, &count);
     for (size_t i = 0; i < count; i++) {
-        if (accept)
+        if (terms->checked)
+            consumer_join(&consumers[i].declared.consumer);
+        if (terms->accept)
             consumer_accept_change(&consumers[i].declared.consumer);
         follow(&consumers[i],
                consumer_of(host, consumers[i].declared.declaration));
@@ -302,7 +305,7 @@ enum status host_switch(struct host *host, struct script *script,
     /* Discard the page that was prefetched with the old filters. */
     db_withdraw(app->db);
     traits_expire(app->db);
-    take_over(host, script, terms->accept);
+    take_over(host, script, terms);
     if (host_shadow_arrange(host, diag) == STATUS_OK)
         host_start_consumers(host);
     return STATUS_OK; /* the next round assigns the consumers' leases */

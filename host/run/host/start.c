@@ -98,12 +98,17 @@ enum status start_host(struct start *start, struct application *app,
                        const struct host_options *options, struct host **host,
                        struct diag *diag)
 {
+    const bool deploys = options == NULL || !options->deployed;
+    const uint64_t server = db_server_id(app->db);
     enum status tried = STATUS_OK;
     enum status status;
 
     begin(start);
     do {
         tried = connect_again(app, tried, diag);
+        /* A failover may have lost the tables that this start has created. */
+        if (tried == STATUS_OK && deploys && db_server_id(app->db) != server)
+            tried = application_tables(app, app->script, NULL, diag);
         if (tried == STATUS_OK)
             tried = host_open(app, options, host, diag);
         status = wait_for_others(start, app, tried, diag);
