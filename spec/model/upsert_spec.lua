@@ -47,6 +47,19 @@ dialect.each(function(database)
         { key = key or "k", part = part or 1, set = values.set, add = values.add, bad = values.bad } }
     end
 
+    it("names the line of the call that failed", function()
+      start { handlers = [[return moontide.sql_projection "cells" { tables = "sql/cells.sql", on = {
+        Put = function(event, ctx)
+          ctx:upsert("cells", { key = event.key, part = 1 }, { b = event.payload[1] })
+          ctx:upsert("cells", { key = event.key, part = 2 }, { b = event.payload[2] })
+        end } }]] }
+      rig:append_all { { "A", "Put", { 1, 1 } }, { "B", "Put", { 1, moontide.null } },
+        { "C", "Put", { moontide.null, 1 } } }
+      rig:run()
+      assert.matches("^sql: handlers/spec.lua:6: ", rig:undelivered()[1].reason)
+      assert.matches("^sql: handlers/spec.lua:5: ", rig:undelivered()[2].reason)
+    end)
+
     local function cells()
       local list = {}
       for i, row in ipairs(rig:query 'SELECT "key", part, a, b, c, d FROM cells ORDER BY "key", part') do

@@ -267,6 +267,10 @@ enum status handler_sql_upsert(struct handler_sql *sql, const char *table,
                                void *arg, struct diag *diag)
 {
     struct buffer out = BUFFER_EMPTY;
+    /* An error is reported only for a call whose statements are sent alone.
+     * Upserts of different lines then stay apart, so that it names its line. */
+    const bool alone = sql->sent >= sql->call_first;
+    char line[WHERE_SIZE];
     struct upsert_shape *shape;
     struct entry *entry;
     enum status status;
@@ -279,8 +283,11 @@ enum status handler_sql_upsert(struct handler_sql *sql, const char *table,
             &out, diag);
     if (table == NULL)
         return STATUS_INVALID;
+    if (alone)
+        where(arg, line, sizeof(line));
     status = upsert_shape_of(&sql->shapes, &sql->arena, table, keys, nkeys,
-                             values, nvalues, &shape, diag);
+                             values, nvalues, alone ? line : NULL, &shape,
+                             diag);
     if (status != STATUS_OK)
         return status;
     for (size_t i = 0; i < nkeys; i++)
@@ -289,8 +296,6 @@ enum status handler_sql_upsert(struct handler_sql *sql, const char *table,
                             "key column '%s' of an upsert may not be nil",
                             keys[i].column);
     if (shape->where == NULL) {
-        char line[WHERE_SIZE];
-
         where(arg, line, sizeof(line));
         shape->where = arena_string(&sql->arena, text_of(line));
     }

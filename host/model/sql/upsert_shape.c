@@ -48,13 +48,15 @@ static bool matches(const struct upsert_shape *shape, const char *table,
 enum status upsert_shape_of(struct upsert_shape **list, struct arena *arena,
                             const char *table, const struct handler_value *keys,
                             size_t nkeys, const struct handler_value *values,
-                            size_t nvalues, struct upsert_shape **shape,
-                            struct diag *diag)
+                            size_t nvalues, const char *where,
+                            struct upsert_shape **shape, struct diag *diag)
 {
     struct db_column *columns;
 
     for (*shape = *list; *shape != NULL; *shape = (*shape)->next)
-        if (matches(*shape, table, keys, nkeys, values, nvalues))
+        if (matches(*shape, table, keys, nkeys, values, nvalues) &&
+            (where == NULL || (*shape)->where == NULL ||
+             strcmp(where, (*shape)->where) == 0))
             return STATUS_OK;
     if (names_identifier("table", table, diag) != STATUS_OK ||
         check_columns(keys, nkeys, values, nvalues, diag) != STATUS_OK) {

@@ -14,12 +14,14 @@ struct upsert_shape {
     const char *where; /* for the caller; NULL in a new shape */
 };
 
-/** Finds the shape in *list, or adds it with memory from `arena`. INVALID: a
- * bad name, no key, or a column that is both key and value. */
+/** Finds the shape in *list, or adds it with memory from `arena`. Unless
+ * `where` is NULL, the shape must be of that line. INVALID: a bad name, no key,
+ * or a column that is both key and value. */
 enum status upsert_shape_of(struct upsert_shape **list, struct arena *arena,
                             const char *table, const struct handler_value *keys,
                             size_t nkeys, const struct handler_value *values,
-                            size_t nvalues, struct upsert_shape **shape,
+                            size_t nvalues, const char *where,
+                            struct upsert_shape **shape,
                             struct diag *diag) MUST_CHECK;
 
 #endif
