@@ -108,6 +108,37 @@ dialect.each(function(database)
       assert.same({ A = 60, C = 4, D = 5 }, totals())
     end)
 
+    it("does not return to scripts that the host keeps for another projection", function()
+      local function both(other, factor)
+        rig.app:write("handlers/other.lua", 'local moontide = require "moontide"; local t = moontide.types\n'
+          .. other:gsub('"sums"', '"other"'))
+        deploy(sums("", "total = t.integer()", "n = n * " .. factor))
+      end
+      both(OLD, 1)
+      rig:run()
+      both(AUTO_NEW, 100)
+      rig.host:pause "other@shadow"
+      rebuild { side_by_side = true }
+      rig.host:pause "sums@shadow"
+      put("A", 1)
+      rig:run()
+      assert.equal(104, totals().A)
+      deploy(AUTO_NEW)
+      rig.host:pause "sums@shadow"
+      put("A", 1)
+      rig:run()
+      assert.equal(204, totals().A)
+    end)
+
+    it("switches despite a failed message if the old version has applied nothing", function()
+      deploy(sums('on_error = "dead_letter",', "total = t.integer()", "assert(event.key ~= 'B')"))
+      rebuild()
+      rig.host:pause "sums"
+      rebuild { side_by_side = true }
+      rig:run()
+      assert.equal("KEPT", progress().phase)
+    end)
+
     it("starts and resumes on a host that has only the new scripts", function()
       rig:script(AUTO_NEW)
       rig:reopen()

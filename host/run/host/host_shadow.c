@@ -29,6 +29,8 @@ struct shadow_watch {
     int64_t snapshot_wait_us;
     /* The script that runs the live version; NULL if no script can. */
     struct script *serving;
+    struct script
+        *served; /* the last choice of `serving`, also before a reload */
     char live_id[UUID_TEXT_LEN + 1];
     /* the shadow's declaration, in `arena`, or NULL */
     const struct declaration *building;
@@ -73,16 +75,26 @@ static void close_unused_scripts(struct host_shadow *all)
     all->nreplaced = kept;
 }
 
+static struct script *served_by(const struct host_shadow *all,
+                                const struct declaration *d)
+{
+    for (size_t i = 0; i < all->count; i++)
+        if (strcmp(all->watches[i].declared->name, d->name) == 0)
+            return all->watches[i].served;
+    return NULL;
+}
+
 void host_shadow_open(struct host *host, struct script *replaced)
 {
     size_t count;
     const struct declaration *list = script_declarations(host->app->script,
                                                          &count);
-    struct host_shadow *all = host->shadow;
+    struct host_shadow *all = host->shadow, former;
 
     if (all == NULL)
         all = host->shadow = mem_alloc(sizeof(*all));
-    free_watches(all);
+    former = *all;
+    all->count = 0;
     all->watches = mem_alloc(count * sizeof(*all->watches) + 1);
     for (const struct declaration *d = list; d < list + count; d++) {
         if (!declaration_is_projection(d))
@@ -94,8 +106,10 @@ void host_shadow_open(struct host *host, struct script *replaced)
             .declared = d,
             .stored = shadow_step_of(host->app, d->name),
             .serving = host->app->script,
+            .served = served_by(&former, d),
         };
     }
+    free_watches(&former);
     if (replaced == NULL)
         return;
     all->replaced = mem_grow(all->replaced, all->nreplaced + 1,
@@ -232,6 +246,9 @@ static struct script *choose_serving(struct host *host,
     if (!side_by_side_defers(&w->stored, w->declared) &&
         (fits || (w->serving == current && !w->overtaken)))
         return current;
+    /* Older scripts may be kept only for another projection. */
+    if (can_serve(w, declared_in(w->served, w)))
+        return w->served;
     for (size_t i = 0; i < all->nreplaced; i++)
         if (can_serve(w, declared_in(all->replaced[i], w)))
             return all->replaced[i];
@@ -299,7 +316,7 @@ static bool arrange_live(struct host *host, struct shadow_watch *w)
     memcpy(w->live_id, live->id, sizeof(w->live_id));
     /* A failover can lose the projection together with its switch. */
     w->overtaken = live->exists && (w->overtaken || switched);
-    serving = choose_serving(host, w);
+    serving = w->served = choose_serving(host, w);
     if (serving == w->serving && !switched)
         return false;
     remove_consumers(host, w, false);

@@ -10,7 +10,7 @@ SELECT coalesce(min(coalesce(s.position, 0)), 0),
             ON k.consumer_id = ?2::text::uuid AND k.source_name = u.source_name
            AND k.partition_no = u.partition_no
          WHERE u.consumer_id = ?1::text::uuid
-           AND (k.position IS NULL OR u.message_position <= k.position)
+           AND (k.consumer_id IS NULL OR u.message_position <= k.position)
            AND NOT EXISTS (SELECT 1
                              FROM ${consumer_undelivered_messages_table} AS o
                             WHERE o.consumer_id = ?2::text::uuid
