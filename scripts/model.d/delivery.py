@@ -125,10 +125,13 @@ class ReaderModel(Model):
         except Failure as failure:
             self.fail(entry, failure, self.reader.on_error)
 
+    def policy_for(self, failure: Failure, usual: Policy) -> Policy:
+        keeps = self.reader.decides and failure.kind == "error" and failure.permanent
+        return "dead_letter" if keeps else usual
+
     def fail(self, entry: Entry, failure: Failure, policy: Policy) -> None:
         entry.failures += 1
-        if self.reader.decides and failure.kind == "error" and failure.permanent:
-            policy = "dead_letter"
+        policy = self.policy_for(failure, policy)
         entry.failure = class_of(failure, self.bodies.get(entry.event.message.kind, ()))
         if entry.failures < self.reader.retry.attempts and not failure.permanent:
             entry.status = "FAILED"

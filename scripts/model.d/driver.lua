@@ -23,6 +23,16 @@ local live = false
 local counts = { shared = 0, pipelined = 0, cached = 0 }
 local counted = { shared = 0, pipelined = 0 } -- before the last restart
 
+local key_of, call_of = {}, {}
+host:mock_http("https://service.test", function(request)
+  local call, key = request.json.delivery .. request.url, request.headers["idempotency-key"]
+  key_of[call], call_of[key] = key_of[call] or key, call_of[key] or call
+  if key_of[call] ~= key or call_of[key] ~= call then
+    errors[#errors + 1] = { consumer = request.json.consumer, reason = "wrong idempotency key for " .. request.url }
+  end
+  return { json = request.json.value }
+end)
+
 --- Programs before 0.4.0 can neither run live in the kit nor count.
 function steps.live()
   live = host.core.live ~= nil

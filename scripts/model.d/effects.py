@@ -88,6 +88,24 @@ class Read(Operation):
         return f'support.note(notes, (ctx:read("{self.needs}", key) or {{}}).total or "none")'
 
 
+@dataclasses.dataclass(frozen=True)
+class Request(Operation):
+    """Calls the service of driver.lua, which checks that the call keeps one key of its own."""
+
+    path: int
+    skipped_attempt: int
+    changes: bool  # in each attempt
+
+    def run(self, call: Call) -> None:
+        if call.attempt != self.skipped_attempt:
+            call.notes.append(call.attempt if self.changes else call.message.number)
+
+    def lua(self) -> str:
+        value = "ctx.attempt" if self.changes else "number"
+        return (f"if ctx.attempt ~= {self.skipped_attempt} then "
+                f"support.request(ctx, notes, NAME, {self.path}, {value}) end")
+
+
 def declarations(body: Body) -> list[str]:
     """The Lua code of the publishers, aggregates and decisions that the operations use."""
     found = set()

@@ -4,6 +4,7 @@ Each case first chooses a few kinds of operations and then uses them often. Rare
 are more likely that way than with one mixture for all cases.
 """
 
+import itertools
 import random
 from collections.abc import Callable
 from typing import Any, TypeVar
@@ -88,6 +89,17 @@ class Generator:
             makers.append(lambda: effects.Read(self.pick(*readable)))
         return self.some(makers, 0.45)
 
+    def requests(self) -> list[Maker]:
+        paths = itertools.count()
+
+        def request() -> Operation:
+            return effects.Request(next(paths), self.pick(0, 1, 2), self.chance(0.3))
+
+        def retried() -> Operation:
+            return When(self.pick(*self.values), (request(), request(), Fail(1, 9)))
+
+        return [request, retried] if self.chance(0.2) else []
+
     def failure(self, permanent: bool = False) -> Operation:
         fail = Fail(self.pick(1, 1, 2, 9), self.pick(0, 9), permanent)
         return When(self.pick(*self.values), (fail,)) if self.chance(0.7) else fail
@@ -158,7 +170,8 @@ class Generator:
 
     def listener(self) -> None:
         sql = self.sql() if self.chance(0.7) else []
-        self.add(Listener(**self.reader(), handlers=self.handlers(3, sql + self.effects()),
+        makers = sql + self.effects() + self.requests()
+        self.add(Listener(**self.reader(), handlers=self.handlers(3, makers),
                           table=self.table() if sql else None, keeps_notes=self.chance(0.8)),
                  READER_ACTIONS)
 
@@ -174,8 +187,8 @@ class Generator:
         makers += self.some([lambda: When(self.pick(*self.values), (Remove(),))])
         projection = KeyedProjection(
             **self.reader(), handlers=self.handlers(3, makers, nests=False), table=None,
-            keeps_notes=False, change=self.pick("code", "code", "rename", "rebuild", "side-by-side"),
-            returns_state=self.chance(0.3), every_change=self.chance(0.3))
+            change=self.pick("code", "code", "rename", "rebuild", "side-by-side"),
+            keeps_notes=False, returns_state=self.chance(0.3), every_change=self.chance(0.3))
         self.add(projection, READER_ACTIONS + ["rebuild", "rebuild key", "rebuild keys"] * 2)
         renamed = projection.change == "rename"
         for _ in range(self.pick(0, 0, 1, 2)):
@@ -201,11 +214,13 @@ class Generator:
         makers = sql + self.some([lambda: effects.Publish(0), lambda: self.dispatch(False),
                                   lambda: self.dispatch(True)], 0.2)
         makers += self.some([lambda: CancelJobs(self.pick(0, 0, 1))]) if unique else []
+        ordered = self.chance(0.4)
+        makers += self.requests() if ordered else []  # other waiting jobs finish in any order
         enqueue = self.some([lambda: Enqueue(2, self.job_options(unique))], 0.5)
         handlers = self.handlers(2, makers + enqueue) + self.handlers(3, makers)[2:]
         listener = JobListener(
             **self.common(), handlers=handlers, table=self.table() if sql else None,
-            keeps_notes=True, ordered=self.chance(0.4), max_age=self.pick(None, None, 45, 105),
+            keeps_notes=True, ordered=ordered, max_age=self.pick(None, None, 45, 105),
             batch=self.pick(None, None, 1, 3), has_hook=self.chance(0.3))
         self.add(listener, ["retry", "retry", "delete", "pause", "resume", "resume"])
         for time in self.times(3, 12):

@@ -15,7 +15,8 @@ from facts import Facts, Tables
 HERE = pathlib.Path(__file__).resolve().parent
 TIME_LIMIT = 300
 # Slow machines must not change a result, and completed sagas must outlast the history.
-SETTINGS = 'limits = { time = "1m" }, lease = { duration = "1h" }, reload = { watch = false }'
+SETTINGS = ('limits = { time = "1m" }, lease = { duration = "1h" }, reload = { watch = false }, '
+            'http = { allow = { "service.test" } }')
 DROP = 'require("moontide.core").drop_scratch(io.open(arg[1]):read "*a")'
 
 

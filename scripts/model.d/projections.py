@@ -127,15 +127,20 @@ class KeyedModel(ProjectionModel):
         super().__init__(projection, world)
         self.old: dict[str, Data] = {}  # read models that the replay has not reached
         self.replay_end: int | None = None
+        self.passed: set[tuple[int, str]] = set()  # skips that the host may have deleted
+        self.has_race = False
 
     def states(self) -> dict[str, Data]:
         return self.old | self.data
 
     def run(self) -> list[Event]:
+        if self.has_race:
+            raise Undefined
         self.world.readable = {}
         for key, data in self.states().items():
             self.world.readable[self.name, key] = [data.total] + [None] * (key in self.old)
         emitted = super().run()
+        self.passed = set(self.skipped)
         if self.is_running():
             self.old, self.replay_end = {}, None
         elif self.old and self.is_halted():
@@ -156,19 +161,20 @@ class KeyedModel(ProjectionModel):
 
     def rebuild_key(self, key: str) -> bool:
         """Returns false, and changes nothing, if a handler fails."""
-        data, skipped = Data(), set(self.skipped)
+        data = Data()
         for position, event in enumerate(self.topic[:self.position]):
-            if key not in self.keys(event) or (position, key) in skipped:
+            if key not in self.keys(event) or (position, key) in self.skipped - self.passed:
                 continue
             try:
                 data = self.call(self.bodies[event.message.kind], key, event.message, 1, data)
-            except Failure:
-                if self.projection.on_error != "skip":
-                    return False
-                skipped.add((position, key))
+            except Failure as failure:
+                if self.policy_for(failure, self.projection.on_error) == "skip":
+                    continue
+                self.has_race |= (position, key) in self.passed
+                return False
+            self.has_race |= (position, key) in self.passed
             data = Data() if data.ended else data
         self.entries = [entry for entry in self.entries if entry.key != key]
-        self.skipped = skipped
         self.data.pop(key, None)
         if data.notes:
             self.data[key] = data

@@ -55,6 +55,16 @@ function support.rows(ctx, name, key)
   return table.concat(texts, " ")
 end
 
+---@param ctx table
+---@param notes any[]
+---@param name string
+---@param path integer
+---@param value integer
+function support.request(ctx, notes, name, path, value)
+  local json = { consumer = name, delivery = ctx.delivery_id, value = value }
+  support.note(notes, ctx:http { url = "https://service.test", path = { path }, json = json }.json)
+end
+
 ---@param ... string|number
 ---@return string
 function support.id(...)
