@@ -289,6 +289,11 @@ static enum status prepare_all(struct application *app,
     if (status == STATUS_OK)
         status = optional_tables_try(app, TABLE_BIT(TABLE_FAILURE_TRACES),
                                      &app->has_failure_traces, diag);
+    if (status == STATUS_OK && app->settings->http_allow != NULL &&
+        app->settings->http_allow[0] != NULL)
+        status = optional_tables_try(
+            app, TABLE_BIT(TABLE_CALL_KEYS),
+            &http_client_options(app->http)->keeps_keys, diag);
     if (status != STATUS_OK)
         return status;
     for (size_t i = 0; i < count; i++) {

@@ -97,7 +97,8 @@ static struct applier make_applier(struct declared_consumer *declared,
             .effects = effects,
             .time_limit = settings->limit_time_us,
         });
-        declared->caller = caller_new(declared->listener, declaration);
+        declared->caller = caller_new(declared->listener, declaration,
+                                      &effects);
         return listener_applier(declared->listener);
     case DECLARATION_ROUTE:
         declared->route = route_new(declaration, handler);

@@ -60,8 +60,11 @@ enum status optional_tables_try(struct application *app, uint64_t tables,
 {
     enum status status = optional_tables_require(app, tables, diag);
 
+    /* After a failed reload, the running scripts must keep using the tables. */
+    if (backoff_helps(status))
+        return status;
     *usable = status == STATUS_OK;
-    return backoff_helps(status) ? status : STATUS_OK;
+    return STATUS_OK;
 }
 
 bool optional_tables_can_read(struct application *app, enum table_id id)

@@ -79,6 +79,7 @@ static void complete(const struct pass *p, struct task *task)
     int before = confirmed_before(&task->job);
 
     task->state = TASK_GONE;
+    journal_complete(&task->journal);
     p->batch->completed += task->job.gave_up == NULL;
     if (before > journal_confirmed(&task->journal))
         log_write(
@@ -159,9 +160,11 @@ static struct effects_scope begin_run(const struct pass *p, struct task *task)
     struct effects_scope scope;
 
     if (job->gave_up == NULL)
-        return journal_begin(&task->journal, &job->id, p->count == 1);
+        return journal_begin(&task->journal, p->batch->calls, &job->id,
+                             p->count == 1);
     task->hook_id = uuid_v5(&job->id, TEXT_LITERAL("on_failed"));
-    scope = journal_begin(&task->journal, &task->hook_id, p->count == 1);
+    scope = journal_begin(&task->journal, p->batch->calls, &task->hook_id,
+                          p->count == 1);
     scope.gave_up = job->gave_up;
     return scope;
 }

@@ -47,6 +47,7 @@ struct job_batch {
     const struct typed_env *env;
     const struct declaration *declaration;
     struct listener *listener;
+    struct call_store *calls;
     const struct log *log;
     struct tracer *tracer; /* may be NULL */
     int64_t time_limit;    /* time limit of queued statements */

@@ -35,6 +35,7 @@ struct job_lane {
     struct job_lane_options options;
     const struct declaration *declaration;
     struct listener *listener;
+    struct call_store *calls;
     struct typed_env env;
     struct arena arena,
         spare; /* the tasks move from one arena to the other after each step */
@@ -74,6 +75,7 @@ struct job_lane *job_lane_new(const struct job_lane_options *options)
     lane->options = *options;
     lane->declaration = options->listener.declaration;
     lane->listener = listener_new(&options->listener);
+    lane->calls = call_store_new(&options->listener.effects);
     lane->env = options->listener.effects.typed;
     lane->env.arena = &lane->arena;
     lane->limit = waiting_max(lane);
@@ -84,6 +86,7 @@ void job_lane_free(struct job_lane *lane)
 {
     for (size_t i = 0; i < lane->count; i++)
         journal_clear(&lane->tasks[i].journal);
+    call_store_free(lane->calls);
     listener_free(lane->listener);
     mem_free(lane->tasks);
     arena_free(&lane->arena);
@@ -228,16 +231,18 @@ static enum status write_traces(struct job_lane *lane, struct diag *diag)
                                     rows, count, &lane->arena, diag);
 }
 
-/* Records failures, returns the jobs that did not start to the queue, and
- * renews the leases of the remaining jobs. */
+/* Saves the keys of new calls, records failures, returns the jobs that did not
+ * start to the queue, and renews the leases of the remaining jobs. */
 static enum status settle(struct job_lane *lane, struct job_progress *progress,
                           struct diag *diag)
 {
     struct jobs rows = {.count = 0};
     bool needed = false;
     int64_t now = 0;
-    enum status status = job_store_now(&lane->env, &now, diag);
+    enum status status = call_store_save(lane->calls, diag);
 
+    if (status == STATUS_OK)
+        status = job_store_now(&lane->env, &now, diag);
     compact(lane);
     for (size_t i = 0; lane->declaration->delivery.throttles && i < lane->count;
          i++)
@@ -418,6 +423,7 @@ static enum status run_claimed(struct job_lane *lane,
     struct job_batch batch = {.env = &lane->env,
                               .declaration = d,
                               .listener = lane->listener,
+                              .calls = lane->calls,
                               .log = lane->options.log,
                               .tracer = lane->options.tracer,
                               .time_limit = lane->options.listener.time_limit,

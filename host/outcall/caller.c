@@ -25,6 +25,7 @@ struct entry {
 struct caller {
     struct listener *listener;
     const struct delivery_rule *rule;
+    struct call_store *store;
     struct entry *entries;
     size_t count;
     struct entry *running;
@@ -67,7 +68,7 @@ static bool admit(void *self, const struct unit *unit)
     listener_set_scope(
         c->listener,
         journal_begin(c->running != NULL ? &c->running->journal : &c->fresh,
-                      NULL, c->isolated > 0));
+                      c->store, NULL, c->isolated > 0));
     return true;
 }
 
@@ -128,11 +129,13 @@ static void forget(struct caller *c, bool all)
 }
 
 struct caller *caller_new(struct listener *listener,
-                          const struct declaration *declaration)
+                          const struct declaration *declaration,
+                          const struct effects_options *effects)
 {
     struct caller *c = mem_alloc(sizeof(*c));
 
     c->listener = listener;
+    c->store = call_store_new(effects);
     c->rule = &declaration->delivery;
     listener_set_gate(listener,
                       (struct listener_gate){admit, judge, is_suspended, c});
@@ -144,6 +147,7 @@ void caller_free(struct caller *c)
     if (c == NULL)
         return;
     forget(c, true);
+    call_store_free(c->store);
     mem_free(c->entries);
     mem_free(c);
 }
@@ -181,10 +185,12 @@ static bool may_start(struct caller *c, struct consumer *consumer, int64_t mark)
     return allowed > 0;
 }
 
-enum status caller_step(struct caller *c, struct consumer *consumer,
+static enum status step(struct caller *c, struct consumer *consumer,
                         const struct high_water_mark *mark, bool *worked,
                         struct diag *diag)
 {
+    const int64_t applied = consumer->counters.applied;
+    const int64_t failed = consumer->counters.failed;
     enum status status;
 
     for (size_t i = 0; i < c->count; i++) {
@@ -212,7 +218,24 @@ enum status caller_step(struct caller *c, struct consumer *consumer,
     if (status == STATUS_OK && c->admitted > 0) {
         c->rate_at += (int64_t)c->admitted * c->rule->interval_us;
         c->isolated -= c->isolated > 0;
+        /* A message can still fail after its handler has returned. */
+        for (size_t i = 0; consumer->counters.applied > applied &&
+                           consumer->counters.failed == failed && i < c->count;
+             i++)
+            if (c->entries[i].used)
+                journal_complete(&c->entries[i].journal);
         forget(c, false);
     }
     return status;
+}
+
+enum status caller_step(struct caller *c, struct consumer *consumer,
+                        const struct high_water_mark *mark, bool *worked,
+                        struct diag *diag)
+{
+    enum status status = call_store_save(c->store, diag); /* after an error */
+
+    if (status == STATUS_OK)
+        status = step(c, consumer, mark, worked, diag);
+    return status == STATUS_OK ? call_store_save(c->store, diag) : status;
 }

@@ -14,7 +14,8 @@ struct caller;
 /** The arguments are borrowed. The new object installs itself with
  * listener_set_gate. */
 struct caller *caller_new(struct listener *listener,
-                          const struct declaration *declaration);
+                          const struct declaration *declaration,
+                          const struct effects_options *effects);
 void caller_free(struct caller *caller); /* NULL is allowed */
 
 /** Runs one step of the listener. Call it instead of step_consumer. */

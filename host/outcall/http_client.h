@@ -36,6 +36,7 @@ struct http_options {
     int64_t timeout_us, max_response;
     const char *ca; /* NULL or "": the system's certificates */
     const struct connector_settings *secrets;
+    bool keeps_keys; /* the table of call_store.h can be used */
     /** Set by the testing kit: replaces the network. */
     void (*mock)(void *arg, const struct http_request *request,
                  struct http_response *response);

@@ -13,8 +13,7 @@
 #ifndef HOST_OUTCALL_JOURNAL_H
 #define HOST_OUTCALL_JOURNAL_H
 
-#include "model/effect/effects.h"
-#include "outcall/http_client.h"
+#include "outcall/call_store.h"
 
 /** Starts as zero. */
 struct journal {
@@ -27,6 +26,18 @@ struct journal {
     bool blocks;    /* a run has reached a blocking call */
     int64_t *times; /* results of ctx:now() */
     size_t ntimes, next_time;
+    struct call_store *store; /* may be NULL */
+    struct call_keys *keys;   /* one for each delivery id */
+    size_t nkeys;
+    const char *unsafe; /* why the attempt must fail permanently, or NULL */
+};
+
+/** The place of a call in its handler. */
+struct journal_site {
+    struct call_keys *keys; /* from journal_keys */
+    int position;           /* from 1 */
+    const char *stack;
+    bool blocks;
 };
 
 void journal_clear(struct journal *journal);
@@ -61,13 +72,26 @@ int journal_confirmed(const struct journal *journal);
 
 /** Prepares a run; pass the result to listener_set_scope. */
 struct effects_scope journal_begin(struct journal *journal,
+                                   struct call_store *store,
                                    const struct uuid *delivery_id, bool alone);
 
-/** Finds or starts the next call; the journal owns *transfer. Unless `blocks`
- * is set and the run is alone, a new call sets journal->suspended. INVALID: the
- * call is refused. REFUSED: it differs from the previous run's. */
+/** The attempt has committed, so no later one needs its keys. */
+void journal_complete(const struct journal *journal);
+
+/** Finds or loads the keys of a delivery. *keys is valid until the next call.
+ * Statuses as db_lookup. */
+enum status journal_keys(struct journal *journal,
+                         const struct uuid *delivery_id,
+                         struct call_keys **keys, struct diag *diag) MUST_CHECK;
+
+/** Finds or starts the next call, with its idempotency key; the journal owns
+ * *transfer. Unless the call blocks and the run is alone, a new call sets
+ * journal->suspended. INVALID: the call is refused. REFUSED: it differs from
+ * the previous run's. PERMANENT: a retry could repeat an effect under another
+ * key. */
 enum status journal_call(struct journal *journal, struct http_client *client,
-                         const struct http_request *request, bool blocks,
+                         const struct http_request *request,
+                         const struct journal_site *site,
                          struct http_transfer **transfer,
                          struct diag *diag) MUST_CHECK;
 

@@ -120,6 +120,7 @@ static const char *const WANTED[TABLE_COUNT][WANTED_MAX] = {
     [TABLE_TAG_RULES] = {"event_type", "tag_name", "revision", "paths",
                          "pending_tag", "indexed_to", "backfill_to"},
     [TABLE_TAG_HEADS] = {"tag", "decided"},
+    [TABLE_CALL_KEYS] = {"delivery_id", "calls", "saved_at"},
     [TABLE_TYPED_TYPES] = {"event_type", "digest"},
     [TABLE_REBUILDS] = {"projection", "phase", "live_table", "shadow_table",
                         "incoming_table", "is_rollback", "keep_us",

@@ -95,7 +95,8 @@
       "event-store")                                                           \
     X(EVENT_TAGS, "event_tags_table", "MOONTIDE_EVENT_TAGS", "event-store")    \
     X(TAG_RULES, "tag_rules_table", "MOONTIDE_TAG_RULES", "event-store")       \
-    X(TAG_HEADS, "tag_heads_table", "MOONTIDE_TAG_HEADS", "event-store")
+    X(TAG_HEADS, "tag_heads_table", "MOONTIDE_TAG_HEADS", "event-store")       \
+    X(CALL_KEYS, "call_keys_table", "MOONTIDE_CALL_KEYS", "messaging")
 
 enum table_id {
 #define TABLE_ENUM(id, placeholder, name, area) TABLE_##id,

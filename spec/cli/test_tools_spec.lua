@@ -116,6 +116,21 @@ describe("moontide test", function()
       assert.is_nil(out:find "\ttea")
     end)
 
+    it("no error for a handler that has waited for a response", function()
+      app:write("handlers/mail.lua", [[return require("moontide").listener "mail" { start = "beginning", on = {
+        Mail = function(_, ctx) ctx:http { url = "https://mail.test" } end } }]])
+      app:write("spec/a_spec.lua", spec [[it("mails", function()
+        local host = testing.host { http = { allow = { "mail.test" } } }
+        host:mock_http("https://", {})
+        host:append("shop.order", "O-1", { moontide.event("Mail", {}) })
+        host:run()
+        error("requests: " .. #host:requests())
+      end)]])
+      local out = app:moontide("test").out
+      contains(out, "requests: 1")
+      assert.not_matches("last error in a script", out)
+    end)
+
     it("each print of testing.project once #slow", function()
       app:write("spec/a_spec.lua", spec [[it("folds", function()
         testing.project(require "orders", { moontide.event("order.Placed", { item = "tea" }, { key = "O-1" }) })

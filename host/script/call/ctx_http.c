@@ -7,6 +7,7 @@
 #include "script/call/ctx_option.h"
 #include "script/value/json_codec.h"
 #include "script/vm/lua_call.h"
+#include "script/vm/stack_trace.h"
 #include "telemetry/traceparent.h"
 
 #include <ctype.h>
@@ -253,7 +254,7 @@ static void take_timeout(lua_State *L, int64_t *us)
 }
 
 static void take_request(struct handler_code *code, lua_State *L,
-                         struct http_client *client, int number,
+                         struct http_client *client,
                          struct http_request *request)
 {
     const struct http_options *options = http_client_options(client);
@@ -273,10 +274,6 @@ static void take_request(struct handler_code *code, lua_State *L,
     take_body(code, L, request);
     request->timeout_us = options->timeout_us;
     take_timeout(L, &request->timeout_us);
-    ctx_effect_push_delivery_id(code, L);
-    if (number > 1)
-        lua_pushfstring(L, "%s-%d", lua_tostring(L, -1), number);
-    default_header(request, "Idempotency-Key", lua_tostring(L, -1));
     if (traceparent.data != NULL) {
         lua_pushlstring(L, traceparent.data, traceparent.len);
         default_header(request, "traceparent", lua_tostring(L, -1));
@@ -381,6 +378,7 @@ void ctx_http_explain(const struct handler_code *code, struct failure *failure)
  * ctx:try can catch that error. */
 static int suspend(lua_State *L)
 {
+    limits_of(L)->suspended = true;
     limits_of(L)->deadline = 0;
     limits_spent(L);
     limits_check(L);
@@ -411,6 +409,11 @@ int ctx_http_finish(struct handler_code *code, lua_State *L)
         return 0;
     if (journal->suspended)
         return suspend(L);
+    if (journal->unsafe != NULL) { /* ctx:try has caught the error */
+        diag_set(&diag, STATUS_PERMANENT, "ctx:http: %s", journal->unsafe);
+        code->fault.permanent = true;
+        return fail_attempt(code, L, &diag);
+    }
     if (!journal_unused(journal, &has_effect, unused, sizeof(unused)))
         return 0;
     diag_set(&diag, STATUS_PERMANENT,
@@ -433,6 +436,36 @@ int ctx_http_finish(struct handler_code *code, lua_State *L)
     return 0;
 }
 
+static struct http_transfer *
+find_or_start(struct handler_code *code, lua_State *L, struct journal *journal,
+              const struct http_request *request, struct journal_site site)
+{
+    struct http_transfer *transfer = NULL;
+    char stack[FAILURE_TRACE_SIZE];
+    struct uuid id;
+    struct diag diag;
+    enum status status;
+
+    ctx_effect_push_delivery_id(code, L);
+    (void)uuid_parse(text_of(lua_tostring(L, -1)), &id);
+    attempt_slot_wait(code->slot, true);
+    status = journal_keys(journal, &id, &site.keys, &diag);
+    attempt_slot_wait(code->slot, false);
+    if (handler_sql_other_done(code->call->sql, status) != STATUS_OK)
+        lua_call_raise_host(L, &diag);
+    stack_trace_write(L, stack);
+    site.stack = stack;
+    if (journal_call(journal, effects_http(code->call->effects), request, &site,
+                     &transfer, &diag) == STATUS_OK)
+        return transfer;
+    status = diag_wrap(&diag, "ctx:http");
+    code->fault.permanent |= status == STATUS_PERMANENT;
+    if (status == STATUS_REFUSED || status == STATUS_PERMANENT)
+        fail_attempt(code, L, &diag);
+    luaL_error(L, "%s", diag.message);
+    return NULL;
+}
+
 int ctx_http(lua_State *L)
 {
     static const char *const names[] = {
@@ -442,12 +475,12 @@ int ctx_http(lua_State *L)
     struct handler_code *code = ctx_check(L, "http");
     struct journal *journal = ctx_http_journal(code);
     struct http_request request = {.nheaders = 0};
+    struct journal_site site = {.keys = NULL};
     struct http_transfer *transfer;
     struct effects_scope *scope;
     struct http_client *client;
     int64_t left;
     struct diag diag;
-    bool blocks;
 
     if (code->call->declaration->kind != DECLARATION_LISTENER ||
         code->call->effects == NULL)
@@ -467,28 +500,26 @@ int ctx_http(lua_State *L)
                           "ctx:http: a handler may make at most %d calls; emit "
                           "an event for each instead",
                           CALLS_MAX);
-    take_request(code, L, client, ++scope->calls, &request);
+    site.position = ++scope->calls;
+    take_request(code, L, client, &request);
     limits_check(L);
     /* The request blocks instead of suspending the handler if it may depend on
      * the result of a write, which a second run would not repeat. */
-    blocks = journal == NULL || scope->depth > 0 ||
-             handler_sql_call_wrote(code->call->sql);
+    site.blocks = journal == NULL || scope->depth > 0 ||
+                  handler_sql_call_wrote(code->call->sql);
     left = limits_of(L)->deadline - clock_monotonic();
-    if (blocks && request.timeout_us > left)
+    if (site.blocks && request.timeout_us > left)
         request.timeout_us = left > 0 ? left : 0;
     if (journal == NULL) {
         journal = &code->unscoped;
         journal_clear(journal);
         journal->alone = true;
     }
-    if (journal_call(journal, client, &request, blocks, &transfer, &diag) !=
-        STATUS_OK)
-        return diag_wrap(&diag, "ctx:http") == STATUS_REFUSED
-                   ? fail_attempt(code, L, &diag)
-                   : luaL_error(L, "%s", diag.message);
+    transfer = find_or_start(code, L, journal, &request, site);
     if (journal->suspended)
         return suspend(L);
-    if (blocks && handler_sql_note_effect(code->call->sql, &diag) != STATUS_OK)
+    if (site.blocks &&
+        handler_sql_note_effect(code->call->sql, &diag) != STATUS_OK)
         return lua_call_raise_host(L, &diag);
     attempt_slot_wait(code->slot, true);
     http_transfer_response(transfer, true);

@@ -308,7 +308,7 @@ void limits_arm(struct limits *limits)
 
     limits->stack_bound = here > limits->stack_room ? here - limits->stack_room
                                                     : 0;
-    limits->expired = false;
+    limits->expired = limits->suspended = false;
     limits->refused = false;
     limits->seen = now;
     limits->stalls = 0;

@@ -43,6 +43,7 @@ struct limits {
     lua_State *main;
     int64_t deadline; /* monotonic time; INT64_MAX between calls */
     bool expired;     /* the running call passed its deadline */
+    bool suspended;   /* the host expired the call in order to run it again */
     bool refused;     /* an allocation was refused during the running call */
     bool loads;       /* script files are being loaded; no handler runs */
     bool deep;        /* the C stack is currently beyond its bound */

@@ -437,7 +437,7 @@ enum lua_outcome lua_call_protected(lua_State *L, int nargs, int nresults,
             lua_settop(L, base - 1);
         classify_error(L, raised, memory, failure);
         stack_trace_take(state, failure->message, failure->trace);
-        if (probe != NULL)
+        if (probe != NULL && !limits->suspended)
             probe->failed(probe, failure->message, failure->trace);
         outcome = failure->outcome;
         state->host_failed = doomed;

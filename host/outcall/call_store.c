@@ -1,0 +1,186 @@
+#include "outcall/call_store.h"
+
+#include "base/map.h"
+#include "base/memory.h"
+#include "sql_statements.h"
+
+/* Nothing else deletes the rows of deleted jobs and skipped messages. */
+#define KEEP_US        (INT64_C(30) * 86400 * CLOCK_SECOND)
+#define SWEEP_EVERY_US (3600 * CLOCK_SECOND)
+
+enum { COLUMN_ID, COLUMN_CALLS, COLUMN_SAVED_AT, COLUMNS };
+
+static const struct db_column columns[COLUMNS] = {
+    [COLUMN_ID] = {"delivery_id", DB_UUID, DB_KEY},
+    [COLUMN_CALLS] = {"calls", DB_TEXT, DB_SET},
+    [COLUMN_SAVED_AT] = {"saved_at", DB_TIMESTAMP, DB_SET},
+};
+
+struct change {
+    struct uuid id;
+    const char *calls; /* NULL: delete the row */
+};
+
+struct call_store {
+    struct typed_env env;
+    const struct http_options *http;
+    struct arena arena; /* holds the changes */
+    struct change *changes;
+    struct map places; /* id -> index in `changes` */
+    bool unsaved;      /* there was a put */
+    int64_t sweep_at;
+};
+
+struct call_store *call_store_new(const struct effects_options *options)
+{
+    struct call_store *store = mem_alloc(sizeof(*store));
+
+    store->env = options->typed;
+    store->http = http_client_options(options->http);
+    return store;
+}
+
+static void forget_changes(struct call_store *store)
+{
+    map_free(&store->places);
+    arena_free(&store->arena);
+    store->changes = NULL;
+    store->unsaved = false;
+}
+
+void call_store_free(struct call_store *store)
+{
+    forget_changes(store);
+    mem_free(store);
+}
+
+bool call_store_is_usable(const struct call_store *store)
+{
+    return store != NULL && store->http->keeps_keys;
+}
+
+/* The table with its columns up to `last`. */
+static struct db_table table_of(const struct call_store *store, size_t last)
+{
+    return (struct db_table){store->env.names->table[TABLE_CALL_KEYS], columns,
+                             last + 1, DB_HOST};
+}
+
+static enum status take_calls(void *arg, size_t index, struct db_rows *row,
+                              struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+
+    (void)index, (void)diag;
+    call_keys_parse(arg, arena_string(&arena, db_get_text(row, 0)));
+    arena_free(&arena);
+    return STATUS_OK;
+}
+
+enum status call_store_load(const struct call_store *store,
+                            struct call_keys *keys, struct diag *diag)
+{
+    char id[UUID_TEXT_LEN + 1];
+    struct db_table table;
+
+    if (!call_store_is_usable(store))
+        return STATUS_OK;
+    table = table_of(store, COLUMN_CALLS);
+    uuid_format(&keys->delivery_id, id);
+    return db_lookup(store->env.db, &table, &(struct text){id, UUID_TEXT_LEN},
+                     1, take_calls, keys, diag);
+}
+
+static void change(struct call_store *store, const struct uuid *id,
+                   const char *calls)
+{
+    size_t count = store->places.count;
+    bool added;
+    int64_t place = map_put(&store->places,
+                            arena_copy(&store->arena, uuid_bytes(id)),
+                            (int64_t)count, &added);
+
+    if (added)
+        store->changes = arena_grow(&store->arena, store->changes, count,
+                                    sizeof(*store->changes));
+    store->changes[place] = (struct change){*id, calls};
+}
+
+void call_store_put(struct call_store *store, const struct call_keys *keys)
+{
+    struct buffer text = BUFFER_EMPTY;
+
+    if (!call_store_is_usable(store))
+        return;
+    call_keys_print(keys, &text);
+    change(store, &keys->delivery_id,
+           arena_string(&store->arena, buffer_text(&text)));
+    buffer_free(&text);
+    store->unsaved = true;
+}
+
+void call_store_drop(struct call_store *store, const struct call_keys *keys)
+{
+    if (call_store_is_usable(store) && keys->count > 0)
+        change(store, &keys->delivery_id, NULL);
+}
+
+static enum status write_changes(const struct call_store *store, int64_t now,
+                                 struct arena *arena, struct diag *diag)
+{
+    const struct db_table whole = table_of(store, COLUMN_SAVED_AT);
+    const struct db_value oldest = db_timestamp(now - KEEP_US);
+    size_t count = store->places.count, nrows = 0, nids = 0;
+    struct db_value *rows = arena_alloc(arena, count * COLUMNS * sizeof(*rows));
+    struct text *ids = arena_alloc(arena, count * sizeof(*ids));
+    struct db_value dropped;
+    struct db *db = store->env.db;
+    enum status status = db_begin(db, diag);
+
+    for (const struct change *c = store->changes; count > 0; c++, count--) {
+        struct db_value *row = rows + nrows * COLUMNS;
+
+        if (c->calls == NULL) {
+            ids[nids++] = typed_store_id(arena, &c->id);
+            continue;
+        }
+        row[COLUMN_ID] = db_uuid(c->id);
+        row[COLUMN_CALLS] = db_string(c->calls);
+        row[COLUMN_SAVED_AT] = db_timestamp(now);
+        nrows++;
+    }
+    if (status == STATUS_OK && now >= store->sweep_at)
+        status = db_queue(db,
+                          catalog_sql(store->env.catalog, SQL_CALL_KEYS_EXPIRE),
+                          &oldest, 1, DB_ANY_ROWS, -1, diag);
+    if (status == STATUS_OK && nrows > 0)
+        status = db_queue_bulk(db, DB_UPSERT, &whole, rows, nrows, -1, diag);
+    dropped = db_texts(ids, nids);
+    if (status == STATUS_OK && nids > 0)
+        status = db_queue(db,
+                          catalog_sql(store->env.catalog, SQL_CALL_KEYS_DELETE),
+                          &dropped, 1, DB_ANY_ROWS, -1, diag);
+    if (status == STATUS_OK)
+        status = db_commit(db, NULL, diag);
+    db_rollback(db);
+    return status;
+}
+
+enum status call_store_save(struct call_store *store, struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    enum status status;
+    int64_t now;
+
+    if (!store->unsaved || !call_store_is_usable(store))
+        return STATUS_OK;
+    now = clock_now(store->env.clock);
+    status = write_changes(store, now, &arena, diag);
+    arena_free(&arena);
+    if (status != STATUS_OK)
+        return status;
+    if (now >= store->sweep_at)
+        store->sweep_at = now + SWEEP_EVERY_US;
+    forget_changes(store);
+    return STATUS_OK;
+}

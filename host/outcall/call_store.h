@@ -1,0 +1,34 @@
+/*
+ * Call store -- keeps the call keys of one listener for later attempts, which
+ * any worker may make. A handler's transaction is rolled back while it waits,
+ * so the changes are collected and saved in a transaction of their own.
+ */
+#ifndef HOST_OUTCALL_CALL_STORE_H
+#define HOST_OUTCALL_CALL_STORE_H
+
+#include "model/effect/effects.h"
+#include "outcall/call_keys.h"
+
+struct call_store;
+
+struct call_store *call_store_new(const struct effects_options *options);
+void call_store_free(struct call_store *store);
+
+/** False for NULL, and without the optional table. The functions below then do
+ * nothing. */
+bool call_store_is_usable(const struct call_store *store);
+
+/** Adds the stored calls to the empty `keys`. Statuses as db_lookup. */
+enum status call_store_load(const struct call_store *store,
+                            struct call_keys *keys,
+                            struct diag *diag) MUST_CHECK;
+void call_store_put(struct call_store *store, const struct call_keys *keys);
+/** Deletes the keys of a completed delivery, together with a later put. */
+void call_store_drop(struct call_store *store, const struct call_keys *keys);
+
+/** Commits the changes if there was a put. Call it outside a transaction. After
+ * an error, the next call tries again. */
+enum status call_store_save(struct call_store *store,
+                            struct diag *diag) MUST_CHECK;
+
+#endif
