@@ -20,7 +20,7 @@ local host = testing.host { app = folder, database = database }
 local errors = moontide.array()
 local steps = {}
 local live = false
-local counts = { shared = 0, pipelined = 0, cached = 0 }
+local counts = host.core.counts and { shared = 0, pipelined = 0, cached = 0 } or {}
 local counted = { shared = 0, pipelined = 0 } -- before the last restart
 
 local key_of, call_of = {}, {}

@@ -19,6 +19,7 @@ from application import Application
 PROGRAM = pathlib.Path(__file__).resolve().parents[2] / "build/release/moontide"
 # In the other areas, the model and the product still differ; see docs/proof.md.
 AGREED = ["listener", "sql_projection", "keyed_projection", "job_listener"]
+CONSUMERS = 600
 SERVERS = {"sqlite": "", "postgres": "POSTGRES_URL", "mysql": "MARIADB_URL"}
 
 
@@ -26,7 +27,8 @@ def parse(description: str | None) -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=description)
     option = parser.add_argument
     option("--seed", type=int, default=1, help="default 1")
-    option("--consumers", type=int, default=600, help="check at least this many; default 600")
+    option("--consumers", type=int, default=CONSUMERS,
+           help=f"check at least this many; default {CONSUMERS}")
     option("--database", choices=SERVERS, default="sqlite",
            help="the servers need POSTGRES_URL or MARIADB_URL")
     option("--areas", nargs="+", choices=generate.AREAS, default=AGREED,
@@ -142,12 +144,22 @@ class Session:
             print(f"pass application {number}: {count} consumers, batch {application.batch}, "
                   f"{application.partitions} partitions{', live' * application.live}", flush=True)
 
+    def check_paths(self) -> None:
+        """A change of the product or the kit must not take an optimization out of the check."""
+        if self.consumers < CONSUMERS or "keyed_projection" not in self.arguments.areas:
+            return
+        for path, count in self.counts.items():
+            if count == 0 and (path != "pipelined" or self.target.dialect == "postgres"):
+                self.failed += 1
+                print(f"FAIL no application reached the {path} path")
+
 
 def main(description: str | None) -> None:
     arguments = parse(description)
     session = Session(arguments)
     for result in session.verdicts():
         session.record(*result)
+    session.check_paths()
     counts = session.counts
     print(f"{counts['shared']} shared and {counts['pipelined']} pipelined commits; "
           f"{counts['cached']} runs kept cached states")

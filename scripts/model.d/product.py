@@ -78,7 +78,7 @@ def compare(expected: Facts, seen: Facts) -> list[str]:
 
 def judge(application: Application, runs: list[dict[str, Facts]], seen: list[Tables]) -> Verdict:
     verdict = Verdict({}, {case.name for case in application.cases} - runs[-1].keys(),
-                      seen[-1]["counts"][0])
+                      dict(seen[-1]["counts"][0]))
     for number, (expected, tables) in enumerate(zip(runs, seen, strict=True), 1):
         observed = observation.read(application, tables)
         for case, facts in expected.items():
