@@ -81,7 +81,8 @@ static struct applier make_applier(struct declared_consumer *declared,
         app, declaration);
     struct effects_options effects = declared_consumer_effects(app);
 
-    effects.delivery_name = &declared->delivery_name;
+    declared->delivery_name = mem_alloc(sizeof(*declared->delivery_name));
+    effects.delivery_name = declared->delivery_name;
     switch (declaration->kind) {
     case DECLARATION_PROJECTION:
         declared->projection = projection_new(&keyed);
@@ -170,12 +171,14 @@ enum status declared_consumer_load_name(struct declared_consumer *declared,
     if (declared->listener == NULL && declared->saga == NULL)
         return STATUS_OK;
     return delivery_name_load(c->env->db, c->env->catalog, &c->name, c->row.id,
-                              &declared->delivery_name, diag);
+                              declared->delivery_name, diag);
 }
 
 void declared_consumer_free(struct declared_consumer *declared)
 {
-    buffer_free(&declared->delivery_name);
+    if (declared->delivery_name != NULL)
+        buffer_free(declared->delivery_name);
+    mem_free(declared->delivery_name);
     consumer_free(&declared->consumer);
     projection_free(declared->projection);
     caller_free(declared->caller);

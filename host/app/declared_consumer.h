@@ -16,7 +16,8 @@ struct route;
 struct saga;
 struct sql_projection;
 
-/** Freed with declared_consumer_free. */
+/** Freed with declared_consumer_free. A side-by-side rebuild moves it in
+ * memory, so its models must not point into it. */
 struct declared_consumer {
     const struct declaration *declaration;
     /* only the model for the declaration's kind is set */
@@ -26,7 +27,7 @@ struct declared_consumer {
     struct caller *caller; /* set only for a listener */
     struct saga *saga;
     struct route *route;
-    struct buffer delivery_name; /* see consumer/store/delivery_name.h */
+    struct buffer *delivery_name; /* see consumer/store/delivery_name.h */
     struct consumer consumer;
 };
 

@@ -139,6 +139,24 @@ dialect.each(function(database)
       assert.equal("KEPT", progress().phase)
     end)
 
+    it("does not change the delivery ids of listeners", function()
+      rig.app:write("handlers/tail.lua", [[local list = {}
+        for i = 1, 8 do
+          list[i] = require("moontide").listener("tail" .. i) { start = "beginning", on_error = "dead_letter",
+            on = { Tail = function(_, ctx) error(ctx.delivery_id) end } }
+        end
+        return list]])
+      rig:reload()
+      rig:append("A", "Tail", {})
+      rig:run()
+      local before = rig.host:undelivered()
+      rebuild { side_by_side = true }
+      rig:run()
+      assert.equal(8, rig.host:retry({ all = true }).retried)
+      rig:run()
+      assert.same(before, rig.host:undelivered())
+    end)
+
     it("starts and resumes on a host that has only the new scripts", function()
       rig:script(AUTO_NEW)
       rig:reopen()
