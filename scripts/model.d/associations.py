@@ -4,7 +4,7 @@ import dataclasses
 
 from consumers import Event
 from delivery import Entry
-from facts import Facts, OneOf
+from facts import Facts, Undefined
 from operations import Operation, block
 from sagas import Saga, SagaModel
 from state import Call, Data, Failure, World
@@ -89,45 +89,61 @@ class AssociationModel(SagaModel):
         owner = self.owner(alias)
         return owner.key if owner and owner.since <= entry.position else PREFIX + alias
 
+    def move(self, entry: Entry, key: str) -> None:
+        entry.key, entry.failures, entry.due = key, 0, 0
+        entry.status = "DEAD_LETTER_KEY" if key.startswith(PREFIX) else "WAITING"
+
+    def deliver_due(self) -> None:
+        """An event without a saga is ignored only after all due retries."""
+        super().deliver_due()
+        if self.is_running():
+            self.entries = [
+                entry for entry in self.entries if not entry.key.startswith(PREFIX)
+                or self.is_awaited(entry.key.removeprefix(PREFIX)) or self.is_in_doubt(entry)]
+
     def next_entry(self) -> Entry | None:
-        for entry in self.entries:
-            alias = alias_of(entry.event)
-            if alias and entry.key.startswith(PREFIX):
-                key = self.key_of(entry, alias)
-                if key != entry.key or not (self.is_awaited(alias) or self.is_in_doubt(entry)):
-                    entry.key, entry.status, entry.failures = key, "WAITING", 0
-        return super().next_entry()
+        """A parked event blocks no event that has a saga."""
+        found = [entry for entry in self.entries
+                 if entry.key.startswith(PREFIX) and entry.status != "DEAD_LETTER_KEY"]
+        if first := super().next_entry():
+            found.append(first)
+        return min(found, key=lambda entry: entry.position) if found else None
 
     def attempt(self, entry: Entry) -> None:
         self.current = entry.position
         alias = alias_of(entry.event)
-        if alias is None:
-            super().attempt(entry)
-        elif (key := self.key_of(entry, alias)) != entry.key:
-            entry.key, entry.status, entry.failures = key, "WAITING", 0
-        elif not key.startswith(PREFIX):
-            super().attempt(entry)
-        elif self.is_awaited(alias) or self.is_in_doubt(entry):
-            entry.status, entry.failures = "DEAD_LETTER_KEY", entry.failures + 1
-            entry.failure = OneOf(("association",))
+        key = self.key_of(entry, alias) if alias else entry.key
+        if key != entry.key or key.startswith(PREFIX):
+            self.move(entry, key)
         else:
-            self.entries.remove(entry)
+            super().attempt(entry)
+
+    def fire(self, key: str, name: int) -> None:
+        """A postponed or retried deadline keeps its order only within its own saga."""
+        due = [(other, self.data[other].deadlines[own]) for _, other, own in self.due_deadlines()]
+        if any(other != key for other, _ in due) and any(
+                other in self.delayed or deadline.retry_at for other, deadline in due):
+            raise Undefined
+        self.current = 0
+        super().fire(key, name)
 
     def keep(self, key: str, data: Data) -> None:
-        owners = {alias: dataclasses.replace(owner) for alias, owner in self.owners.items()}
+        changed: dict[str, Owner] = {}
         for alias, holds in data.claims:
-            owner = owners.get(alias)
-            if owner and (owner.released or owner.key != key and self.data[owner.key].ended):
-                owner = None
+            owner = changed.get(alias) or self.owner(alias)
             if owner and owner.key == key:
-                owner.released = not holds
+                changed[alias] = Owner(key, owner.since, released=not holds)
             elif holds and owner:
                 raise Failure("unique")
             elif holds:
-                early = self.is_awaited(alias) and alias not in owners
-                owners[alias] = Owner(key, 0 if early else self.current)
-        self.owners, data.claims = owners, []
+                changed[alias] = Owner(key, 0 if self.is_awaited(alias) else self.current)
+        self.owners |= changed
+        data.claims = []
         super().keep(key, data)
+        for entry in self.entries:
+            owner = changed.get(entry.key.removeprefix(PREFIX))
+            if owner and owner.since <= entry.position:
+                self.move(entry, key)
 
     def predict(self, facts: Facts) -> None:
         super().predict(facts)

@@ -28,7 +28,7 @@ Maker = Callable[[], Operation]
 
 # Each area is a method of Generator. Readers share a case and its events.
 READERS = ["listener", "sql_projection", "keyed_projection", "saga"]
-AREAS = [*READERS, "associating_saga", "job_listener"]
+AREAS = [*READERS, "step_saga", "associating_saga", "two_source_saga", "job_listener"]
 CASES = 24
 END = 100  # the times of actions and ticks are below this
 READER_ACTIONS = ["retry", "retry", "retry key", "delete", "pause", "resume", "resume",
@@ -200,8 +200,14 @@ class Generator:
     def saga(self) -> None:
         generate_sagas.saga(self, READER_ACTIONS)
 
+    def step_saga(self) -> None:
+        generate_sagas.step_saga(self, READER_ACTIONS)
+
     def associating_saga(self) -> None:
         generate_sagas.associating_saga(self)
+
+    def two_source_saga(self) -> None:
+        generate_sagas.two_source_saga(self)
 
     def job_options(self, unique: float) -> Options:
         return Options(self.pick(0, 0, 10, 30, 70), self.pick(0, 0, 1) if self.chance(unique)

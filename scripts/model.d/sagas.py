@@ -5,14 +5,16 @@ from typing import Literal
 
 from consumers import Event, Handler, Step
 from delivery import Entry, Reader, ReaderModel
-from facts import Facts, Undefined, add
+from facts import Facts, add
 from operations import Body, Operation, block, flatten, handler
 from state import Call, Data, Deadline, Failure, Message, World
+
+STEP_DEADLINE = 9
 
 
 @dataclasses.dataclass(frozen=True)
 class SetDeadline(Operation):
-    """Each name is due at its own minute, because the order of equal times is not defined."""
+    """Each name and saga has its own minute, because the order of equal times is not defined."""
 
     name: int
     hours: int
@@ -21,15 +23,16 @@ class SetDeadline(Operation):
         return 60 * self.hours + 10 * (self.name + 1)
 
     def run(self, call: Call) -> None:
-        if call.data.ended:
+        if call.data.ended and not call.data.rounds:
             raise Failure("error", catchable=True)
-        call.data.deadlines[self.name] = Deadline(call.world.now + self.minutes(), call.message)
+        due = call.world.now + self.minutes() + 3 * int(call.key[1:])
+        call.data.deadlines[self.name] = Deadline(due, call.message)
 
     def failure_classes(self) -> tuple[str, ...]:
         return ("error",)
 
     def lua(self) -> str:
-        return (f'saga:deadline("d{self.name}", "{self.minutes()}m", '
+        return (f'saga:deadline("d{self.name}", 60 * ({self.minutes()} + 3 * key:sub(2)), '
                 "{ number = number, value = value })")
 
 
@@ -93,12 +96,16 @@ class SagaModel(ReaderModel):
     def __init__(self, saga: Saga, world: World) -> None:
         super().__init__(saga, world)
         self.saga = saga
+        self.delayed: set[str] = set()  # the sagas whose deadlines may have been postponed
 
     def run(self) -> list[Event]:
+        self.delayed |= self.blocked()
         super().run()
-        while self.is_running() and (due := self.next_deadline()):
-            self.fire(*due)
+        while self.is_running() and (due := self.due_deadlines()):
+            self.fire(*due[0][1:])
             self.deliver_due()
+        if self.is_running():
+            self.delayed = self.blocked()
         return self.emitted
 
     def attempt(self, entry: Entry) -> None:
@@ -116,18 +123,21 @@ class SagaModel(ReaderModel):
             super().apply(key, message, attempt)
 
     def keep(self, key: str, data: Data) -> None:
-        if data.ended:
+        if data.ended and not data.rounds:
             data.deadlines = {}
         super().keep(key, data)
 
-    def next_deadline(self) -> tuple[str, int] | None:
-        blocked = {entry.key for entry in self.entries if entry.status != "DEAD_LETTER"}
-        due = sorted((deadline.due, key, name) for key, data in self.data.items()
-                     for name, deadline in data.deadlines.items()
-                     if deadline.due <= self.world.now and not deadline.dead and key not in blocked)
-        if len(due) > 1 and due[0][:2] == due[1][:2]:
-            raise Undefined
-        return due[0][1:] if due else None
+    def blocked(self) -> set[str]:
+        return {entry.key for entry in self.entries if entry.status != "DEAD_LETTER"}
+
+    def is_due(self, deadline: Deadline) -> bool:
+        """A run lasts a few seconds."""
+        return not deadline.dead and max(deadline.due, deadline.retry_at) < self.world.now + 1
+
+    def due_deadlines(self) -> list[tuple[float, str, int]]:
+        return sorted((deadline.due, key, name) for key in self.data.keys() - self.blocked()
+                      for name, deadline in self.data[key].deadlines.items()
+                      if self.is_due(deadline))
 
     def fire(self, key: str, name: int) -> None:
         data = self.data[key].copy()
@@ -137,12 +147,12 @@ class SagaModel(ReaderModel):
             self.on_deadline(key, name, deadline.message, attempt, data)
         except Failure as failure:
             self.data[key].deadlines[name] = deadline._replace(
-                due=self.world.now + self.saga.retry.delay(attempt), failures=attempt,
+                retry_at=self.world.now + self.saga.retry.delay(attempt), failures=attempt,
                 dead=failure.permanent or attempt >= self.saga.retry.attempts)
 
     def on_deadline(self, key: str, name: int, message: Message, attempt: int, data: Data) -> None:
         body = next(item.body for item in self.saga.deadlines if item.kind == name)
-        self.keep(key, self.call(body, key, message, attempt, data))
+        self.keep(key, data if data.ended else self.call(body, key, message, attempt, data))
 
     def act(self, action: str, key: str) -> list[Step]:
         if action != "retry deadlines":
@@ -150,7 +160,8 @@ class SagaModel(ReaderModel):
         deadlines = self.data.get(key, Data()).deadlines
         failed = [name for name, deadline in deadlines.items() if deadline.failures]
         for name in failed:
-            deadlines[name] = Deadline(self.world.now, deadlines[name].message)
+            deadlines[name] = deadlines[name]._replace(failures=0, retry_at=self.world.now,
+                                                       dead=False)
         filters = {"type": self.name, "saga": key}
         return self.request("call", "deadlines.retry", filters) if failed else []
 
@@ -160,5 +171,6 @@ class SagaModel(ReaderModel):
             facts[self.name, "saga", key] = [data.ended, list(data.notes)]
             for name, deadline in sorted(data.deadlines.items()):
                 failed = "DEAD_LETTER" if deadline.dead else "FAILED"
+                label = "moontide:step" if name == STEP_DEADLINE else f"d{name}"
                 add(facts, (self.name, "deadlines", key),
-                    [f"d{name}", failed if deadline.failures else "PENDING", deadline.failures])
+                    [label, failed if deadline.failures else "PENDING", deadline.failures])

@@ -23,9 +23,10 @@ class Message(NamedTuple):
 
 
 class Deadline(NamedTuple):
-    due: int
+    due: float
     message: Message
     failures: int = 0
+    retry_at: int = 0
     dead: bool = False
 
 
@@ -63,6 +64,7 @@ class Data:
     total: int = 0
     ended: bool = False
     deadlines: dict[int, Deadline] = dataclasses.field(default_factory=dict)
+    rounds: list[Any] = dataclasses.field(default_factory=list)  # of steps.py
     claims: list[tuple[str, bool]] = dataclasses.field(default_factory=list)
     jobs: list[Job] = dataclasses.field(default_factory=list)
 
