@@ -16,6 +16,22 @@ static struct text args_of(struct text request)
     return args;
 }
 
+/* Sends the queued statements, whose failure is not that of the command. */
+static enum status send_queue(struct handler_sql *sql, struct failure *failure,
+                              struct diag *diag)
+{
+    enum status status = handler_sql_other(sql, diag);
+
+    if (!applier_is_fault(status))
+        return status;
+    failure_of_statement(failure,
+                         status == STATUS_UNIQUE   ? "unique"
+                         : status == STATUS_FAILED ? "timeout"
+                                                   : "sql",
+                         "", diag);
+    return STATUS_FAILED;
+}
+
 enum status saga_local_run(struct saga_batch *batch,
                            const struct saga_step_message *message,
                            struct text request, const struct message *cause,
@@ -43,7 +59,7 @@ enum status saga_local_run(struct saga_batch *batch,
                           "it was first sent to a publisher; restore the "
                           "step's `to` until this saga has ended");
     else
-        status = handler_sql_other(sql, diag);
+        status = send_queue(sql, failure, diag);
     if (status == STATUS_OK)
         status = handler_sql_other_done(
             sql, effects_dispatch(batch->effects, &command, &outcome, failure,

@@ -370,11 +370,12 @@ struct asked {
     struct effects_mark effects;
     size_t ndeadlines, nassociations;
     bool completed;
+    struct handler_fault fault; /* an earlier one, which pcall has caught */
 };
 
 static struct asked asked_so_far(const struct handler_code *code)
 {
-    struct asked asked = {.completed = false};
+    struct asked asked = {.fault = code->fault};
 
     if (code->call->effects != NULL)
         asked.effects = effects_mark(code->call->effects);
@@ -406,6 +407,7 @@ static int give_up(struct handler_code *code, lua_State *L,
     struct diag diag;
     enum status status = handler_sql_try_end(code->call->sql, false, &diag);
     bool host = failure->outcome == LUA_CALL_HOST;
+    enum blame blame;
 
     back_to(code, asked);
     if (failure->outcome == LUA_CALL_TIMEOUT ||
@@ -415,8 +417,9 @@ static int give_up(struct handler_code *code, lua_State *L,
     if (status != STATUS_OK)
         return raise(code, L, &diag);
     memcpy(where, code->fault.where, sizeof(where));
-    code->fault = (struct handler_fault){.blame = host ? failure->host.blame
-                                                       : code->fault.blame};
+    blame = host ? failure->host.blame : code->fault.blame;
+    code->fault = asked->fault;
+    code->fault.blame = blame;
     lua_pushboolean(L, 0);
     if (host && where[0] != '\0')
         lua_pushfstring(L, "%s: %s", where, failure->message);
