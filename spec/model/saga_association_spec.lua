@@ -8,12 +8,14 @@ local process = require "spec.support.process"
 local SCRIPT = [[
 local function handle(saga, event, ctx)
   local p = event.payload
-  if p.crash and ctx.attempt == 1 then os.exit(1) end
+  if p.fatal or p.crash and ctx.attempt == 1 then os.exit(1) end
   if p.broken and BROKEN then error(moontide.permanent "broken") end
   saga.state.seen = (saga.state.seen and saga.state.seen .. " " or "") .. p.n
   if p.query then ctx:try(function() saga:associate("shipment", "undone"); ctx:query "SELECT nonsense" end) end
   if p.take then saga:associate("shipment", p.take) end
   if p.drop then saga:dissociate("shipment", p.drop) end
+  if p.again then saga:associate("shipment", p.again) end
+  if p.topic then assert(event.topic == p.topic) end
   if p.later then saga:deadline("take", "1h", { take = p.later }) end
   if p.done then saga:complete() end
   if p.refused then ctx:execute "INSERT INTO nowhere VALUES (1)" end
@@ -87,6 +89,51 @@ dialect.each(function(database)
         assert.matches("no saga is associated with shipment=nobody yet", rig:undelivered()[1].reason)
       end)
     end
+
+    for _, batch in ipairs { 1, 500 } do
+      it("gives each user of a value the events of its turn, in batches of " .. batch, function()
+        start { batch = batch }
+        give { { shipment = "stored" } }
+        give {
+          { shipment = "early", take = "stored" }, { order = "A", take = "early" }, { order = "A", take = "S" },
+          { shipment = "S" }, { order = "A", drop = "S" }, { order = "B", take = "S" }, { shipment = "S" },
+        }
+        assert.same({ { A = "3 2 1 4 5 6", B = "7 8" }, {} }, { seen(), rig:waiting() })
+      end)
+
+      it("settles a failing early event before the next event, in batches of " .. batch, function()
+        start { batch = batch, policy = "dead_letter" }
+        give {
+          { shipment = "S", broken = true }, { shipment = "S", drop = "S" }, { order = "A", take = "S" },
+          { order = "B", take = "S" }, { shipment = "S" },
+        }
+        assert.same({ { A = "3 2", B = "4 5" }, { "1 A DEAD_LETTER" } }, { seen(), rig:waiting() })
+      end)
+
+      it("applies all due retries before a new event, in batches of " .. batch, function()
+        start { batch = batch }
+        give { { order = "A", take = "S", broken = true }, { order = "A" }, { order = "A", drop = "S" } }
+        rig.app:ok("dead-letters", "retry", "1", "--consumer", "order")
+        repair {}
+        give { { order = "B", take = "S" }, { shipment = "S" } }
+        assert.same({ { A = "1 2 3", B = "4 5" }, {} }, { seen(), rig:waiting() })
+      end)
+    end
+
+    it("delivers early events to a handler that releases its new value and takes it again", function()
+      start()
+      give { { shipment = "S" }, { order = "A", take = "S", drop = "S", again = "S" } }
+      assert.same({ { A = "2 1" }, {} }, { seen(), rig:waiting() })
+    end)
+
+    it("keeps the event of a released value until the other sources have caught up", function()
+      start { batch = 1 }
+      give { { order = "A", take = "S", drop = "S" }, { order = "A", take = "T", drop = "T" } }
+      rig.host:emit("Ship", { shipment = "S", n = "reused", topic = "event-capture" }, { key = "x" })
+      rig.host:emit("Ship", { shipment = "T", n = "late" }, { key = "x" })
+      give { { order = "B" }, { order = "B" }, { order = "B" }, { order = "B", take = "S" }, { order = "B" } }
+      assert.same({ { A = "1 2", B = "3 4 5 6 reused 7" }, {} }, { seen(), rig:waiting() })
+    end)
 
     it("fails a duplicate, and undoes the associations of a failed handler or try", function()
       start { policy = "dead_letter" }
@@ -236,15 +283,7 @@ dialect.each(function(database)
     end)
 
     if database.name ~= "sqlite" then
-      it("applies an event once after its handler has crashed a worker #slow", function()
-        start()
-        rig:script((script {}:gsub("attempts = 1", 'attempts = 3, delay = "10ms"')))
-        rig.app:configure "partitions = 12, workers = 2, grants = { 'os' }"
-        rig:append_all {
-          { "s", "Order", { order = "A", take = "S", n = 1 } },
-          { "s", "Ship", { shipment = "S", crash = true, n = 2 } },
-          { "s", "Ship", { shipment = "S", n = 3 } }, { "s", "Order", { order = "A", n = 4 } },
-        }
+      local function run_workers()
         rig.host:close()
         rig.host = nil
         local host = rig.app:start "run"
@@ -255,6 +294,29 @@ dialect.each(function(database)
         host:signal "TERM"
         assert.matches("crash", host:wait(60).err)
         rig:open()
+      end
+
+      it("blames a crash on the early event, not on its claim #slow", function()
+        start { policy = "dead_letter" }
+        rig.app:configure "partitions = 12, workers = 2, grants = { 'os' }"
+        rig:append_all {
+          { "s", "Ship", { shipment = "S", fatal = true, n = 1 } }, { "s", "Ship", { shipment = "S", n = 2 } },
+          { "s", "Order", { order = "A", take = "S", n = 3 } }, { "s", "Order", { order = "A", n = 4 } },
+        }
+        run_workers()
+        assert.same({ { A = "3 2 4" }, { "1 A DEAD_LETTER" } }, { seen(), rig:waiting() })
+      end)
+
+      it("applies an event once after its handler has crashed a worker #slow", function()
+        start()
+        rig:script((script {}:gsub("attempts = 1", 'attempts = 3, delay = "10ms"')))
+        rig.app:configure "partitions = 12, workers = 2, grants = { 'os' }"
+        rig:append_all {
+          { "s", "Order", { order = "A", take = "S", n = 1 } },
+          { "s", "Ship", { shipment = "S", crash = true, n = 2 } },
+          { "s", "Ship", { shipment = "S", n = 3 } }, { "s", "Order", { order = "A", n = 4 } },
+        }
+        run_workers()
         assert.same({ { A = "1 2 3 4" }, {} }, { seen(), rig:waiting() })
       end)
     end

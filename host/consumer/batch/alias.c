@@ -1,19 +1,16 @@
 #include "consumer/batch/alias.h"
 
 #include "base/hash.h"
+#include "consumer/batch/drain.h"
 #include "sql_statements.h"
 
 #define CLASS "association"
 /* alias_release finds its rows by this beginning of the reason. */
-#define IN_DOUBT "an earlier message is undelivered"
-
-struct alias_claim {
-    struct text alias, key;
-    int64_t since;
-};
+#define IN_DOUBT         "an earlier message is undelivered"
+#define IN_DOUBT_PATTERN CLASS ": " IN_DOUBT "%"
 
 struct first_key {
-    struct consumer *consumer;
+    struct arena *arena;
     struct text key;
 };
 
@@ -22,14 +19,13 @@ static void take_first(void *arg, struct text key)
     struct first_key *first = arg;
 
     if (first->key.data == NULL)
-        first->key = arena_copy(&first->consumer->arena, key);
+        first->key = arena_copy(first->arena, key);
 }
 
-/* Returns the alias of a stored message. If the scripts no longer give an alias
- * to a parked message, the result is its ordinary key. */
-static struct text alias_of_stored(struct consumer *c, const struct unit *unit)
+struct text alias_of_stored(const struct consumer *c, const struct unit *unit,
+                            struct arena *arena)
 {
-    struct first_key first = {c, TEXT_NONE};
+    struct first_key first = {arena, TEXT_NONE};
     struct failure ignored;
     bool parked = applier_is_alias(unit->key);
 
@@ -42,12 +38,14 @@ static struct text alias_of_stored(struct consumer *c, const struct unit *unit)
 
 void alias_begin(struct consumer *c, bool stored)
 {
-    c->batch.aliases = (struct consumer_aliases){.blocker = -1};
-    for (size_t i = 0; alias_is_used(c) && i < c->batch.nunits; i++) {
+    /* While due rows are applied, any of them may still lead to a claim. */
+    c->batch.blocker = stored && c->retries.drain.phase != DRAIN_IGNORES ? 0
+                                                                         : -1;
+    for (size_t i = 0; i < c->batch.nunits; i++) {
         struct unit *unit = &c->batch.units[i];
 
         if (stored)
-            unit->alias = alias_of_stored(c, unit);
+            unit->alias = alias_of_stored(c, unit, &c->arena);
         else if (unit->deadline == NULL && unit->recorded == NULL &&
                  applier_is_alias(unit->key))
             unit->alias = unit->key;
@@ -66,24 +64,36 @@ enum alias_owner alias_resolve(struct consumer *c, struct unit *unit)
     return owner;
 }
 
-static enum status take_blocker(void *arg, struct db_rows *row,
-                                struct diag *diag)
+struct doubt {
+    int64_t blocker;     /* the first message that may still claim an alias */
+    int64_t first, last; /* the messages in doubt, or 0 */
+};
+
+static enum status take_doubt(void *arg, struct db_rows *row, struct diag *diag)
 {
+    struct doubt *doubt = arg;
+
     (void)diag;
-    *(int64_t *)arg = db_is_null(row, 0) ? INT64_MAX : db_get_int64(row, 0);
+    if (!db_is_null(row, 0))
+        doubt->blocker = db_get_int64(row, 0);
+    if (!db_is_null(row, 1)) {
+        doubt->first = db_get_int64(row, 1);
+        doubt->last = db_get_int64(row, 2);
+    }
     return STATUS_OK;
 }
 
-static enum status read_blocker(const struct consumer *c, int64_t *position,
-                                struct diag *diag)
+static enum status read_doubt(const struct consumer *c, struct doubt *doubt,
+                              struct diag *diag)
 {
-    const struct db_value params[] = {db_string(c->row.id),
-                                      db_string(c->source),
-                                      db_string(APPLIER_ALIAS_PREFIX)};
+    const struct db_value params[] = {
+        db_string(c->row.id), db_string(c->source),
+        db_string(APPLIER_ALIAS_PREFIX), db_string(IN_DOUBT_PATTERN)};
 
+    *doubt = (struct doubt){.blocker = INT64_MAX};
     return db_rows_each(c->env->db,
                         catalog_sql(c->env->catalog, SQL_ALIAS_BLOCKER), params,
-                        3, take_blocker, position, diag);
+                        4, take_doubt, doubt, diag);
 }
 
 /* Whether this batch leaves a message before `position` undelivered. */
@@ -93,7 +103,7 @@ static bool batch_blocks(const struct consumer *c, int64_t position)
         if (c->batch.entries[i].message->position < position &&
             !applier_is_alias(c->batch.entries[i].key))
             return true;
-    return c->batch.aliases.nclaims > 0;
+    return false;
 }
 
 enum status alias_park(struct consumer *c, const struct unit *unit,
@@ -102,8 +112,8 @@ enum status alias_park(struct consumer *c, const struct unit *unit,
 {
     const size_t prefix = strlen(APPLIER_ALIAS_PREFIX);
     const struct text shown = {unit->key.data + prefix, unit->key.len - prefix};
-    int64_t *blocker = &c->batch.aliases.blocker;
-    int64_t position = unit->message->position;
+    int64_t position = unit->message->position, cleared;
+    struct doubt doubt;
     enum status status = STATUS_OK;
 
     *parks = true;
@@ -114,9 +124,16 @@ enum status alias_park(struct consumer *c, const struct unit *unit,
                     TEXT_ARGS(shown));
         return STATUS_OK;
     }
-    if (*blocker < 0)
-        status = read_blocker(c, blocker, diag);
-    *parks = *blocker < position || batch_blocks(c, position);
+    if (c->batch.blocker < 0) {
+        status = read_doubt(c, &doubt, diag);
+        c->batch.blocker = doubt.blocker;
+    }
+    *parks = c->batch.blocker < position || batch_blocks(c, position) ||
+             (owner == ALIAS_RELEASED && drain_awaits(c, position));
+    if (status == STATUS_OK && !*parks && owner == ALIAS_RELEASED) {
+        status = drain_await_sources(c, position, &cleared, diag);
+        *parks = cleared < position;
+    }
     failure_set(failure, true, CLASS,
                 IN_DOUBT " and may still associate a saga with %.*s; this "
                          "event continues when that message is applied or "
@@ -130,87 +147,25 @@ bool alias_is_parking(const struct failure *failure)
     return strncmp(failure->reason, CLASS ":", strlen(CLASS ":")) == 0;
 }
 
-static struct consumer *first_source(struct consumer *c)
+enum status alias_release(struct consumer *c, bool *any, struct diag *diag)
 {
-    return c->sources.first != NULL ? c->sources.first : c;
-}
+    struct doubt doubt;
+    int64_t upto = 0;
+    enum status status = read_doubt(c, &doubt, diag);
 
-static bool may_be_parked(struct consumer *c, struct text alias)
-{
-    for (struct consumer *s = first_source(c); s != NULL; s = s->sources.next)
-        if (!s->held_known ||
-            undelivered_keys_held(&s->held, alias) != KEY_FREE)
-            return true;
-    return undelivered_keys_held(&c->batch.newly, alias) != KEY_FREE;
-}
-
-void alias_note_claims(struct consumer *c, const struct unit *unit)
-{
-    struct consumer_aliases *all = &c->batch.aliases;
-    struct alias_claim claim = {.key = unit->key};
-
-    for (size_t at = 0; alias_is_used(c) && c->applier.ops->next_claim(
-                                                c->applier.self, &at,
-                                                &claim.alias, &claim.since);) {
-        if (!may_be_parked(c, claim.alias))
-            continue;
-        claim.alias = arena_copy(&c->arena, claim.alias);
-        all->claims = arena_grow(&c->arena, all->claims, all->nclaims,
-                                 sizeof(*all->claims));
-        all->claims[all->nclaims++] = claim;
-        undelivered_keys_hold(&c->batch.newly, unit->key, KEY_WAITS);
-    }
-}
-
-static enum status move_parked(const struct consumer *c,
-                               const struct alias_claim *claim,
-                               struct diag *diag)
-{
-    const struct db_value params[] = {
-        db_string(c->row.id),
-        db_text_value(claim->alias),
-        db_text_value(claim->key),
-        db_integer((int64_t)hash_fnv1a64(claim->key)),
-        db_integer(hash_partition(claim->key, c->env->partitions)),
-        db_string(c->source),
-        db_integer(claim->since),
-    };
-
-    return db_execute(c->env->db, catalog_sql(c->env->catalog, SQL_ALIAS_MOVE),
-                      params, 7, NULL, diag);
-}
-
-enum status alias_record(struct consumer *c, struct diag *diag)
-{
-    const struct consumer_aliases *all = &c->batch.aliases;
-    enum status status = STATUS_OK;
-
-    if (all->nclaims == 0)
-        return STATUS_OK;
-    for (size_t i = 0; status == STATUS_OK && i < all->nclaims; i++)
-        status = move_parked(c, &all->claims[i], diag);
-    /* Every source reads its blocked keys again and retries at once. That is
-     * harmless if the transaction is rolled back. */
-    for (struct consumer *s = first_source(c); s != NULL; s = s->sources.next) {
-        s->held_known = false;
-        s->retries.any = true;
-        s->retries.next_at = s->retries.not_before = 0;
-    }
-    return status;
-}
-
-enum status alias_release(struct consumer *c, struct diag *diag)
-{
-    int64_t blocker = 0;
-    enum status status = alias_is_used(c) ? read_blocker(c, &blocker, diag)
-                                          : STATUS_OK;
-    const struct db_value params[] = {
-        db_string(c->row.id), db_string(c->source),
-        db_string(CLASS ": " IN_DOUBT "%"), db_integer(blocker)};
-
-    if (status != STATUS_OK || blocker == 0)
+    *any = false;
+    if (status != STATUS_OK || doubt.first == 0 || doubt.first > doubt.blocker)
         return status;
-    return db_execute(c->env->db,
-                      catalog_sql(c->env->catalog, SQL_ALIAS_RELEASE), params,
-                      4, NULL, diag);
+    status = drain_await_sources(c, doubt.last, &upto, diag);
+    if (status != STATUS_OK || doubt.first > upto)
+        return status;
+    *any = true;
+    c->retries.drain.phase = DRAIN_IGNORES;
+    return db_execute(
+        c->env->db, catalog_sql(c->env->catalog, SQL_ALIAS_RELEASE),
+        (struct db_value[]){
+            db_string(c->row.id), db_string(c->source),
+            db_string(IN_DOUBT_PATTERN),
+            db_integer(upto < doubt.blocker ? upto : doubt.blocker)},
+        4, NULL, diag);
 }

@@ -6,8 +6,7 @@
  * consumer.
  *
  * A message whose alias has no owner is parked: it becomes a dead letter that
- * blocks the alias. The transaction that claims the alias moves those rows to
- * the claiming key, where they are retried in position order.
+ * blocks the alias, until a claim takes it (consumer/batch/parked.h).
  */
 #ifndef HOST_CONSUMER_BATCH_ALIAS_H
 #define HOST_CONSUMER_BATCH_ALIAS_H
@@ -20,6 +19,11 @@ static inline bool alias_is_used(const struct consumer *consumer)
     return consumer->applier.ops->resolve != NULL;
 }
 
+/** Returns the alias of a stored message, in `arena`. If the scripts no longer
+ * give an alias to a parked message, the result is its ordinary key. */
+struct text alias_of_stored(const struct consumer *consumer,
+                            const struct unit *unit, struct arena *arena);
+
 /** Sets the alias of each unit, before the applier loads them. `stored` says
  * that the units come from undelivered rows, whose keys may be outdated. */
 void alias_begin(struct consumer *consumer, bool stored);
@@ -30,25 +34,16 @@ enum alias_owner alias_resolve(struct consumer *consumer, struct unit *unit);
 
 /** Decides on a unit whose alias has no owner. Sets *parks and *failure, unless
  * the message can be ignored. A message is not ignored while an earlier
- * undelivered message could still claim its alias. */
+ * undelivered message or another source could still claim its alias. */
 enum status alias_park(struct consumer *consumer, const struct unit *unit,
                        enum alias_owner owner, bool *parks,
                        struct failure *failure, struct diag *diag) MUST_CHECK;
 /** Whether alias_park produced this failure. */
 bool alias_is_parking(const struct failure *failure);
 
-/** Call it after a unit was applied. If the unit claimed an alias that has
- * parked messages, its key is blocked until they have been applied. */
-void alias_note_claims(struct consumer *consumer, const struct unit *unit);
-
-/** Moves the parked messages of the batch's claims. Call it after the batch's
- * own undelivered rows have been queued. */
-enum status alias_record(struct consumer *consumer,
-                         struct diag *diag) MUST_CHECK;
-
 /** Makes the parked messages due that no undelivered message can claim any
- * more. Call it in the transaction that reads the due rows. */
-enum status alias_release(struct consumer *consumer,
+ * more, and sets *any. Call it in a batch of retries that has no due row. */
+enum status alias_release(struct consumer *consumer, bool *any,
                           struct diag *diag) MUST_CHECK;
 
 #endif

@@ -3,6 +3,7 @@
 #include "consumer/batch/blocked.h"
 #include "consumer/batch/pending_commit.h"
 #include "consumer/batch/units.h"
+#include "consumer/core/observe.h"
 
 #include <assert.h>
 
@@ -17,6 +18,7 @@ static enum status begin(struct consumer *c, enum db_wait wait, bool *run,
 
     *run = false;
     c->batch.ended = NULL;
+    c->batch.parked_listed = c->batch.parked_tried = c->batch.parked_done = 0;
     if (c->leases.count == 0)
         return STATUS_OK;
     status = pending_commit_wait(env->pending_commit, &undone, diag);
@@ -132,7 +134,7 @@ static enum status escalate(struct consumer *c, struct transaction *t,
                             enum status status, struct diag *diag)
 {
     struct transaction_pass *pass = &t->pass;
-    bool single = pass->count <= 1;
+    bool single = pass->count + c->batch.parked_tried <= 1;
 
     db_rollback(c->env->db);
     blocked_suspect(c, status, diag);
@@ -197,6 +199,8 @@ static enum status run_pass(struct consumer *c, struct transaction *t,
     if (pass->batch == TRANSACTION_BATCH_COMPLETE) {
         *t->conflicts = 0;
         t->outcome = TRANSACTION_COMMITTED;
+        if (c->batch.parked_done > 0)
+            observe_applied(c, (int64_t)c->batch.parked_done);
     }
     return STATUS_OK;
 }

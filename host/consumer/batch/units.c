@@ -3,6 +3,7 @@
 #include "base/memory.h"
 #include "consumer/batch/alias.h"
 #include "consumer/batch/entries.h"
+#include "consumer/batch/parked.h"
 #include "consumer/core/attempt_slot.h"
 #include "consumer/core/observe.h"
 
@@ -18,8 +19,9 @@ void units_add(struct consumer *c, const struct unit *unit)
     c->batch.units[c->batch.nunits++] = *unit;
 }
 
-void units_set_slot(const struct consumer *c, int64_t after)
+void units_set_slot(struct consumer *c, int64_t after)
 {
+    c->batch.after = after;
     attempt_slot_consumer(c->env->slot, &(struct attempt_consumer){
                                             .type = c->name.type,
                                             .name = c->name.name,
@@ -37,18 +39,6 @@ void units_set_slot(const struct consumer *c, int64_t after)
 bool units_time_is_up(const struct consumer *c)
 {
     return clock_monotonic() - c->batch.began >= LONGEST_US;
-}
-
-/* Cuts the batch before `unit` if time is up. The units of one message stay
- * together. */
-static bool ends_before(struct consumer *c, size_t unit)
-{
-    if (unit == 0 ||
-        c->batch.units[unit].message == c->batch.units[unit - 1].message ||
-        !units_time_is_up(c))
-        return false;
-    c->batch.nunits = unit;
-    return true;
 }
 
 void units_refusal(struct consumer *c, int64_t tag, const struct diag *diag,
@@ -128,71 +118,79 @@ static enum status begin(struct consumer *c, const struct unit *units,
                     refused.message);
 }
 
-static void unit_applied(struct consumer *c, const struct units_run *run,
-                         size_t unit)
+static enum status unit_applied(struct consumer *c, const struct units_run *run,
+                                size_t unit, struct diag *diag)
 {
-    alias_note_claims(c, &c->batch.units[unit]);
     unit_done(c, run, unit);
+    return alias_is_used(c) ? parked_claim(c, &c->batch.units[unit], diag)
+                            : STATUS_OK;
 }
 
-/* Gives the unit's message a row under its new key. That key may have earlier
- * rows outside this batch, so the unit cannot run yet. */
-static void unit_moves(struct consumer *c, const struct units_run *run,
-                       size_t unit)
+/* Resolves an alias. With `alone`, the applier has not loaded the unit. */
+static enum status resolve(struct consumer *c, struct unit *unit, bool alone,
+                           enum alias_owner *owner, struct diag *diag)
 {
-    struct text key = c->batch.units[unit].key;
+    enum status status = alone ? begin(c, unit, 1, diag) : STATUS_OK;
 
-    if (undelivered_keys_held(&c->batch.newly, key) == KEY_FREE)
-        undelivered_keys_hold(&c->batch.newly, key, KEY_WAITS);
-    run->moves(c, run->arg, unit);
+    if (status == STATUS_OK)
+        *owner = alias_resolve(c, unit);
+    if (alone)
+        c->applier.ops->end(c->applier.self);
+    return status;
+}
+
+static bool runs_alone(const struct units_run *run)
+{
+    return run->per_unit || run->refused != NULL;
+}
+
+static enum status unit_lacks_owner(struct consumer *c,
+                                    const struct units_run *run, size_t unit,
+                                    enum alias_owner owner, struct diag *diag)
+{
+    struct failure failure;
+    bool parks = false;
+    enum status status = alias_park(c, &c->batch.units[unit], owner, &parks,
+                                    &failure, diag);
+
+    if (status == STATUS_OK && !parks) {
+        parked_take(c, &c->batch.units[unit]);
+        unit_done(c, run, unit);
+    } else if (status == STATUS_OK && !unit_waits(c, run, unit)) {
+        unit_failed(c, run, unit, &failure);
+    }
+    return status;
 }
 
 /* Sets *runs if the applier must be called. Otherwise the unit has reached its
- * callback. The applier must have loaded a unit that has an alias. */
+ * callback, or a claim has taken its row. */
 static enum status unit_admit(struct consumer *c, const struct units_run *run,
                               size_t unit, bool *runs, struct diag *diag)
 {
     struct unit *u = &c->batch.units[unit];
     const struct text former = u->key;
-    enum alias_owner owner = u->alias.data != NULL ? alias_resolve(c, u)
-                                                   : ALIAS_OWNED;
-    struct failure failure;
-    enum status status = STATUS_OK;
-    bool parks = false;
-
-    *runs = false;
-    if (u->alias.data != NULL && run->moves != NULL &&
-        !text_equal(former, u->key)) {
-        unit_moves(c, run, unit);
-        return STATUS_OK;
-    }
-    if (unit_waits(c, run, unit))
-        return STATUS_OK;
-    *runs = owner == ALIAS_OWNED;
-    if (*runs)
-        return STATUS_OK;
-    status = alias_park(c, u, owner, &parks, &failure, diag);
-    if (status == STATUS_OK && parks)
-        unit_failed(c, run, unit, &failure);
-    else if (status == STATUS_OK)
-        unit_done(c, run, unit);
-    return status;
-}
-
-/* Like unit_admit, for a unit that the applier has not loaded. */
-static enum status unit_admit_alone(struct consumer *c,
-                                    const struct units_run *run, size_t unit,
-                                    bool *runs, struct diag *diag)
-{
+    enum alias_owner owner = ALIAS_OWNED;
     enum status status;
 
-    if (c->batch.units[unit].alias.data == NULL)
-        return unit_admit(c, run, unit, runs, diag);
-    status = begin(c, &c->batch.units[unit], 1, diag);
-    if (status == STATUS_OK)
-        status = unit_admit(c, run, unit, runs, diag);
-    c->applier.ops->end(c->applier.self);
-    return status;
+    *runs = u->alias.data == NULL && !unit_waits(c, run, unit);
+    /* A row stays with a blocked key, as it would in a later batch. */
+    if (u->alias.data == NULL ||
+        (applier_is_alias(former) ? parked_is_taken(c, u)
+                                  : unit_waits(c, run, unit)))
+        return STATUS_OK;
+    status = resolve(c, u, runs_alone(run), &owner, diag);
+    if (status != STATUS_OK)
+        return status;
+    if (run->moves != NULL && !text_equal(former, u->key)) {
+        run->moves(c, run->arg, unit);
+        parked_take(c, u);
+        parked_add_moved(c, u);
+        return STATUS_OK;
+    }
+    if (owner != ALIAS_OWNED)
+        return unit_lacks_owner(c, run, unit, owner, diag);
+    *runs = !unit_waits(c, run, unit);
+    return STATUS_OK;
 }
 
 /* Returns CONFIG if a unit failed because a table that its consumer declares is
@@ -208,52 +206,6 @@ static enum status check_setup(const struct consumer *c,
         return failure_check_blame(failure, diag);
     return diag_set(diag, STATUS_CONFIG, "its table '%s' is missing: %s",
                     missing, failure->reason);
-}
-
-/* Runs all units with one load and one write. The caller rolls back if *repeat
- * is set. */
-static enum status run_together(struct consumer *c, const struct units_run *run,
-                                bool *repeat, struct diag *diag)
-{
-    const struct applier_ops *ops = c->applier.ops;
-    void *self = c->applier.self;
-    struct failure failure;
-    enum status status;
-
-    status = begin(c, c->batch.units, c->batch.nunits, diag);
-    for (size_t i = 0; status == STATUS_OK && i < c->batch.nunits; i++) {
-        enum apply_verdict verdict = APPLY_DONE;
-        bool runs = false;
-
-        if (ends_before(c, i))
-            break;
-        status = unit_admit(c, run, i, &runs, diag);
-        if (!runs)
-            continue;
-        status = observe_apply(c, &c->batch.units[i], i, &verdict, &failure,
-                               diag);
-        if (status == STATUS_OK && verdict == APPLY_STUCK) {
-            *repeat = true;
-            return STATUS_OK;
-        }
-        if (status == STATUS_OK && verdict == APPLY_FAILED) {
-            status = check_setup(c, &failure, diag);
-            if (status == STATUS_OK)
-                unit_failed(c, run, i, &failure);
-        } else if (status == STATUS_OK) {
-            unit_applied(c, run, i);
-        }
-    }
-    observe_flush(c);
-    if (status == STATUS_OK && run->ran != NULL)
-        status = run->ran(c, run->arg, diag);
-    if (status == STATUS_OK)
-        status = ops->finish(self, c->env->db, &failure, diag);
-    if (applier_is_fault(status)) {
-        *repeat = true; /* find the unit that failed */
-        return STATUS_OK;
-    }
-    return status;
 }
 
 /* Queued statements count towards the handler's time limit, because they hold
@@ -272,7 +224,7 @@ static enum status flush_in_time(struct consumer *c, int64_t *tag,
 
 /* Runs one unit under its own savepoint, so that any failure belongs to that
  * unit. */
-static enum status run_alone(struct consumer *c, size_t unit,
+static enum status run_alone(struct consumer *c, const struct unit *unit,
                              enum apply_verdict *verdict,
                              struct failure *failure, struct diag *diag)
 {
@@ -288,10 +240,9 @@ static enum status run_alone(struct consumer *c, size_t unit,
     status = db_savepoint(db, diag);
     if (status != STATUS_OK)
         return status;
-    status = begin(c, &c->batch.units[unit], 1, diag);
+    status = begin(c, unit, 1, diag);
     if (status == STATUS_OK)
-        status = observe_apply(c, &c->batch.units[unit], 0, verdict, failure,
-                               diag);
+        status = observe_apply(c, unit, 0, verdict, failure, diag);
     observe_flush(c);
     has_failure = status == STATUS_OK && *verdict != APPLY_DONE;
     if (status == STATUS_OK && *verdict == APPLY_DONE) {
@@ -320,36 +271,165 @@ static enum status run_alone(struct consumer *c, size_t unit,
     return status;
 }
 
-enum status units_apply(struct consumer *c, const struct units_run *run,
-                        bool *repeat, struct diag *diag)
+/* Calls the applier. APPLY_STUCK asks for a repetition with savepoints. */
+static enum status call(struct consumer *c, const struct units_run *run,
+                        const struct unit *unit, size_t index,
+                        enum apply_verdict *verdict, struct failure *failure,
+                        struct diag *diag)
 {
     enum status status = STATUS_OK;
 
+    if (run->per_unit)
+        return run_alone(c, unit, verdict, failure, diag);
+    if (index == APPLIER_ADDED)
+        status = c->applier.ops->add(c->applier.self, c->env->db, unit, diag);
+    if (status == STATUS_OK)
+        status = observe_apply(c, unit, index, verdict, failure, diag);
+    if (status == STATUS_OK && *verdict == APPLY_FAILED)
+        status = check_setup(c, failure, diag);
+    return status;
+}
+
+static enum status run_unit(struct consumer *c, const struct units_run *run,
+                            size_t unit, bool *repeat, struct diag *diag)
+{
+    enum apply_verdict verdict = APPLY_DONE;
+    struct failure failure;
+    bool runs = false;
+    enum status status = unit_admit(c, run, unit, &runs, diag);
+
+    if (runs && run->refused != NULL)
+        unit_failed(c, run, unit, run->refused);
+    if (!runs || run->refused != NULL)
+        return status;
+    status = call(c, run, &c->batch.units[unit], unit, &verdict, &failure,
+                  diag);
+    if (status != STATUS_OK)
+        return status;
+    *repeat = verdict == APPLY_STUCK;
+    if (verdict == APPLY_FAILED)
+        unit_failed(c, run, unit, &failure);
+    return verdict == APPLY_DONE ? unit_applied(c, run, unit, diag) : STATUS_OK;
+}
+
+/* Runs the next parked message. APPLY_FAILED leaves it to a retry. */
+static enum status run_parked(struct consumer *c, const struct units_run *run,
+                              enum apply_verdict *verdict, struct diag *diag)
+{
+    enum alias_owner owner = ALIAS_OWNED;
+    enum status status = STATUS_OK;
+    struct unit *unit = NULL;
+    struct failure failure;
+    struct text key;
+
+    if (run->refused == NULL && !run->hidden_holds && !units_time_is_up(c))
+        status = parked_read(c, &unit, diag);
+    *verdict = unit != NULL ? APPLY_DONE : APPLY_FAILED;
+    if (unit == NULL)
+        return status;
+    key = unit->key;
+    status = resolve(c, unit, run->per_unit, &owner, diag);
+    if (status == STATUS_OK && !text_equal(key, unit->key)) {
+        parked_redirect(c, owner);
+        return STATUS_OK;
+    }
+    if (status == STATUS_OK)
+        status = call(c, run, unit, APPLIER_ADDED, verdict, &failure, diag);
+    if (status == STATUS_OK && *verdict == APPLY_DONE)
+        status = parked_applied(c, diag);
+    return status;
+}
+
+/* Runs the claimed messages that precede unit `next`, or ends the batch there.
+ */
+static enum status run_claimed(struct consumer *c, const struct units_run *run,
+                               size_t next, bool *repeat, struct diag *diag)
+{
+    const struct unit
+        *u = &c->batch.units[next < c->batch.nunits ? next : next - 1];
+    const int64_t upto = u->deadline != NULL ? INT64_MAX : u->message->position;
+    const int64_t after = c->batch.after;
+    enum apply_verdict verdict = APPLY_DONE;
+    enum status status = STATUS_OK;
+
+    if (!parked_is_due(c, upto))
+        return STATUS_OK;
+    units_set_slot(c, ATTEMPT_RETRY); /* a crash must not add a second row */
+    while (status == STATUS_OK && verdict == APPLY_DONE &&
+           parked_is_due(c, upto))
+        status = run_parked(c, run, &verdict, diag);
+    units_set_slot(c, after);
+    if (status != STATUS_OK)
+        return status;
+    if (verdict == APPLY_DONE)
+        return run->moves == NULL ? parked_ignore(c, diag) : STATUS_OK;
+    *repeat = verdict == APPLY_STUCK;
+    if (!*repeat && next < c->batch.nunits)
+        consumer_limit_batch(c, next); /* the next page may end early too */
+    c->batch.nunits = next;
+    return STATUS_OK;
+}
+
+static enum status run_units(struct consumer *c, const struct units_run *run,
+                             bool *repeat, struct diag *diag)
+{
+    const struct unit *units = c->batch.units;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && !*repeat && i < c->batch.nunits;
+         i++) {
+        status = run_unit(c, run, i, repeat, diag);
+        /* The units of one message stay together. */
+        if (status != STATUS_OK || *repeat ||
+            (i + 1 < c->batch.nunits &&
+             units[i + 1].message == units[i].message))
+            continue;
+        if (alias_is_used(c))
+            status = run_claimed(c, run, i + 1, repeat, diag);
+        if (units_time_is_up(c))
+            c->batch.nunits = i + 1;
+    }
+    return status;
+}
+
+/* Runs all units with one load and one write. The caller rolls back if *repeat
+ * is set. */
+static enum status run_together(struct consumer *c, const struct units_run *run,
+                                bool *repeat, struct diag *diag)
+{
+    struct failure failure;
+    enum status status = begin(c, c->batch.units, c->batch.nunits, diag);
+
+    if (status == STATUS_OK)
+        status = run_units(c, run, repeat, diag);
+    if (*repeat)
+        return STATUS_OK;
+    observe_flush(c);
+    if (status == STATUS_OK && run->ran != NULL)
+        status = run->ran(c, run->arg, diag);
+    if (status == STATUS_OK)
+        status = c->applier.ops->finish(c->applier.self, c->env->db, &failure,
+                                        diag);
+    *repeat = applier_is_fault(status); /* find the unit that failed */
+    return *repeat ? STATUS_OK : status;
+}
+
+enum status units_apply(struct consumer *c, const struct units_run *run,
+                        bool *repeat, struct diag *diag)
+{
+    enum status status;
+
     *repeat = false;
-    alias_begin(c, run->moves != NULL);
+    c->batch.parked = NULL;
     if (c->batch.nunits == 0)
         return STATUS_OK;
-    if (!run->per_unit && run->refused == NULL)
-        return run_together(c, run, repeat, diag);
-    for (size_t i = 0; status == STATUS_OK && i < c->batch.nunits; i++) {
-        enum apply_verdict verdict;
-        struct failure failure;
-        bool runs = false;
-
-        if (ends_before(c, i))
-            break;
-        status = unit_admit_alone(c, run, i, &runs, diag);
-        if (!runs)
-            continue;
-        if (run->refused != NULL) {
-            unit_failed(c, run, i, run->refused);
-            continue;
-        }
-        status = run_alone(c, i, &verdict, &failure, diag);
-        if (status == STATUS_OK && verdict == APPLY_FAILED)
-            unit_failed(c, run, i, &failure);
-        else if (status == STATUS_OK)
-            unit_applied(c, run, i);
+    if (alias_is_used(c)) {
+        alias_begin(c, run->moves != NULL);
+        parked_begin(c);
     }
+    status = runs_alone(run) ? run_units(c, run, repeat, diag)
+                             : run_together(c, run, repeat, diag);
+    if (alias_is_used(c))
+        parked_end(c);
     return status;
 }

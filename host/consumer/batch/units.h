@@ -16,6 +16,7 @@ struct units_run {
          * called. */
         *refused;
     const struct undelivered_keys *held; /* may be NULL */
+    bool hidden_holds; /* rows that are not units block some keys */
     void (*done)(struct consumer *consumer, void *arg, size_t unit);
     enum key_hold (*fails)(struct consumer *consumer, void *arg, size_t unit,
                            const struct failure *failure);
@@ -32,8 +33,9 @@ struct units_run {
 };
 
 /** Runs consumer->batch.units, together or under a savepoint each. *repeat asks
- * for a rollback and a repetition with `per_unit`. If time runs out, the units
- * of the remaining messages are removed from the batch. */
+ * for a rollback and a repetition with `per_unit`. If time runs out, or parked
+ * messages need a retry, the units of the remaining messages are removed from
+ * the batch. */
 enum status units_apply(struct consumer *consumer, const struct units_run *run,
                         bool *repeat, struct diag *diag) MUST_CHECK;
 
@@ -43,7 +45,7 @@ bool units_time_is_up(const struct consumer *consumer);
 
 /** Names this consumer in the attempt slot. `after` is the position before the
  * page, or ATTEMPT_RETRY. */
-void units_set_slot(const struct consumer *consumer, int64_t after);
+void units_set_slot(struct consumer *consumer, int64_t after);
 
 /** Adds a unit to the batch. */
 void units_add(struct consumer *consumer, const struct unit *unit);

@@ -34,7 +34,11 @@ struct unit {
     const struct deadline *deadline;
     /* The alias that determines `key` (consumer/batch/alias.h), if any. */
     struct text alias;
+    const char *source; /* the message's topic; NULL: that of the batch */
 };
+
+/** The index of the unit that applier_ops.add received last. */
+#define APPLIER_ADDED SIZE_MAX
 
 #define APPLIER_ALIAS_PREFIX "association:"
 
@@ -49,8 +53,9 @@ static inline bool applier_is_alias(struct text key)
 
 enum alias_owner {
     ALIAS_OWNED,
-    ALIAS_AWAITED, /* no owner yet; the message waits for one */
-    ALIAS_IGNORED, /* no owner; the message needs none */
+    ALIAS_AWAITED,  /* no owner yet; the message waits for one */
+    ALIAS_IGNORED,  /* no owner; the message needs none */
+    ALIAS_RELEASED, /* likewise, unless another source has an unread claim */
 };
 
 enum apply_verdict {
@@ -122,6 +127,10 @@ struct applier_ops {
      * messages belong to the unit's key. */
     bool (*next_claim)(void *self, size_t *at, struct text *alias,
                        int64_t *since);
+    /** Required with `resolve`. Loads a further unit, whose alias the batch
+     * has already used. */
+    enum status (*add)(void *self, struct db *db, const struct unit *unit,
+                       struct diag *diag);
     /** Applies units[index]. A status other than OK is a database error. */
     enum status (*apply)(void *self, struct db *db, size_t index,
                          enum apply_verdict *verdict, struct failure *failure,

@@ -22,6 +22,9 @@
 /* Target duration of a batch that delays consumers which have caught up. */
 #define HURRIED_TARGET_US (10 * CLOCK_SECOND / 1000)
 
+/* A smaller page would list all parked messages again and be no faster. */
+#define LISTED_PER_MESSAGE 16
+
 /* Size of the first page, before the cost of a message is known. */
 #define FIRST_LIMIT 500
 
@@ -123,6 +126,8 @@ void consumer_adapt(struct consumer *c, size_t count, int64_t took_us,
         return;
     fits = batch_target_size(&c->batch.target, target, c->batch.limit, count,
                              took_us);
+    if (fits < c->batch.parked_listed / LISTED_PER_MESSAGE)
+        fits = c->batch.parked_listed / LISTED_PER_MESSAGE;
     c->batch.limit = fits < c->env->batch ? fits : c->env->batch;
 }
 

@@ -49,6 +49,15 @@ struct consumer_env {
     int64_t lock_timeout; /* the usual wait for a lock, in microseconds */
 };
 
+/** The progress of a drain (consumer/batch/drain.h). */
+struct consumer_drain {
+    enum { DRAIN_APPLIES, DRAIN_IGNORES, DRAIN_ENDED } phase;
+    int64_t clock; /* deadline_clock when it began, or 0 */
+    /* No other source can still claim a message up to `cleared`. That will be
+     * true of `awaited` once each has reached its own `sources.awaited`. */
+    int64_t cleared, awaited;
+};
+
 /** The schedule of retries. Written by retry_turn.c, retry.c and entries.c. */
 struct consumer_retries {
     bool any;    /* there may be undelivered messages */
@@ -63,6 +72,7 @@ struct consumer_retries {
     bool cut;      /* the last batch did not include all due rows */
     size_t one_by_one; /* rows left to retry in a transaction each */
     int conflicts;     /* number of consecutive conflicts */
+    struct consumer_drain drain;
 };
 
 /** The schedule of a saga's deadlines. Written by fire*.c and step.c. */
@@ -137,6 +147,7 @@ struct consumer_sources {
     struct consumer *next;
     /* the source's mark; owned by the host */
     const struct high_water_mark *mark;
+    int64_t awaited; /* see struct consumer_drain */
 };
 
 /** The loaded declaration. Written by declared.c, start.c, checkpoint_cache.c
@@ -172,13 +183,6 @@ struct consumer_replay {
     struct buffer swept; /* last key that the final deletion has examined */
 };
 
-/** The aliases of the current batch. Written by alias.c. */
-struct consumer_aliases {
-    struct alias_claim *claims; /* those that may have parked messages */
-    size_t nclaims;
-    int64_t blocker; /* first undelivered position; -1: not read yet */
-};
-
 /** The current batch, whose memory is reused. Written by consumer/batch, and by
  * page.c, retry.c and fire.c. */
 struct consumer_batch {
@@ -200,7 +204,11 @@ struct consumer_batch {
     size_t nskipping, skipping_capacity;
     struct skips skips;            /* stored skips within the page */
     struct undelivered_keys newly; /* keys that this batch blocks */
-    struct consumer_aliases aliases;
+    int64_t after; /* the position before the page, or ATTEMPT_RETRY */
+    /* For aliases: the first undelivered position, or -1 until it is read. */
+    int64_t blocker;
+    struct parked *parked; /* consumer/batch/parked.h; NULL without aliases */
+    size_t parked_listed, parked_tried, parked_done;
     bool halts;        /* `row` shows a halt that is not committed yet */
     bool met_recorded; /* some message already had a row */
     /* Failure of the handler whose statement ended the transaction, or NULL. */
@@ -232,6 +240,7 @@ struct consumer_recovery {
     bool turn;       /* the current page is for recovering partitions */
     bool one_by_one; /* after a second crash: one message per transaction */
     bool logged;
+    size_t claims; /* claims whose parked messages are still suspect */
     struct consumer_counted counted;
 };
 

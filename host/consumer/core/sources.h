@@ -15,6 +15,11 @@ struct sources_replay {
     bool incomplete;
 };
 
+static inline struct consumer *sources_first(struct consumer *consumer)
+{
+    return consumer->sources.first != NULL ? consumer->sources.first : consumer;
+}
+
 /** Names all sources of the declaration. `names` is borrowed. */
 void sources_set(struct consumer *consumer, const char *const *names,
                  size_t count);

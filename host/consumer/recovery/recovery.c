@@ -40,10 +40,16 @@ bool recovery_take_turn(struct consumer *c, int64_t upto)
     return c->recovery.turn;
 }
 
+void recovery_suspect_parked(struct consumer *c)
+{
+    c->recovery.claims = RECOVERY_MESSAGES;
+}
+
 void recovery_begin(struct consumer *c, int partition)
 {
     c->recovery.at[partition] = (struct recovery_partition){RECOVERY_UNKNOWN,
                                                             false};
+    recovery_suspect_parked(c);
     c->recovery.retries = most(c);
     c->recovery.retries_through = RECOVERY_UNKNOWN;
 }

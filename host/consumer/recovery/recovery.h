@@ -87,4 +87,8 @@ void recovery_passed(struct consumer *consumer, const struct poll *poll,
 enum status recovery_end(struct consumer *consumer,
                          struct diag *diag) MUST_CHECK;
 
+/** Call it after any crash. The next claims leave their parked messages to
+ * retries, in which a crash counts as an attempt. */
+void recovery_suspect_parked(struct consumer *consumer);
+
 #endif

@@ -1,8 +1,8 @@
 #include "consumer/run/fire.h"
 
-#include "consumer/batch/alias.h"
 #include "consumer/batch/entries.h"
 #include "consumer/batch/outcome.h"
+#include "consumer/batch/parked.h"
 #include "consumer/batch/transaction.h"
 #include "consumer/batch/units.h"
 #include "consumer/core/attempt_slot.h"
@@ -31,6 +31,7 @@ struct batch {
     struct deadline_failed *failed; /* per row; valid where `fails` is set */
     bool *fails;
     size_t count; /* rows of this transaction */
+    size_t units; /* before the batch was cut */
     int64_t now;  /* deadline_clock */
     bool whole;   /* no other deadline is due */
     bool counts;  /* the batch only counts the attempt of the next batch */
@@ -264,10 +265,8 @@ static enum status record_failed(struct consumer *c, void *arg,
     size_t count = 0;
     enum status status;
 
-    /* Deadlines that were cut from a long batch stay due. */
-    if (c->batch.nunits > 0 &&
-        c->batch.units[c->batch.nunits - 1].origin + 1 < batch->count &&
-        units_time_is_up(c)) {
+    /* Deadlines that were cut from the batch stay due. */
+    if (c->batch.nunits < batch->units) {
         batch->count = c->batch.units[c->batch.nunits - 1].origin + 1;
         batch->whole = false;
     }
@@ -305,6 +304,7 @@ static enum status run_units(struct consumer *c, struct batch *batch,
     units_set_slot(c, ATTEMPT_RETRY);
     undelivered_keys_clear(&c->batch.newly);
     rows_to_units(c, batch);
+    batch->units = c->batch.nunits;
     status = units_apply(c, &run, &pass->repeat, diag);
     if (status != STATUS_OK || pass->repeat)
         return status;
@@ -313,7 +313,7 @@ static enum status run_units(struct consumer *c, struct batch *batch,
     if (status == STATUS_OK)
         status = checkpoint_still(env->db, env->catalog, c->row.id,
                                   c->row.epoch, c->topic_on, diag);
-    return status == STATUS_OK ? alias_record(c, diag) : status;
+    return status == STATUS_OK ? parked_record(c, diag) : status;
 }
 
 static size_t limit_of(const struct consumer *c)
@@ -328,20 +328,55 @@ static size_t limit_of(const struct consumer *c)
     return f->limit < most ? f->limit : most;
 }
 
+static enum status read_due(struct consumer *c, struct batch *batch,
+                            int64_t until, struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+
+    arena_reset(&c->arena);
+    return deadline_due(env->db, env->catalog, c->name.name, &c->leases, until,
+                        limit_of(c), env->batch_bytes, &c->arena, &batch->rows,
+                        &batch->count, &batch->whole, diag);
+}
+
+/* A saga's deadlines fire in order of due time, so its postponed deadlines
+ * return to their places before any of them fires. */
+static enum status take_rows(struct consumer *c, struct batch *batch,
+                             struct diag *diag)
+{
+    int64_t until = fire_is_allowed(c, batch->now) ? batch->now
+                                                   : c->fire.allowed_until;
+    enum status status = read_due(c, batch, until, diag);
+    struct text *sagas = arena_alloc(&c->arena,
+                                     batch->count * sizeof(*sagas) + 1);
+    int64_t restored = 0;
+    size_t count = 0;
+
+    for (size_t i = 0; i < batch->count; i++) {
+        const struct deadline *row = &batch->rows[i];
+
+        if (!is_blocked(c, row) && !is_held_in_other_source(c, row) &&
+            undelivered_keys_held(&c->held, row->saga_id) == KEY_FREE)
+            sagas[count++] = row->saga_id;
+    }
+    if (status == STATUS_OK && count > 0)
+        status = db_execute(
+            c->env->db, catalog_sql(c->env->catalog, SQL_DEADLINE_RESTORE),
+            (struct db_value[]){db_string(c->name.name), db_texts(sagas, count),
+                                db_timestamp(until)},
+            3, &restored, diag);
+    return status == STATUS_OK && restored > 0 ? read_due(c, batch, until, diag)
+                                               : status;
+}
+
 static enum status batch_run(struct consumer *c, struct batch *batch,
                              struct transaction_pass *pass, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     enum status status = deadline_clock(env->db, env->clock, &batch->now, diag);
 
-    if (status != STATUS_OK)
-        return status;
-    arena_reset(&c->arena);
-    status = deadline_due(
-        env->db, env->catalog, c->name.name, &c->leases,
-        fire_is_allowed(c, batch->now) ? batch->now : c->fire.allowed_until,
-        limit_of(c), env->batch_bytes, &c->arena, &batch->rows, &batch->count,
-        &batch->whole, diag);
+    if (status == STATUS_OK)
+        status = take_rows(c, batch, diag);
     if (status != STATUS_OK)
         return status;
     if (batch->count == 0)

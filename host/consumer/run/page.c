@@ -1,11 +1,11 @@
 #include "consumer/run/page.h"
 
 #include "base/memory.h"
-#include "consumer/batch/alias.h"
 #include "consumer/batch/blocked.h"
 #include "consumer/batch/entries.h"
 #include "consumer/batch/outcome.h"
 #include "consumer/batch/page_units.h"
+#include "consumer/batch/parked.h"
 #include "consumer/batch/pending_commit.h"
 #include "consumer/batch/transaction.h"
 #include "consumer/batch/units.h"
@@ -70,7 +70,7 @@ struct page_end {
     size_t units, entries, skipping;
 };
 
-/* The page ran out of time before its last units. Drops the rows of its final
+/* The page has ended before its last units. Drops the rows of its final
  * keyless message, which the next page will read again. */
 static void end_early(struct consumer *c, const struct page_end *end,
                       int64_t *through)
@@ -181,7 +181,7 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
     if (status == STATUS_OK)
         status = entries_record(c, false, diag);
     if (status == STATUS_OK)
-        status = alias_record(c, diag);
+        status = parked_record(c, diag);
     if (status == STATUS_OK)
         status = late_note_holes(c, poll, *through, diag);
     if (status == STATUS_OK)

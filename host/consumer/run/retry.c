@@ -2,10 +2,12 @@
 
 #include "base/hash.h"
 #include "consumer/batch/alias.h"
+#include "consumer/batch/drain.h"
 #include "consumer/batch/entries.h"
 #include "consumer/batch/keyless.h"
 #include "consumer/batch/outcome.h"
 #include "consumer/batch/page_units.h"
+#include "consumer/batch/parked.h"
 #include "consumer/batch/transaction.h"
 #include "consumer/batch/units.h"
 #include "consumer/core/attempt_slot.h"
@@ -370,7 +372,23 @@ static enum status settle_rows(struct consumer *c, struct batch *batch,
                                   c->row.epoch, c->topic_on, diag);
     if (status == STATUS_OK)
         status = entries_record(c, halt, diag);
-    return status == STATUS_OK ? alias_record(c, diag) : status;
+    return status == STATUS_OK ? parked_record(c, diag) : status;
+}
+
+static enum status read_due(struct consumer *c, struct batch *batch,
+                            size_t limit, size_t *due, struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    int64_t now;
+    enum status status = deadline_clock(env->db, env->clock, &now, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    return undelivered_due(env->db, env->catalog, c->row.id, c->source,
+                           &c->leases, alias_is_used(c), drain_clock(c, now),
+                           recovery_retry_reads(c, limit), env->batch_bytes,
+                           &c->arena, &batch->rows, due, &batch->whole,
+                           &batch->behind, diag);
 }
 
 /* Reads the rows of the batch, or prepares them for the next batch. */
@@ -380,16 +398,13 @@ static enum status take_rows(struct consumer *c, struct batch *batch,
     const struct consumer_env *env = c->env;
     size_t limit = c->retries.one_by_one > 0 ? 1 : env->batch;
     size_t due = 0;
-    int64_t now;
-    enum status status = deadline_clock(env->db, env->clock, &now, diag);
+    bool released = false;
+    enum status status = read_due(c, batch, limit, &due, diag);
 
-    if (status == STATUS_OK)
-        status = alias_release(c, diag);
-    if (status == STATUS_OK)
-        status = undelivered_due(
-            env->db, env->catalog, c->row.id, c->source, &c->leases, now,
-            recovery_retry_reads(c, limit), env->batch_bytes, &c->arena,
-            &batch->rows, &due, &batch->whole, &batch->behind, diag);
+    if (status == STATUS_OK && due == 0 && alias_is_used(c))
+        status = alias_release(c, &released, diag);
+    if (status == STATUS_OK && released)
+        status = read_due(c, batch, limit, &due, diag);
     batch->count = due < limit ? due : limit;
     if (status == STATUS_OK)
         status = keyless_align(c, batch->rows, due, &batch->prepares, diag);
@@ -405,7 +420,7 @@ static enum status take_rows(struct consumer *c, struct batch *batch,
 static enum status batch_run(struct consumer *c, struct batch *batch,
                              struct transaction_pass *pass, struct diag *diag)
 {
-    const struct units_run run = {
+    struct units_run run = {
         .per_unit = pass->per_unit,
         .refused = pass->refused,
         .done = unit_done,
@@ -436,6 +451,7 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
                                   batch->count * sizeof(*batch->attempts));
     status = rows_to_units(c, batch, diag);
     units = c->batch.nunits;
+    run.hidden_holds = batch->behind;
     if (status == STATUS_OK)
         status = units_apply(c, &run, &pass->repeat, diag);
     batch->whole = batch->whole && c->batch.nunits == units;
@@ -534,14 +550,17 @@ enum status retry_due(struct consumer *c, bool *worked, struct diag *diag)
     case TRANSACTION_EMPTY:
         batch.whole = true;
         let_go(c, &batch);
+        drain_end(c);
         break;
     case TRANSACTION_COMMITTED:
         *worked = true;
         batch_committed(c, &batch);
+        drain_continue(c);
         break;
     case TRANSACTION_SPLIT:
         *worked = status == STATUS_OK;
         c->retries.one_by_one = batch.count;
+        drain_continue(c);
         break;
     }
     return status;

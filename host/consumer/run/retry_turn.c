@@ -3,6 +3,7 @@
 #include "consumer/batch/blocked.h"
 #include "consumer/recovery/recovery.h"
 #include "consumer/recovery/recovery_retry.h"
+#include "consumer/run/checkpoint_cache.h"
 #include "consumer/run/retry.h"
 
 /* Polling interval when no retry is due, since an operator may have changed
@@ -75,6 +76,11 @@ static enum status retry_batches(struct consumer *c, bool *worked,
     while (status == STATUS_OK && more && c->retries.cut && consumer_runs(c) &&
            recovery_retry_is_on(c) && clock_monotonic() < until)
         status = retry_due(c, &more, diag);
+    /* An operator may have deleted a key's last row. A saga must notice that
+     * without another message, because its deadlines wait for the key. */
+    if (status == STATUS_OK && !*worked && blocked_left(c) == 0 &&
+        c->applier.ops->earliest != NULL && c->held.keys.count > 0)
+        status = checkpoint_cache_read_holds(c, diag);
     return status;
 }
 

@@ -2,6 +2,7 @@
 
 #include "consumer/batch/alias.h"
 #include "consumer/batch/blocked.h"
+#include "consumer/batch/drain.h"
 #include "consumer/batch/pending_commit.h"
 #include "consumer/core/declared.h"
 #include "consumer/recovery/recovery.h"
@@ -172,9 +173,10 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
 {
     enum status status = validate(c, worked, diag);
 
-    if (continues(c, status, *worked) && retry_turn_comes(c))
+    if (continues(c, status, *worked) &&
+        (drain_is_due(c) || retry_turn_comes(c)))
         status = retry_turn_take(c, worked, diag);
-    if (!continues(c, status, *worked))
+    if (!continues(c, status, *worked) || drain_is_due_anywhere(c))
         return status;
     c->retries.yields = false;
     status = fire_deadlines(c, mark, worked, diag);
@@ -201,6 +203,7 @@ enum status step_consumer(struct consumer *c,
 {
     const bool brief = c->live.may_be_blocked;
     const int64_t began = brief ? clock_monotonic() : 0;
+    const bool drained = drain_is_due(c);
     enum status status = STATUS_OK;
 
     *worked = false;
@@ -213,6 +216,8 @@ enum status step_consumer(struct consumer *c,
         blocked_left(c) == 0)
         (void)blocked_note(c, clock_monotonic() - began, diag);
     blocked_suspect(c, status, diag);
+    /* The other sources have waited for the end of the drain. */
+    *worked |= drained && c->sources.count > 1 && !drain_is_due(c);
     fire_note(c);
     return status;
 }

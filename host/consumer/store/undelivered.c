@@ -181,6 +181,42 @@ enum status undelivered_fail(struct db *db, const struct names *names,
     return db_queue_bulk(db, DB_UPDATE, table, values, count, -1, diag);
 }
 
+enum status undelivered_move(struct db *db, const struct names *names,
+                             const struct undelivered_moved *rows, size_t count,
+                             struct arena *arena, struct diag *diag)
+{
+    enum { WIDTH = 8 };
+    static const struct db_column moved[WIDTH] = {
+        {"id", DB_TEXT, DB_KEY},
+        {"resolved_key", DB_TEXT, DB_SET},
+        {"key_hash", DB_INT64, DB_SET},
+        {"partition_no", DB_INT64, DB_SET},
+        {"status", DB_TEXT, DB_SET},
+        {"failure_count", DB_INT64, DB_SET},
+        {"failure_reason", DB_TEXT, DB_SET},
+        {"next_retry_at", DB_TIMESTAMP, DB_SET}};
+    struct db_table *table;
+    struct db_value *values, *v;
+
+    if (count == 0)
+        return STATUS_OK;
+    table = arena_alloc(arena, sizeof(*table));
+    *table = (struct db_table){names->table[TABLE_UNDELIVERED], moved, WIDTH,
+                               DB_HOST};
+    v = values = arena_alloc(arena, count * WIDTH * sizeof(*values));
+    for (size_t i = 0; i < count; i++) {
+        *v++ = db_text_value(rows[i].id);
+        *v++ = db_text_value(rows[i].key);
+        *v++ = db_integer((int64_t)hash_fnv1a64(rows[i].key));
+        *v++ = db_integer(rows[i].partition);
+        *v++ = db_string(status_words[UNDELIVERED_WAITING]);
+        *v++ = db_integer(0);
+        *v++ = db_null();
+        *v++ = db_null();
+    }
+    return db_queue_bulk(db, DB_UPDATE, table, values, count, -1, diag);
+}
+
 enum status undelivered_dead_letter_key(struct db *db,
                                         const struct catalog *catalog,
                                         const char *consumer_id,
@@ -222,6 +258,44 @@ static void copy_take(struct text copy, struct arena *arena,
     failure_set(damage, false, "decode", "%s", diag.message);
     row->damage = damage;
     row->message = (struct message){.type = TEXT_LITERAL("a message")};
+}
+
+struct message_sink {
+    struct arena *arena;
+    const struct message **message;
+};
+
+static enum status message_take(void *arg, size_t index, struct db_rows *rows,
+                                struct diag *diag)
+{
+    const struct message_sink *sink = arg;
+    struct undelivered_row *row = arena_alloc_zero(sink->arena, sizeof(*row));
+
+    (void)index;
+    (void)diag;
+    if (db_is_null(rows, 0))
+        return STATUS_OK;
+    copy_take(db_get_text(rows, 0), sink->arena, row);
+    row->message.position = db_get_int64(rows, 1);
+    if (row->damage == NULL)
+        *sink->message = &row->message;
+    return STATUS_OK;
+}
+
+enum status undelivered_message(struct db *db, const struct names *names,
+                                struct text id, struct arena *arena,
+                                const struct message **message,
+                                struct diag *diag)
+{
+    static const struct db_column read[] = {
+        {"id", DB_UUID, DB_KEY},
+        {"message_copy", DB_TEXT, DB_SET},
+        {"message_position", DB_INT64, DB_SET}};
+    const struct db_table table = {names->table[TABLE_UNDELIVERED], read, 3,
+                                   DB_HOST};
+    struct message_sink sink = {arena, message};
+
+    return db_lookup(db, &table, &id, 1, message_take, &sink, diag);
 }
 
 /* A row edited by hand may hold any number. */
@@ -298,8 +372,8 @@ static bool is_held(struct undelivered_keys *held,
 
 enum status undelivered_due(struct db *db, const struct catalog *catalog,
                             const char *consumer_id, const char *source,
-                            const struct leases *leases, int64_t now_us,
-                            size_t limit, size_t byte_limit,
+                            const struct leases *leases, bool has_aliases,
+                            int64_t now_us, size_t limit, size_t byte_limit,
                             struct arena *arena,
                             struct undelivered_row **rows_out, size_t *count,
                             bool *whole, bool *behind, struct diag *diag)
@@ -307,7 +381,8 @@ enum status undelivered_due(struct db *db, const struct catalog *catalog,
     const struct db_value params[] = {
         db_string(consumer_id), db_string(source), db_timestamp(now_us),
         db_integer((int64_t)limit), db_integers(leases->mine, leases->count)};
-    struct db_sql sql = *catalog_sql(catalog, SQL_UNDELIVERED_DUE);
+    struct db_sql sql = *catalog_sql(
+        catalog, has_aliases ? SQL_ALIAS_DUE : SQL_UNDELIVERED_DUE);
     struct undelivered_row *list = arena_alloc(
         arena, limit * sizeof(struct undelivered_row));
     struct undelivered_keys held;

@@ -114,8 +114,8 @@ enum status undelivered_record(struct db *db, const struct names *names,
  * that are still blocked. */
 enum status undelivered_due(struct db *db, const struct catalog *catalog,
                             const char *consumer_id, const char *source,
-                            const struct leases *leases, int64_t now_us,
-                            size_t limit, size_t byte_limit,
+                            const struct leases *leases, bool has_aliases,
+                            int64_t now_us, size_t limit, size_t byte_limit,
                             struct arena *arena, struct undelivered_row **rows,
                             size_t *count, bool *whole, bool *behind,
                             struct diag *diag) MUST_CHECK;
@@ -130,6 +130,25 @@ enum status undelivered_next(struct db *db, const struct catalog *catalog,
 enum status undelivered_delete(struct db *db, const struct catalog *catalog,
                                const struct text *ids, size_t count,
                                struct diag *diag) MUST_CHECK;
+
+/** Reads the message of a row into `arena`. *message stays NULL if the row or a
+ * readable copy is missing. */
+enum status undelivered_message(struct db *db, const struct names *names,
+                                struct text id, struct arena *arena,
+                                const struct message **message,
+                                struct diag *diag) MUST_CHECK;
+
+/** A row and its new key. */
+struct undelivered_moved {
+    struct text id, key;
+    int partition;
+};
+
+/** Queues one statement that makes the rows WAITING rows of their new keys.
+ * CONFLICT if a row is gone. `arena` holds the values until they are sent. */
+enum status undelivered_move(struct db *db, const struct names *names,
+                             const struct undelivered_moved *rows, size_t count,
+                             struct arena *arena, struct diag *diag) MUST_CHECK;
 
 /** A row whose retry failed, and its new state. */
 struct undelivered_failed {

@@ -13,6 +13,7 @@ struct saga {
     struct saga_batch batch;
     struct applier_ops ops;
     const struct unit *units; /* of the current batch */
+    const struct unit *added;
 };
 
 static const struct declaration *declaration_of(const struct saga *s)
@@ -55,6 +56,15 @@ static enum status saga_begin(void *self, struct db *db,
     if (status != STATUS_OK)
         return status;
     return saga_request_load(&s->batch, db, units, count, diag);
+}
+
+static enum status saga_add(void *self, struct db *db, const struct unit *unit,
+                            struct diag *diag)
+{
+    struct saga *s = self;
+
+    s->added = unit;
+    return saga_request_load(&s->batch, db, unit, 1, diag);
 }
 
 static enum alias_owner saga_resolve(void *self, const struct unit *unit,
@@ -112,7 +122,7 @@ static enum status work_event(void *arg, struct saga_batch *batch, size_t slot,
 {
     const struct unit *unit = arg;
     const struct handler *handler = &batch->options.handler;
-    const struct declaration *d = batch->options.declaration;
+    const struct declaration *d = saga_batch_declaration(batch, unit);
     struct handler_call call = {
         .declaration = d,
         .message = unit->message,
@@ -179,6 +189,7 @@ static enum status work_deadline(void *arg, struct saga_batch *batch,
     const struct declaration *d = batch->options.declaration;
     const struct saga_slot *s = &batch->slots[slot];
     struct handler_call call = {
+        .declaration = d,
         .message = unit->message,
         .attempt = unit->attempt,
     };
@@ -212,18 +223,19 @@ static enum status work_deadline(void *arg, struct saga_batch *batch,
     return STATUS_FAILED;
 }
 
-static enum status saga_apply(void *self, struct db *db, size_t unit,
+static enum status saga_apply(void *self, struct db *db, size_t index,
                               enum apply_verdict *verdict,
                               struct failure *failure, struct diag *diag)
 {
     struct saga *s = self;
-    size_t slot = saga_batch_add(&s->batch, s->units[unit].key);
+    const struct unit *unit = index == APPLIER_ADDED ? s->added
+                                                     : &s->units[index];
+    size_t slot = saga_batch_add(&s->batch, unit->key);
 
-    s->batch.slots[slot].partition = s->units[unit].partition;
+    s->batch.slots[slot].partition = unit->partition;
     return saga_batch_run(&s->batch, db, slot,
-                          s->units[unit].deadline != NULL ? work_deadline
-                                                          : work_event,
-                          (void *)&s->units[unit], verdict, failure, diag);
+                          unit->deadline != NULL ? work_deadline : work_event,
+                          (void *)unit, verdict, failure, diag);
 }
 
 /* --- other applier functions ---------------------------------------------- */
@@ -301,6 +313,7 @@ struct saga *saga_new(const struct saga_batch_options *options)
     s->ops = saga_ops;
     if (options->declaration->nassociations > 0) {
         s->ops.resolve = saga_resolve;
+        s->ops.add = saga_add;
         s->ops.next_claim = saga_next_claim;
     }
     return s;

@@ -171,8 +171,9 @@ enum alias_owner saga_association_resolve(struct saga_batch *b,
         return a->declared->ignores_unknown ? ALIAS_IGNORED : ALIAS_AWAITED;
     if (!is_owned(b, a) ||
         (unit->message->position < a->since_position &&
-         text_equal(a->since_source, text_of(b->options.declaration->source))))
-        return ALIAS_IGNORED;
+         text_equal(a->since_source,
+                    text_of(saga_batch_declaration(b, unit)->source))))
+        return a->declared->ignores_unknown ? ALIAS_IGNORED : ALIAS_RELEASED;
     *saga_id = a->saga_id;
     return ALIAS_OWNED;
 }
@@ -207,6 +208,14 @@ static void touch(struct saga_batch *b, size_t index)
     all->items[index].dirty = true;
 }
 
+static bool is_touched(const struct saga_associations *all, size_t index)
+{
+    for (size_t i = 0; i < all->nchanges; i++)
+        if (all->changes[i].index == index)
+            return true;
+    return false;
+}
+
 /* Only the first owner of a value receives the events that arrived early. After
  * a release, earlier events are late events of the former owner. */
 static void claim(struct saga_batch *b, size_t index,
@@ -215,6 +224,10 @@ static void claim(struct saga_batch *b, size_t index,
     struct saga_association *a = &b->associations.items[index];
     bool takes_early = a->saga_id.data == NULL && !a->declared->ignores_unknown;
 
+    if (a->released && is_touched(&b->associations, index)) {
+        a->released = false; /* the unit undoes its own release */
+        return;
+    }
     touch(b, index);
     a->saga_id = call->key;
     a->released = false;

@@ -49,6 +49,8 @@ void saga_batch_begin(struct saga_batch *b)
 {
     b->nslots = 0;
     map_clear(&b->ids);
+    map_clear(&b->request_ids);
+    b->requests = NULL;
     arena_reset(&b->arena);
     effects_batch_begin(b->effects);
     saga_deadlines_batch_begin(b->deadlines);
@@ -96,6 +98,17 @@ enum status saga_batch_load(struct saga_batch *b, struct db *db,
 
 /* --- one unit of work ------------------------------------------------------
  */
+
+const struct declaration *saga_batch_declaration(const struct saga_batch *b,
+                                                 const struct unit *unit)
+{
+    const struct declaration *d = b->options.declaration;
+
+    for (size_t i = 0; unit->source != NULL && i < d->nsources; i++)
+        if (strcmp(d->sources[i], unit->source) == 0)
+            return declaration_source(d, i);
+    return d;
+}
 
 void saga_batch_begin_instance(struct saga_batch *b, size_t slot)
 {
@@ -192,7 +205,6 @@ enum status saga_batch_call(struct saga_batch *b, size_t slot,
     struct saga_slot *s = &b->slots[slot];
     enum status status;
 
-    call->declaration = b->options.declaration;
     call->key = s->row.saga_id;
     call->partition = s->partition;
     call->sql = b->sql.sql;

@@ -96,13 +96,17 @@ enum status saga_batch_run(struct saga_batch *batch, struct db *db, size_t slot,
                            struct diag *diag) MUST_CHECK;
 /**
  * Calls a script function on the slot's state, creating the instance if there
- * is none. Use it inside a unit of work. The caller sets the message and
- * attempt of `call`, and the function and arguments of `saga`.
+ * is none. Use it inside a unit of work. The caller sets the declaration,
+ * message and attempt of `call`, and the function and arguments of `saga`.
  */
 enum status saga_batch_call(struct saga_batch *batch, size_t slot,
                             struct handler_call *call,
                             struct handler_saga *saga, struct failure *failure,
                             struct diag *diag) MUST_CHECK;
+
+/** Returns the variant of the declaration for the unit's source. */
+const struct declaration *saga_batch_declaration(const struct saga_batch *batch,
+                                                 const struct unit *unit);
 
 /** Creates an instance in an empty slot. Use it inside a unit of work. */
 void saga_batch_begin_instance(struct saga_batch *batch, size_t slot);

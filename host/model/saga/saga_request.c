@@ -92,13 +92,19 @@ static struct text request_of(struct saga_batch *batch, const struct unit *unit,
     return arena_copy(&batch->arena, text_of(text));
 }
 
+struct loading {
+    struct saga_batch *batch;
+    size_t first; /* the place of the first id in `requests` */
+};
+
 static enum status on_deadline(void *arg, size_t index, struct db_rows *row,
                                struct diag *diag)
 {
-    struct saga_batch *batch = arg;
+    const struct loading *loading = arg;
+    struct saga_batch *batch = loading->batch;
 
     (void)diag;
-    batch->requests[index] = (struct saga_request){
+    batch->requests[loading->first + index] = (struct saga_request){
         arena_copy(&batch->arena, db_get_text(row, 0)), db_get_uuid(row, 1)};
     return STATUS_OK;
 }
@@ -115,26 +121,27 @@ enum status saga_request_load(struct saga_batch *batch, struct db *db,
         batch->options.names->table[TABLE_SAGA_DEADLINES], columns, 3, DB_HOST};
     struct text *ids = NULL;
     size_t nids = 0;
+    struct loading loading = {batch, batch->request_ids.count};
 
-    map_clear(&batch->request_ids);
     for (size_t i = 0; i < count; i++) {
         /* The saga of a unit with an alias is not known yet. */
         struct text id = request_of(batch, &units[i],
                                     units[i].alias.data != NULL);
+        size_t place = loading.first + nids;
         bool added = false;
 
         if (id.data != NULL)
-            (void)map_put(&batch->request_ids, id, (int64_t)nids, &added);
+            (void)map_put(&batch->request_ids, id, (int64_t)place, &added);
         if (!added)
             continue;
+        batch->requests = arena_grow(&batch->arena, batch->requests, place,
+                                     sizeof(*batch->requests));
         ids = arena_grow(&batch->arena, ids, nids, sizeof(*ids));
         ids[nids++] = id;
     }
     if (nids == 0)
         return STATUS_OK;
-    batch->requests = arena_alloc_zero(&batch->arena,
-                                       nids * sizeof(*batch->requests));
-    return db_lookup(db, &table, ids, nids, on_deadline, batch, diag);
+    return db_lookup(db, &table, ids, nids, on_deadline, &loading, diag);
 }
 
 bool saga_request_admit(struct saga_batch *batch, size_t slot,

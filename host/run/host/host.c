@@ -4,6 +4,7 @@
 #include "app/projection_deploy.h"
 #include "base/memory.h"
 #include "consumer/batch/pending_commit.h"
+#include "consumer/recovery/recovery.h"
 #include "consumer/run/checkpoint_cache.h"
 #include "run/host/host_parts.h"
 
@@ -91,8 +92,10 @@ enum status host_open(struct application *app,
                            app->settings->poll_max_us);
     host_topics_init(host);
     host->consumers = host_make_consumers(host, app->script, &host->nconsumers);
-    for (size_t i = 0; host->options.replaces && i < host->nconsumers; i++)
+    for (size_t i = 0; host->options.replaces && i < host->nconsumers; i++) {
         consumer_keep_halt(&host->consumers[i].declared.consumer);
+        recovery_suspect_parked(&host->consumers[i].declared.consumer);
+    }
     for (size_t i = 0; host->options.deployed && i < host->nconsumers; i++)
         consumer_join(&host->consumers[i].declared.consumer);
     host_shadow_open(host, NULL);
