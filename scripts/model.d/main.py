@@ -17,8 +17,6 @@ import shrink
 from application import Application
 
 PROGRAM = pathlib.Path(__file__).resolve().parents[2] / "build/release/moontide"
-# In the other areas, the model and the product still differ; see docs/proof.md.
-AGREED = ["listener", "sql_projection", "keyed_projection", "job_listener"]
 CONSUMERS = 600
 SERVERS = {"sqlite": "", "postgres": "POSTGRES_URL", "mysql": "MARIADB_URL"}
 
@@ -31,8 +29,8 @@ def parse(description: str | None) -> argparse.Namespace:
            help=f"check at least this many; default {CONSUMERS}")
     option("--database", choices=SERVERS, default="sqlite",
            help="the servers need POSTGRES_URL or MARIADB_URL")
-    option("--areas", nargs="+", choices=generate.AREAS, default=AGREED,
-           help="the kinds of consumers; default " + " ".join(AGREED))
+    option("--areas", nargs="+", choices=generate.AREAS, default=generate.AREAS,
+           help="the kinds of consumers; default all")
     option("--jobs", type=int, default=1, metavar="N",
            help="check N applications at once; default 1")
     option("--program", metavar="FILE", help="default build/release/moontide")
