@@ -56,7 +56,7 @@ dialect.servers(function(database)
           on = { ["thing.Happened"] = function(event, ctx)
             if event.position == 2 then error "an ordinary failure" end
             ctx:%s "INSERT INTO seen VALUES (1)%s"
-          end } }]]):format(call, call == "query" and " RETURNING id" or ""), "seen")
+          end } }]]):format(call, call == "query" and not database.oracle and " RETURNING id" or ""), "seen")
         run()
         assert.equal(1, app:count "CONSUMER_UNDELIVERED_MESSAGES")
         assert.equal("DEAD_LETTER", app.db:value "SELECT status FROM CONSUMER_UNDELIVERED_MESSAGES")

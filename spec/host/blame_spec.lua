@@ -1,4 +1,4 @@
--- A table of the host disappears while it runs. The work waits, and succeeds in its first attempt afterwards.
+-- The database fails while a host runs. The work waits, and succeeds in its first attempt afterwards.
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"
 
@@ -78,4 +78,22 @@ dialect.each(function(database)
       assert.equal("stored", deliver(1))
     end)
   end)
+
+  if database.name ~= "postgres" then return end -- its sequences count across rollbacks
+
+  for kind, tag in pairs { message = "", job = " #slow" } do
+    it(("a server that keeps turning read-only is not blamed on a %s%s"):format(kind, tag), function()
+      local rig = jobs.rig(database, COMMON .. WORK[kind][1]:format "")
+      finally(function() rig:close() end)
+      rig.app.db:execute [[CREATE SEQUENCE tries;
+        CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+          IF nextval('tries') <= 13 THEN RAISE read_only_sql_transaction; END IF;
+          RETURN NEW;
+        END $$;
+        CREATE TRIGGER refuse BEFORE INSERT ON ledger FOR EACH ROW EXECUTE FUNCTION refuse()]]
+      WORK[kind][2](rig)
+      rig:run()
+      assert.equal("x", rig.noted "l")
+    end)
+  end
 end)
