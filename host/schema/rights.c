@@ -63,7 +63,8 @@ static enum status ask(struct db *db, const struct rights_wanted *wanted,
 }
 
 /* Tests the DELETE privilege with a statement that matches no row, on databases
- * that have no other way to check it. */
+ * that have no other way to check it. The server checks the privilege before it
+ * waits for a locked table. */
 static enum status try_delete(struct db *db, const char *table,
                               struct diag *diag)
 {
@@ -71,7 +72,13 @@ static enum status try_delete(struct db *db, const char *table,
 
     if (catalog_raw(db_dialect(db), SQL_RIGHTS_DELETE).data == NULL)
         return STATUS_OK;
-    status = fill_execute_on(db, table, SQL_RIGHTS_DELETE, diag);
+    status = db_lock_wait(db, DB_WAIT_SHORT, diag);
+    if (status == STATUS_OK)
+        status = fill_execute_on(db, table, SQL_RIGHTS_DELETE, diag);
+    if (status == STATUS_CONFLICT && diag != NULL && db_is_lock_timeout(diag)) {
+        db_rollback(db);
+        return db_begin(db, diag);
+    }
     if (status != STATUS_PERMANENT)
         return status;
     if (diag != NULL)

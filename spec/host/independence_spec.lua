@@ -4,7 +4,8 @@ local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 local running = require("spec.support.await").running
 
-local CONFIG = 'partitions = 2, reload = { watch = false }, poll = { max_interval = "20ms" }'
+local CONFIG = 'partitions = 2, reload = { watch = false }, poll = { max_interval = "20ms" }, '
+  .. 'lease = { duration = "20s", heartbeat = "200ms", rebalance = "200ms" }'
 
 local PRELUDE = [[
 local m = require "moontide"
@@ -39,6 +40,29 @@ dialect.servers(function(database)
       local held = app.db:hold "BEGIN; UPDATE CONSUMER_CHECKPOINTS SET position = 0;"
       finally(function() held.release() end)
       host = running(app, "run", "--workers", "1")
+    end)
+
+    it("does not block a starting host with a row of an indexed table", function()
+      create 'counter("visits", { Seen = count })'
+      app:write("stock.sql", "CREATE TABLE IF NOT EXISTS stock (n BIGINT PRIMARY KEY);\n"
+        .. (database.oracle and "" or "create unique index if not exists By_N /* sold */ on stock(n);"))
+      app:write("handlers/seller.lua",
+        PRELUDE .. 'm.sql_projection "seller" { tables = "stock.sql", on = { Sold = sell } }')
+      app:ok("run", "--until-idle")
+      local held = app.db:hold "BEGIN; UPDATE stock SET n = 11;"
+      finally(function() held.release() end)
+      host = running(app, "run", "--workers", "1")
+      app:append { { type = "Seen" } }
+      await("visits", 1)
+    end)
+
+    it("blocks neither a starting host nor another consumer while its whole table is locked", function()
+      create '{ counter("locked", { Seen = count }), counter("visits", { Seen = count }) }'
+      local held = app.db:hold(database.name == "postgres" and "BEGIN; LOCK locked;" or "LOCK TABLES `locked` WRITE;")
+      finally(function() held.release() end)
+      host = running(app, "run", "--workers", "1")
+      app:append { { type = "Seen" } }
+      await("visits", 1)
     end)
 
     for kind, seller in pairs {

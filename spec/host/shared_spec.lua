@@ -166,6 +166,13 @@ dialect.each(function(database)
       assert.equal(appended - 1, total "p1")
     end)
 
+    it("keep an edit that changes only the state of one row", function()
+      start()
+      app.db:command [[UPDATE p1 SET state = '{"n":100}' WHERE read_model_id = 'k1']]
+      append "k1"
+      assert.matches('"n":101', app:ok("--json", "read", "p1", "k1", "--wait", tostring(appended)))
+    end)
+
     it("continue from a row that was edited by hand", function()
       start()
       local n = number "SELECT n FROM p1 WHERE read_model_id = 'k1'"

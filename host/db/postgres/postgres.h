@@ -242,6 +242,13 @@ enum status postgres_guard_check_table(const char *table, enum db_origin origin,
 const char *postgres_guard_end(const char *at, const char *end);
 /** Skips white space, comments and semicolons. */
 const char *postgres_guard_skip(const char *at, const char *end);
+/** Names as the statement spells them. `schema` may be empty. */
+struct postgres_index {
+    struct text name, schema, table;
+};
+/** Whether the statement is CREATE INDEX IF NOT EXISTS. */
+bool postgres_guard_index(const char *at, const char *end,
+                          struct postgres_index *index);
 /** Assigns the type text to untyped parameters that are followed by IS. */
 void postgres_guard_untyped(struct text sql, unsigned *types, size_t count);
 /** Appends the text with ?n as $n. */

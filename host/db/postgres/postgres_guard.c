@@ -136,6 +136,47 @@ const char *postgres_guard_end(const char *at, const char *end)
     return at;
 }
 
+static struct text take_token(const char **at, const char *end)
+{
+    const char *start = postgres_guard_skip(*at, end);
+
+    *at = start < end ? skip_token(start, end) : end;
+    return (struct text){start, (size_t)(*at - start)};
+}
+
+static bool take_word(const char **at, const char *end, const char *word)
+{
+    const char *after = *at;
+    struct text token = take_token(&after, end);
+
+    if (token.len != strlen(word) ||
+        strncasecmp(token.data, word, token.len) != 0)
+        return false;
+    *at = after;
+    return true;
+}
+
+bool postgres_guard_index(const char *at, const char *end,
+                          struct postgres_index *index)
+{
+    if (!take_word(&at, end, "CREATE"))
+        return false;
+    (void)take_word(&at, end, "UNIQUE");
+    if (!take_word(&at, end, "INDEX") || !take_word(&at, end, "IF") ||
+        !take_word(&at, end, "NOT") || !take_word(&at, end, "EXISTS"))
+        return false;
+    index->name = take_token(&at, end);
+    if (!take_word(&at, end, "ON"))
+        return false;
+    index->schema = TEXT_LITERAL("");
+    index->table = take_token(&at, end);
+    if (take_word(&at, end, ".")) {
+        index->schema = index->table;
+        index->table = take_token(&at, end);
+    }
+    return take_word(&at, end, "(") || take_word(&at, end, "USING");
+}
+
 void postgres_guard_number(struct text sql, struct buffer *out)
 {
     const char *at = sql.data;

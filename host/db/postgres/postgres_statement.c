@@ -350,25 +350,69 @@ static void end_own(struct db_session *session)
     (void)!postgres_pipe_finish(session, NULL, NULL, NULL);
 }
 
+#define INDEX_EXISTS                                                           \
+    "SELECT 1 FROM pg_catalog.pg_index,"                                       \
+    " coalesce(nullif(?1::text, ''), quote_ident(current_schema())) AS s"      \
+    " WHERE indexrelid = to_regclass(s || '.' || ?2::text)"                    \
+    " AND indrelid = to_regclass(s || '.' || ?3::text)"
+
+/* CREATE INDEX IF NOT EXISTS waits for all writers of its table, even if the
+ * index exists. Replaces such statements with spaces, keeping the line numbers.
+ */
+static enum status blank_existing_indexes(struct db_session *session,
+                                          struct buffer *script,
+                                          struct diag *diag)
+{
+    const char *at = script->data, *end = at + script->len;
+    enum status status = STATUS_OK;
+
+    while (status == STATUS_OK && (at = postgres_guard_skip(at, end)) < end) {
+        const char *tail = postgres_guard_end(at, end);
+        struct postgres_index index;
+        PGresult *found = NULL;
+
+        if (postgres_guard_index(at, tail, &index))
+            status = postgres_statement_ask(
+                session, INDEX_EXISTS,
+                (struct db_value[]){db_text_value(index.schema),
+                                    db_text_value(index.name),
+                                    db_text_value(index.table)},
+                3, &found, diag);
+        for (; at < tail; at++)
+            if (PQntuples(found) > 0 && *at != '\n')
+                script->data[at - script->data] = ' ';
+        PQclear(found);
+    }
+    return status;
+}
+
 enum status postgres_statement_script(struct db_session *session,
                                       struct text script, enum db_origin origin,
                                       struct diag *diag)
 {
     struct parts parts = {.count = 0};
+    struct buffer copy = BUFFER_EMPTY;
     size_t failed = SIZE_MAX;
-    enum status status;
+    enum status status = STATUS_OK;
 
     if (script.len > INT32_MAX / 2 ||
         (script.len > 0 && memchr(script.data, '\0', script.len) != NULL))
         return diag_set(diag, STATUS_PERMANENT,
                         "the script is too long or holds a NUL byte");
     postgres_columns_forget(session);
-    status = run_script(session, script, origin, &parts, &failed, diag);
+    if (origin == DB_SCRIPT && script.len > 0) {
+        buffer_append_text(&copy, script);
+        status = blank_existing_indexes(session, &copy, diag);
+        script = buffer_text(&copy);
+    }
+    if (status == STATUS_OK)
+        status = run_script(session, script, origin, &parts, &failed, diag);
     if (status != STATUS_OK && failed < parts.count)
         (void)diag_wrap(diag, "line %zu of the script",
                         line_of(script, parts.starts[failed]));
     if (status != STATUS_OK && !session->in_transaction)
         end_own(session);
     mem_free(parts.starts);
+    buffer_free(&copy);
     return status;
 }

@@ -1,5 +1,6 @@
 -- The list positions of the tables that have grown a lot since they were last
 -- analyzed, or are large and were never analyzed.
+-- pg_relation_size waits for a locked table; the CASE keeps it off other tables.
 -- not for: sqlite mysql
 -- ?1 tables
 SELECT want.place
@@ -8,6 +9,7 @@ SELECT want.place
     ON c.relname = lower(want.name)
    AND c.relnamespace = quote_ident(current_schema())::regnamespace
    AND c.relkind = 'r'
- WHERE pg_relation_size(c.oid) / current_setting('block_size')::bigint
+ WHERE pg_relation_size(CASE WHEN c.relname = lower(want.name) THEN c.oid END)
+       / current_setting('block_size')::bigint
        > greatest(64, 4 * c.relpages::bigint)
  ORDER BY want.place
