@@ -23,11 +23,12 @@ struct change {
 
 struct call_store {
     struct typed_env env;
-    const struct http_options *http;
+    struct http_client *http;
     struct arena arena; /* holds the changes */
     struct change *changes;
     struct map places; /* id -> index in `changes` */
     bool unsaved;      /* there was a put */
+    bool holds;        /* requests wait for the next save */
     int64_t sweep_at;
 };
 
@@ -36,7 +37,7 @@ struct call_store *call_store_new(const struct effects_options *options)
     struct call_store *store = mem_alloc(sizeof(*store));
 
     store->env = options->typed;
-    store->http = http_client_options(options->http);
+    store->http = options->http;
     return store;
 }
 
@@ -56,7 +57,7 @@ void call_store_free(struct call_store *store)
 
 bool call_store_is_usable(const struct call_store *store)
 {
-    return store != NULL && store->http->keeps_keys;
+    return store != NULL && http_client_options(store->http)->keeps_keys;
 }
 
 /* The table with its columns up to `last`. */
@@ -166,7 +167,7 @@ static enum status write_changes(const struct call_store *store, int64_t now,
     return status;
 }
 
-enum status call_store_save(struct call_store *store, struct diag *diag)
+static enum status save(struct call_store *store, struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
     enum status status;
@@ -183,4 +184,23 @@ enum status call_store_save(struct call_store *store, struct diag *diag)
         store->sweep_at = now + SWEEP_EVERY_US;
     forget_changes(store);
     return STATUS_OK;
+}
+
+void call_store_hold(struct call_store *store, struct http_request *request)
+{
+    if (!call_store_is_usable(store))
+        return;
+    request->holder = store;
+    store->holds = true;
+}
+
+enum status call_store_save(struct call_store *store, struct diag *diag)
+{
+    enum status status = save(store, diag);
+
+    if (status == STATUS_OK && store->holds) {
+        http_client_send_held(store->http, store);
+        store->holds = false;
+    }
+    return status;
 }

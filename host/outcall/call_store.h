@@ -26,8 +26,11 @@ void call_store_put(struct call_store *store, const struct call_keys *keys);
 /** Deletes the keys of a completed delivery, together with a later put. */
 void call_store_drop(struct call_store *store, const struct call_keys *keys);
 
-/** Commits the changes if there was a put. Call it outside a transaction. After
- * an error, the next call tries again. */
+/** Delays the request until its key is saved, since the worker could die. */
+void call_store_hold(struct call_store *store, struct http_request *request);
+
+/** Commits the changes if there was a put, and sends the held requests. Call it
+ * outside a transaction. After an error, the next call tries again. */
 enum status call_store_save(struct call_store *store,
                             struct diag *diag) MUST_CHECK;
 

@@ -26,6 +26,7 @@ struct http_transfer {
     bool added, ended; /* used only by the background thread */
     /* protected by the client's mutex */
     struct http_transfer *next;
+    const void *holder;
     bool running, released;
 };
 
@@ -98,16 +99,18 @@ static bool exchange(struct http_client *client)
     pthread_mutex_lock(&client->mutex);
     for (struct http_transfer **link = &client->running, *t;
          (t = *link) != NULL;) {
-        if (!t->added &&
-            curl_multi_add_handle(client->multi, t->curl) != CURLM_OK)
-            end(t, "libcurl could not start the request");
-        t->added = true;
+        if (!t->added && t->holder == NULL) {
+            t->added = true;
+            if (curl_multi_add_handle(client->multi, t->curl) != CURLM_OK)
+                end(t, "libcurl could not start the request");
+        }
         if (!t->ended && !t->released) {
             link = &t->next;
             continue;
         }
         *link = t->next;
-        curl_multi_remove_handle(client->multi, t->curl);
+        if (t->added)
+            curl_multi_remove_handle(client->multi, t->curl);
         curl_easy_cleanup(t->curl);
         t->curl = NULL;
         t->running = false;
@@ -292,10 +295,12 @@ static enum status submit(struct http_transfer *t,
     configure(t, request);
     pthread_mutex_lock(&client->mutex);
     t->running = true;
+    t->holder = request->holder;
     t->next = client->running;
     client->running = t;
     pthread_mutex_unlock(&client->mutex);
-    curl_multi_wakeup(client->multi);
+    if (request->holder == NULL)
+        curl_multi_wakeup(client->multi);
     return STATUS_OK;
 }
 
@@ -321,6 +326,17 @@ enum status http_client_start(struct http_client *client,
     return status;
 }
 
+void http_client_send_held(struct http_client *client, const void *holder)
+{
+    pthread_mutex_lock(&client->mutex);
+    for (struct http_transfer *t = client->running; t != NULL; t = t->next)
+        if (t->holder == holder)
+            t->holder = NULL;
+    if (client->running != NULL)
+        curl_multi_wakeup(client->multi);
+    pthread_mutex_unlock(&client->mutex);
+}
+
 const struct http_response *http_transfer_response(struct http_transfer *t,
                                                    bool wait)
 {
@@ -328,6 +344,10 @@ const struct http_response *http_transfer_response(struct http_transfer *t,
     bool running;
 
     pthread_mutex_lock(&client->mutex);
+    if (wait && t->holder != NULL) {
+        t->holder = NULL;
+        curl_multi_wakeup(client->multi);
+    }
     while (wait && t->running)
         pthread_cond_wait(&client->changed, &client->mutex);
     running = t->running;

@@ -21,6 +21,9 @@ struct http_request {
     size_t nheaders;
     struct text body; /* TEXT_NONE: no body */
     int64_t timeout_us;
+    /* If set, the request waits for http_client_send_held, or until a caller
+     * blocks for its response. */
+    const void *holder;
 };
 
 struct http_response {
@@ -60,6 +63,8 @@ enum status http_client_start(struct http_client *client,
                               const struct http_request *request,
                               struct http_transfer **transfer,
                               struct diag *diag) MUST_CHECK;
+
+void http_client_send_held(struct http_client *client, const void *holder);
 
 /** Returns the response. While the transfer runs, it returns NULL, or blocks if
  * `wait` is set. */

@@ -229,6 +229,8 @@ static enum status start(struct journal *journal, struct http_client *client,
     if (!call->named)
         keyed.headers[keyed.nheaders++] = (struct connector_pair){KEY_HEADER,
                                                                   key};
+    if (!site->blocks)
+        call_store_hold(journal->store, &keyed);
     status = http_client_start(client, &keyed, &call->transfer, diag);
     if (status == STATUS_OK &&
         call_keys_use(site->keys, &call->identity, number))

@@ -1,5 +1,6 @@
 -- Jobs on running hosts, with a real HTTP service that can keep them waiting.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local date = require "moontide.date"
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"
@@ -167,6 +168,20 @@ dialect.each(function(database)
         app:count "MOONTIDE_JOBS WHERE status = 'running' AND claim_token = id AND last_error IS NULL" })
     end)
   end
+
+  it("sends a request only after its idempotency key is stored", function()
+    declare 'listen("mail", {}, call)'
+    sink:answer {}
+    local host = await.running(app, "run", "--workers", "0")
+    app.db:execute "ALTER TABLE MOONTIDE_CALL_KEYS RENAME COLUMN saved_at TO hidden"
+    say "a"
+    await.problem(host, "saved_at")
+    process.pause(300) -- time for a request to arrive
+    assert.same({}, sink:requests())
+    app.db:execute "ALTER TABLE MOONTIDE_CALL_KEYS RENAME COLUMN hidden TO saved_at"
+    wait_for(1, "MOONTIDE_JOBS WHERE status = 'done' AND attempts = 1")
+    assert.equal(1, #sink:requests())
+  end)
 
   it("bounds the time of a call and the size of its response", function()
     declare [[listen("slow", { retry = { attempts = 1 } }, function(_, ctx)
