@@ -47,6 +47,29 @@ static enum fault choose(bool writes)
     return (current.kinds & 1U << fault) != 0 ? fault : FAULT_NONE;
 }
 
+/* One host at a time freezes, so that another one can take its work. */
+static bool is_aimed_at(const char *call)
+{
+    static const struct task *target;
+
+    if (current.freeze_after == NULL || task_process()->instance[0] == '\0' ||
+        task_last_thaw() > task_now())
+        return false;
+    if (strncmp(call, "SELECT", 6) == 0 &&
+        strstr(call, current.freeze_after) != NULL)
+        target = task_self();
+    if (target != task_self() || strcmp(call, "BEGIN") != 0)
+        return false;
+    target = NULL;
+    return true;
+}
+
+void fault_lease_taken(const char *instance)
+{
+    if (current.thaws)
+        task_thaw_instance(instance);
+}
+
 static void die(void)
 {
     task_kill_process(task_process());
@@ -60,7 +83,7 @@ enum fault fault_before(const char *call, bool writes)
     /* A rare long delay lets others complete whole transactions meanwhile. */
     task_sleep(chance_below(chance_one_in(200) ? 30 * MILLISECOND : 300));
     trace_mix(text_of(call));
-    fault = choose(writes);
+    fault = is_aimed_at(call) ? FAULT_FREEZE : choose(writes);
     if (!task_process()->mortal && fault == FAULT_KILL_BEFORE)
         fault = FAULT_LOSE_BEFORE;
     if (!task_process()->mortal && fault == FAULT_KILL_AFTER)

@@ -23,6 +23,9 @@ struct fault_plan {
     int odds;       /* one in this many calls fails, and more of the writes */
     int call;       /* if not 0: the number of a call that fails with `kind` */
     enum fault kind;
+    /* A host that has read this column freezes before its next transaction. */
+    const char *freeze_after;
+    bool thaws; /* a freeze ends just as another host takes a lease */
 };
 
 /** FAULT_NONE for an unknown name. */
@@ -38,5 +41,8 @@ enum fault fault_before(const char *call, bool writes);
 /** Returns whether the answer is lost. It does not return from
  * FAULT_KILL_AFTER. */
 bool fault_after(enum fault fault);
+
+/** Reports that a lease of the instance is being taken. */
+void fault_lease_taken(const char *instance);
 
 #endif

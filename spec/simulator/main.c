@@ -27,6 +27,16 @@ struct run {
     struct buffer why; /* the last broken rule */
 };
 
+/* The client reconnects first, then the workers, and then their supervisor. */
+static void delay_reconnect(const struct node *node)
+{
+    for (int i = 0; i < PLAN_WORKERS; i++)
+        if (node->workers[i] != NULL)
+            task_freeze_process(node->workers[i]->process, 20 * MILLISECOND);
+    if (node->supervisor != NULL)
+        task_freeze_process(node->supervisor, chance_below(CLOCK_SECOND / 2));
+}
+
 /* The database goes back to an earlier copy, while all processes keep their
  * memory. New events then reuse the lost positions. */
 static void fail_over(struct run *run, int64_t lag_us)
@@ -34,20 +44,20 @@ static void fail_over(struct run *run, int64_t lag_us)
     trace_log("COPY of the database");
     observer_copy();
     task_signal(run->client.task);
-    task_sleep(lag_us);
+    task_sleep(lag_us / 2);
+    task_signal(run->client.task);
+    task_sleep(lag_us / 2);
     observer_require("always: ");
     database_stop(run->plan.pooled);
     observer_restore();
     observer_record("INSERT INTO failovers DEFAULT VALUES");
     trace_count("failover");
     trace_log("FAILOVER to the copy");
-    /* Some supervisors notice the failover later than their workers. */
-    for (int i = 0; i < run->plan.nodes; i++)
-        if (run->nodes[i].supervisor != NULL && chance_one_in(2))
-            task_freeze_process(run->nodes[i].supervisor,
-                                chance_below(CLOCK_SECOND));
-    task_sleep(chance_below(50 * MILLISECOND));
+    task_sleep(chance_below(20 * MILLISECOND));
     database_start();
+    for (int i = 0; i < run->plan.nodes; i++)
+        if (run->plan.late || chance_one_in(2))
+            delay_reconnect(&run->nodes[i]);
     /* The first events can meet an outdated mark, which skips later ones. */
     task_signal(run->client.task);
     task_sleep(chance_below(500 * MILLISECOND));
@@ -81,6 +91,8 @@ static bool is_finished(struct run *run)
         ready &= node_is_ready(&run->nodes[i]);
     buffer_clear(&run->why);
     buffer_printf(&run->why, "a host, the client or the operator still waits");
+    if (ready)
+        observer_expect_tables();
     return ready && observer_check("finally: ", &run->why);
 }
 
@@ -115,7 +127,6 @@ static void direct(void *arg)
         node_start(&run->nodes[i], plan, plan->workers[i]);
     operator_start(&run->operator_state, plan, run->nodes);
     inject_faults(run);
-    observer_expect_tables();
     await_end(run);
     /* A frozen process must get its chance to repeat the work of others. */
     task_sleep(task_last_thaw() + CHECK_US - task_now());
@@ -128,18 +139,20 @@ static void direct(void *arg)
 int main(int argc, char **argv)
 {
     static struct run run;
+    uint64_t seed;
 
     if (argc != 4 && argc != 6) {
         (void)fputs("use scripts/simulate to run this program\n", stderr);
         return 2;
     }
     run.plan = (struct plan){.folder = argv[1], .database = argv[2]};
-    chance_seed(strtoull(argv[3], NULL, 10));
+    seed = strtoull(argv[3], NULL, 10);
+    chance_seed(seed);
     if (argc == 6)
         plan_short(&run.plan, (int)strtol(argv[4], NULL, 10),
                    fault_named(argv[5]));
     else
-        plan_draw(&run.plan);
+        plan_draw(&run.plan, seed);
     trace_open();
     storage_open();
     database_open();

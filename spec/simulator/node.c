@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "chance.h"
+#include "observer.h"
 #include "partition/instance.h"
 #include "refusal.h"
 #include "run/host/host_parts.h"
@@ -39,6 +40,13 @@ static struct text bundle_of(const struct plan *plan, int release)
     return buffer_text(&bundles[release]);
 }
 
+/* Jobs that a worker cannot release look like those of a crashed one. */
+static void note_release_of_jobs(int64_t began)
+{
+    if (began < refusal_end())
+        observer_record("INSERT INTO faults VALUES ('release')");
+}
+
 struct life {
     struct node_worker *worker;
     struct application app;
@@ -71,6 +79,7 @@ static enum status reload(void *arg, struct host *host, struct diag *diag)
     struct life *life = arg;
     struct node_worker *worker = life->worker;
     struct node *node = worker->node;
+    const int64_t began = task_now();
     bool first = worker == node->workers[0];
     int release = first ? node->release : node->deployed;
     enum status status;
@@ -79,6 +88,7 @@ static enum status reload(void *arg, struct host *host, struct diag *diag)
     if (release == worker->release || task_now() < worker->reload_at)
         return STATUS_OK;
     status = switch_scripts(life, release, !first, diag);
+    note_release_of_jobs(began);
     if (backoff_helps(status))
         return status;
     if (status != STATUS_OK) {
@@ -99,6 +109,7 @@ static void run_host(struct life *life, struct host *host)
     struct node_worker *worker = life->worker;
     struct node *node = worker->node;
     struct diag diag;
+    int64_t ended;
     enum status status;
 
     trace_log("started release %d", worker->release);
@@ -113,8 +124,10 @@ static void run_host(struct life *life, struct host *host)
     else if (status != STATUS_OK && status != STATUS_STOPPED)
         trace_fail("a running host ended: %s", diag.message);
     worker->host = NULL;
+    ended = task_now();
     if (host_close(host, &diag) != STATUS_OK)
         trace_log("the stop failed: %s", diag.message);
+    note_release_of_jobs(ended);
 }
 
 /* Scripts that have the former name of a projection cannot be deployed. */

@@ -2,6 +2,7 @@
 
 #include "base/backoff.h"
 #include "chance.h"
+#include "observer.h"
 #include "ops/ops.h"
 #include "refusal.h"
 #include "trace.h"
@@ -66,7 +67,7 @@ static enum status call(struct operator_state *state, const char *op,
     const struct op_context context = {.app = &state->app};
     struct op_call call;
     struct diag diag;
-    enum status status = open_release(state, &diag);
+    enum status status;
 
     op_begin(&call, op_find(op));
     for (int i = 0; args[i] != NULL; i += 2)
@@ -74,6 +75,7 @@ static enum status call(struct operator_state *state, const char *op,
             trace_fail("%s: %s", op, diag.message);
     if (op_check(&call, &diag) != STATUS_OK)
         trace_fail("%s: %s", op, diag.message);
+    status = open_release(state, &diag);
     if (status == STATUS_OK)
         status = op_run(&call, &context, &diag);
     trace_log("OPERATION %s %s %s: %s", op, args[1],
@@ -134,6 +136,17 @@ static bool needs_final_scripts(const struct action *action)
            strcmp(action->args[2], "side_by_side") == 0;
 }
 
+static int choose_action(const struct plan *plan)
+{
+    for (;;) {
+        int i = chance_below(COUNT(actions));
+
+        if (!plan->only_rebuilds ||
+            strcmp(actions[i].op, "consumers.rebuild") == 0)
+            return i;
+    }
+}
+
 static void run(void *arg)
 {
     struct operator_state *state = arg;
@@ -143,7 +156,7 @@ static void run(void *arg)
 
     for (int step = 0; step < steps && !state->calm; step++) {
         struct node *node = &state->nodes[chance_below(plan->nodes)];
-        int i = chance_below(COUNT(actions));
+        int i = choose_action(plan);
         bool undoes = used[i] && actions[i].undo != NULL;
 
         task_sleep(chance_below(2 * plan->duration_us / steps));
@@ -152,6 +165,8 @@ static void run(void *arg)
         } else if (chance_one_in(10)) {
             node_restart(node);
         } else {
+            /* A rebuild would repair the damage. */
+            observer_require("always: no event");
             used[i] = true;
             (void)call(state, undoes ? actions[i].undo : actions[i].op,
                        actions[i].args);

@@ -17,7 +17,36 @@ static unsigned draw_faults(void)
     return chance_one_in(6) ? kinds : kinds & brief;
 }
 
-void plan_draw(struct plan *plan)
+/* Each aim provokes one race that random faults rarely produce. A short range
+ * of seeds therefore tests its safeguard, however the calls are timed. */
+enum aim { AIM_MARKS, AIM_LEASES, AIM_CLAIMS, AIM_REBUILDS, AIMS };
+
+static void take_aim(struct plan *plan, enum aim aim)
+{
+    plan->nodes = 1;
+    plan->actions = plan->failovers = 0;
+    plan->deploys = false;
+    plan->parts = 0;
+    plan->faults = (struct fault_plan){.odds = 0};
+    if (aim == AIM_MARKS) {
+        plan->workers[0] = 1 + chance_below(PLAN_WORKERS);
+        plan->failovers = 4;
+        plan->late = true;
+        plan->batch = 500;
+    } else if (aim == AIM_REBUILDS) {
+        plan->only_rebuilds = true;
+        plan->actions = 10;
+        plan->requests *= 2;
+    } else {
+        plan->nodes = 2;
+        plan->duration_us = 8 * CLOCK_SECOND;
+        plan->faults.freeze_after = aim == AIM_LEASES ? "event_revision"
+                                                      : "retried_at";
+        plan->faults.thaws = aim == AIM_LEASES;
+    }
+}
+
+void plan_draw(struct plan *plan, uint64_t seed)
 {
     static const int batches[] = {1, 3, 8, 500};
 
@@ -39,6 +68,9 @@ void plan_draw(struct plan *plan)
         plan->parts |= PLAN_SAGAS;
     if (chance_one_in(4))
         plan->parts |= PLAN_EXTRAS;
+    plan->faults.thaws = chance_one_in(2);
+    if (seed % 3 == 0)
+        take_aim(plan, (enum aim)(seed / 3 % AIMS));
 }
 
 void plan_short(struct plan *plan, int call, enum fault kind)

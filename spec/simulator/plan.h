@@ -29,12 +29,14 @@ struct plan {
     int actions;         /* of the operator */
     int failovers;
     bool pooled; /* a failover leaves idle connections open */
+    bool late;   /* every host reconnects late after a failover */
     bool deploys;
-    unsigned parts; /* enum plan_part */
+    bool only_rebuilds; /* the operator has no other actions */
+    unsigned parts;     /* enum plan_part */
     struct fault_plan faults;
 };
 
-void plan_draw(struct plan *plan);
+void plan_draw(struct plan *plan, uint64_t seed);
 /** A short run with a fault at one call. */
 void plan_short(struct plan *plan, int call, enum fault kind);
 

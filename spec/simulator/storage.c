@@ -1,6 +1,7 @@
 #include "storage.h"
 
 #include "chance.h"
+#include "fault.h"
 #include "task.h"
 
 #include <malloc.h>
@@ -31,11 +32,21 @@ static void current_instance(sqlite3_context *context, int count,
     sqlite3_result_text(context, task_process()->instance, -1, NULL);
 }
 
-/* A trigger in rules.sql needs to know which host is writing. */
-static int add_function(sqlite3 *db, char **error,
-                        const sqlite3_api_routines *api)
+static void lease_taken(sqlite3_context *context, int count,
+                        sqlite3_value **args)
+{
+    (void)context, (void)count;
+    fault_lease_taken((const char *)sqlite3_value_text(args[0]));
+}
+
+/* The triggers in rules.sql call these functions. */
+static int add_functions(sqlite3 *db, char **error,
+                         const sqlite3_api_routines *api)
 {
     (void)error, (void)api;
+    if (sqlite3_create_function(db, "lease_taken", 1, SQLITE_UTF8, NULL,
+                                lease_taken, NULL, NULL) != SQLITE_OK)
+        return SQLITE_ERROR;
     return sqlite3_create_function(db, "current_instance", 0, SQLITE_UTF8, NULL,
                                    current_instance, NULL, NULL);
 }
@@ -53,7 +64,7 @@ void storage_open(void)
     vfs.xCurrentTimeInt64 = current_time;
     vfs.xRandomness = randomness;
     if (sqlite3_vfs_register(&vfs, true) != SQLITE_OK ||
-        sqlite3_auto_extension((void (*)(void))add_function) != SQLITE_OK)
+        sqlite3_auto_extension((void (*)(void))add_functions) != SQLITE_OK)
         abort();
     /* Each temporary table would otherwise grow and shrink the heap. */
     (void)mallopt(M_TOP_PAD, HEAP_STEP);

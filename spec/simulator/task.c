@@ -50,8 +50,15 @@ void task_kill_process(struct process *process)
 
 void task_freeze_process(struct process *process, int64_t us)
 {
-    if (!process->killed)
+    if (!process->killed && process->frozen_until < scheduler.now + us)
         process->frozen_until = scheduler.now + us;
+}
+
+void task_thaw_instance(const char *instance)
+{
+    for (struct task *task = scheduler.tasks; task != NULL; task = task->next)
+        if (strcmp(task->process->instance, instance) == 0)
+            task->process->frozen_until = 0;
 }
 
 int64_t task_last_thaw(void)

@@ -28,6 +28,7 @@ struct process *task_new_process(const char *name, bool mortal);
 /** Each task ends when it next wakes, unless it is shielded. */
 void task_kill_process(struct process *process);
 void task_freeze_process(struct process *process, int64_t us);
+void task_thaw_instance(const char *instance);
 /** The time at which the last freeze ends. */
 int64_t task_last_thaw(void);
 

@@ -72,6 +72,11 @@ GROUP BY consumer, key, nth;
 CREATE TEMP VIEW "always: no event is skipped, repeated or reordered" AS
 SELECT * FROM pairs WHERE applied NOT NULL AND applied IS NOT expected;
 
+CREATE TRIGGER report_takeover AFTER UPDATE OF instance_id ON partition_ownership
+WHEN old.instance_id NOT NULL AND new.instance_id IS NOT old.instance_id BEGIN
+  SELECT lease_taken(old.instance_id);
+END;
+
 -- The checkpoints alone would hide a missing check of the lease.
 CREATE TABLE unleased_moves (consumer TEXT, partition_no INTEGER, position INTEGER);
 CREATE TRIGGER check_lease AFTER UPDATE OF position ON consumer_checkpoints
