@@ -69,8 +69,17 @@ static enum status check_checkpoints(struct host *host, struct diag *diag)
 {
     enum status status = host_read_marks(host, diag);
 
-    for (size_t i = 0; status == STATUS_OK && i < host->nconsumers; i++)
-        status = check_checkpoint(host, &host->consumers[i], diag);
+    for (size_t i = 0; status == STATUS_OK && i < host->nconsumers; i++) {
+        struct host_consumer *hosted = &host->consumers[i];
+
+        if (check_checkpoint(host, hosted, diag) == STATUS_OK)
+            continue;
+        /* Behind a pooler, the mark may be from a new primary. The reload
+         * notices that server, and the start is repeated. */
+        status = checkpoint_cache_reload(&hosted->declared.consumer, diag);
+        if (status == STATUS_OK)
+            status = check_checkpoint(host, hosted, diag);
+    }
     return status;
 }
 
