@@ -6,6 +6,7 @@
 #include "job/job_batch.h"
 #include "job/job_claim.h"
 #include "job/job_failing.h"
+#include "job/job_grace.h"
 #include "job/job_lock.h"
 #include "job/job_throttle.h"
 #include "sql_statements.h"
@@ -20,17 +21,6 @@
  * total. */
 #define QUIET_WAITS 5
 
-/* A grace period for expired leases after an outage, during which no worker
- * could renew them. */
-struct lease_grace {
-    int64_t polled_at, ends_at; /* monotonic */
-    int64_t starting_until; /* monotonic time before which no expired lease is
-                               recovered */
-    int64_t polled_db_time;
-    int64_t horizon; /* database time; leases that expire later are not
-                        recovered before `ends_at` */
-};
-
 struct job_lane {
     struct job_lane_options options;
     const struct declaration *declaration;
@@ -43,7 +33,7 @@ struct job_lane {
     size_t count;
     int64_t limit; /* maximum jobs in the next claim */
     int64_t rate_at;
-    struct lease_grace grace;
+    struct job_grace grace;
     struct job_throttle throttle;
     bool isolates;
     int64_t wary_until;
@@ -359,27 +349,19 @@ static enum status claim_jobs(struct job_lane *lane, enum job_status from,
     return status;
 }
 
-/* The time up to which expired leases are recovered. A gap between two polls
- * may have been an outage, and so may the time before the first poll. The
- * owners therefore get time to renew first. */
-static int64_t expiry_horizon(struct job_lane *lane, int64_t now)
+static enum status expiry_horizon(struct job_lane *lane,
+                                  const struct job_head *head, int64_t now,
+                                  int64_t *until, struct diag *diag)
 {
-    struct lease_grace *grace = &lane->grace;
-    int64_t lease = lane->options.lease_us;
-    int64_t monotonic = clock_monotonic();
+    const struct job_grace_poll poll = {
+        .listener = lane->declaration->name,
+        .lease_us = lane->options.lease_us,
+        .now = now,
+        .first_expiry = head->due_at[JOB_RUNNING],
+        .in_kit = lane->options.in_kit,
+    };
 
-    if (grace->polled_at != 0 && monotonic - grace->polled_at > lease / 3 &&
-        monotonic >= grace->ends_at) {
-        grace->ends_at = monotonic + lease;
-        grace->horizon = grace->polled_db_time;
-    }
-    if (grace->polled_at == 0 && !lane->options.in_kit)
-        grace->starting_until = monotonic + lease;
-    grace->polled_at = monotonic;
-    grace->polled_db_time = now;
-    if (monotonic < grace->starting_until)
-        return 0;
-    return monotonic < grace->ends_at ? least(grace->horizon, now) : now;
+    return job_grace_horizon(&lane->grace, &lane->env, &poll, until, diag);
 }
 
 static enum status take_due(struct job_lane *lane, const struct job_head *head,
@@ -393,14 +375,17 @@ static enum status take_due(struct job_lane *lane, const struct job_head *head,
 
     for (size_t i = 0; status == STATUS_OK && i < 3; i++) {
         struct jobs changed = {.count = 0};
-        int64_t until = timed[i] == JOB_RUNNING ? expiry_horizon(lane, now)
-                                                : now;
+        int64_t until = now;
 
-        if (head->due_at[timed[i]] <= until)
+        if (timed[i] == JOB_RUNNING)
+            status = expiry_horizon(lane, head, now, &until, diag);
+        if (status == STATUS_OK && head->due_at[timed[i]] <= until)
             status = job_claim_requeue(&lane->env, lane->declaration, timed[i],
                                        until, &changed, diag);
         if (status == STATUS_OK)
             report(lane, &changed, progress);
+        else if (status != STATUS_CONFLICT)
+            job_grace_restart(&lane->grace);
         pending |= changed.count > 0;
     }
     if (status == STATUS_OK && head->due_at[JOB_FAILING] <= now) {

@@ -126,7 +126,7 @@ class Campaign:
             process.signal(signal.SIGSTOP)
         self.release()
         # A worker that was stopped in a transaction keeps its locks.
-        taken = comes_true(lambda: not self.count(WAITING), 2)
+        taken = comes_true(lambda: not self.count(WAITING), 4)
         for process in stopped:
             process.signal(signal.SIGCONT)
         return bool(taken)

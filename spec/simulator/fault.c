@@ -47,16 +47,16 @@ static enum fault choose(bool writes)
     return (current.kinds & 1U << fault) != 0 ? fault : FAULT_NONE;
 }
 
-/* One host at a time freezes, so that another one can take its work. */
+/* These faults do not overlap, so that another host can take the work. */
 static bool is_aimed_at(const char *call)
 {
     static const struct task *target;
 
-    if (current.freeze_after == NULL || task_process()->instance[0] == '\0' ||
-        task_last_thaw() > task_now())
+    if (current.after == NULL || task_process()->instance[0] == '\0' ||
+        task_last_thaw() > task_now() ||
+        refusal_end() + CLOCK_SECOND / 2 > task_now())
         return false;
-    if (strncmp(call, "SELECT", 6) == 0 &&
-        strstr(call, current.freeze_after) != NULL)
+    if (strncmp(call, "SELECT", 6) == 0 && strstr(call, current.after) != NULL)
         target = task_self();
     if (target != task_self() || strcmp(call, "BEGIN") != 0)
         return false;
@@ -68,6 +68,15 @@ void fault_lease_taken(const char *instance)
 {
     if (current.thaws)
         task_thaw_instance(instance);
+}
+
+/* An expired claim on a job is taken only after a further wait. */
+static int64_t freeze_duration(void)
+{
+    const bool outlasts_claims = current.after != NULL || chance_one_in(4);
+
+    return (outlasts_claims ? 3 : 1) * PLAN_LEASE_US +
+           chance_below(PLAN_LEASE_US);
 }
 
 static void die(void)
@@ -83,7 +92,7 @@ enum fault fault_before(const char *call, bool writes)
     /* A rare long delay lets others complete whole transactions meanwhile. */
     task_sleep(chance_below(chance_one_in(200) ? 30 * MILLISECOND : 300));
     trace_mix(text_of(call));
-    fault = is_aimed_at(call) ? FAULT_FREEZE : choose(writes);
+    fault = is_aimed_at(call) ? current.kind : choose(writes);
     if (!task_process()->mortal && fault == FAULT_KILL_BEFORE)
         fault = FAULT_LOSE_BEFORE;
     if (!task_process()->mortal && fault == FAULT_KILL_AFTER)
@@ -93,12 +102,14 @@ enum fault fault_before(const char *call, bool writes)
     trace_count(names[fault]);
     trace_log("FAULT %s at %.*s", names[fault], (int)strcspn(call, "\n"), call);
     observer_record("INSERT INTO faults VALUES (%Q)", names[fault]);
-    refusal_start(fault);
+    /* An aimed refusal ends just as the claims that preceded it expire. */
+    refusal_start(fault, current.after != NULL
+                             ? PLAN_LEASE_US - 10 * MILLISECOND
+                             : chance_below(3 * PLAN_LEASE_US / 2));
     if (fault == FAULT_KILL_BEFORE)
         die();
     if (fault == FAULT_FREEZE)
-        task_freeze_process(task_process(),
-                            PLAN_LEASE_US + chance_below(PLAN_LEASE_US));
+        task_freeze_process(task_process(), freeze_duration());
     return fault;
 }
 

@@ -23,8 +23,8 @@ struct fault_plan {
     int odds;       /* one in this many calls fails, and more of the writes */
     int call;       /* if not 0: the number of a call that fails with `kind` */
     enum fault kind;
-    /* A host that has read this column freezes before its next transaction. */
-    const char *freeze_after;
+    /* A host that has read this column meets `kind` in its next transaction. */
+    const char *after;
     bool thaws; /* a freeze ends just as another host takes a lease */
 };
 

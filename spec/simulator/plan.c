@@ -19,7 +19,10 @@ static unsigned draw_faults(void)
 
 /* Each aim provokes one race that random faults rarely produce. A short range
  * of seeds therefore tests its safeguard, however the calls are timed. */
-enum aim { AIM_MARKS, AIM_LEASES, AIM_CLAIMS, AIM_REBUILDS, AIMS };
+enum aim { AIM_MARKS, AIM_LEASES, AIM_CLAIMS, AIM_REBUILDS, AIM_OUTAGES, AIMS };
+
+/* The first seeds all have an aim. */
+#define AIMED_SEEDS 25
 
 static void take_aim(struct plan *plan, enum aim aim)
 {
@@ -40,9 +43,17 @@ static void take_aim(struct plan *plan, enum aim aim)
     } else {
         plan->nodes = 2;
         plan->duration_us = 8 * CLOCK_SECOND;
-        plan->faults.freeze_after = aim == AIM_LEASES ? "event_revision"
-                                                      : "retried_at";
+        plan->faults.after = aim == AIM_LEASES ? "event_revision"
+                                               : "retried_at";
         plan->faults.thaws = aim == AIM_LEASES;
+        plan->faults.kind = FAULT_FREEZE;
+        plan->requests *= 2;
+    }
+    if (aim == AIM_OUTAGES) {
+        plan->workers[0] = plan->workers[1] = PLAN_WORKERS;
+        plan->partitions = 1;
+        plan->faults.kind = chance_one_in(2) ? FAULT_DISK_FULL
+                                             : FAULT_READ_ONLY;
     }
 }
 
@@ -69,8 +80,8 @@ void plan_draw(struct plan *plan, uint64_t seed)
     if (chance_one_in(4))
         plan->parts |= PLAN_EXTRAS;
     plan->faults.thaws = chance_one_in(2);
-    if (seed % 3 == 0)
-        take_aim(plan, (enum aim)(seed / 3 % AIMS));
+    if (seed <= AIMED_SEEDS || chance_one_in(10))
+        take_aim(plan, (enum aim)(seed % AIMS));
 }
 
 void plan_short(struct plan *plan, int call, enum fault kind)

@@ -2,7 +2,6 @@
 
 #include "base/hash.h"
 #include "chance.h"
-#include "plan.h"
 #include "task.h"
 #include "trace.h"
 
@@ -16,11 +15,11 @@ static struct {
     struct task *chooser; /* one of its next statements will be denied */
 } refusals;
 
-void refusal_start(enum fault fault)
+void refusal_start(enum fault fault, int64_t us)
 {
     if (fault < FAULT_DENY)
         return;
-    refusals.until[fault] = task_now() + chance_below(3 * PLAN_LEASE_US / 2);
+    refusals.until[fault] = task_now() + us;
     if (refusals.until[fault] > refusals.end)
         refusals.end = refusals.until[fault];
     if (fault == FAULT_DENY)

@@ -10,7 +10,7 @@
 
 /** Starts `fault` if it is of these kinds. FAULT_DENY applies to one of the
  * next statements of a host. */
-void refusal_start(enum fault fault);
+void refusal_start(enum fault fault, int64_t us);
 /** The time at which the last refusal ends; 0 if there was none. */
 int64_t refusal_end(void);
 
