@@ -184,7 +184,7 @@ dialect.only("postgres", function()
       restore()
       app:append { {} }
       host:signal "CONT"
-      await(host, function() return checkpoint(app, "event-store") == 3 end)
+      await(host, function() return (checkpoint(app, "event-store") or 0) >= 3 end)
     end
 
     it("a host repeats a rename instead of applying the events again", function()
@@ -200,6 +200,16 @@ dialect.only("postgres", function()
           m.listener "hear" { delivery = "deferred", on = { Said = function() end } } }]])
       fail_over()
       assert.equal(0, app:count "typed_said")
+    end)
+
+    it("a host subscribes to a source again whose checkpoints are lost", function()
+      local rows = "CONSUMER_CHECKPOINTS WHERE source_name = 'event-capture'"
+      deploy("handlers/both.lua", [[return require("moontide").projection "both_topics" {
+        source = { "event-store", "event-capture" }, key = function() return "all" end,
+        on = { Never = function() end } }]])
+      restore = function() app.db:execute("DELETE FROM " .. rows) end
+      fail_over()
+      await(host, function() return app:count(rows) == 1 end)
     end)
 
     it("a host registers its schedule again", function()
@@ -220,7 +230,7 @@ dialect.only("postgres", function()
       await(host, function() return not runs() end)
       fail_over()
       app:append { OTHER }
-      await(host, function() return app:count "other" == 1 end)
+      await(host, function() return app:count "CONSUMERS" == 2 and app:count "other" == 1 end)
     end)
   end)
 

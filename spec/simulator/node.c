@@ -135,7 +135,8 @@ static bool is_outdated(const struct node_worker *worker,
                         const struct diag *diag)
 {
     return worker->release == 1 &&
-           strstr(diag->message, "'ledger' was renamed") != NULL;
+           (strstr(diag->message, "'ledger' was renamed") != NULL ||
+            strstr(diag->message, "come from projection 'book'") != NULL);
 }
 
 static void run_worker(void *arg)

@@ -52,6 +52,7 @@ static void take_aim(struct plan *plan, enum aim aim)
     if (aim == AIM_OUTAGES) {
         plan->workers[0] = plan->workers[1] = PLAN_WORKERS;
         plan->partitions = 1;
+        plan->duration_us *= 3;
         plan->faults.kind = chance_one_in(2) ? FAULT_DISK_FULL
                                              : FAULT_READ_ONLY;
     }

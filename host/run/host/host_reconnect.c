@@ -15,6 +15,31 @@ static bool may_be_unsubscribed(const struct host_consumer *hosted)
            !declaration_is_projection(hosted->declared.declaration);
 }
 
+/* Each source is registered in a transaction of its own, so a failover can keep
+ * the consumer's row and lose the checkpoints of one source. */
+static enum status find_rows(const struct consumer *c, bool *registered,
+                             bool *replaced, struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    struct consumer_row row;
+    struct checkpoints stored;
+    struct checkpoint_lock lock = {.epoch = 0};
+    enum status status = registry_read(env->db, env->catalog, &c->name, &row,
+                                       diag);
+
+    *registered = false;
+    *replaced = status == STATUS_OK && row.exists &&
+                strcmp(row.id, c->row.id) != 0;
+    if (status != STATUS_OK || !row.exists || *replaced)
+        return status;
+    checkpoints_init(&stored, env->partitions);
+    status = checkpoint_read(env->db, env->catalog, row.id, c->source, &stored,
+                             &lock, diag);
+    checkpoints_free(&stored);
+    *registered = status == STATUS_OK;
+    return status == STATUS_REFUSED ? STATUS_OK : status;
+}
+
 /* On the same server, a missing row means that an operator has unsubscribed the
  * consumer. On another server, its registration was not replicated. */
 static enum status restore_registration(struct host *host,
@@ -23,13 +48,13 @@ static enum status restore_registration(struct host *host,
 {
     struct application *app = host->app;
     struct consumer *c = &hosted->declared.consumer;
-    struct consumer_row row;
+    bool registered, replaced;
     enum status status;
 
     if (hosted->started) {
-        status = registry_read(app->db, app->catalog, &c->name, &row, diag);
-        if (status != STATUS_OK || (row.exists ? strcmp(row.id, c->row.id) == 0
-                                               : may_be_unsubscribed(hosted)))
+        status = find_rows(c, &registered, &replaced, diag);
+        if (status != STATUS_OK || registered ||
+            (!replaced && may_be_unsubscribed(hosted)))
             return status;
         hosted->started = false;
         hosted->added = true;
