@@ -12,6 +12,7 @@ ffi.cdef [[
   int posix_spawnattr_setflags(void *attributes, short flags);
   int posix_spawnattr_setsigdefault(void *attributes, const void *signals);
   int waitpid(int pid, int *status, int options);
+  int waitid(int kind, int pid, void *info, int options);
   long syscall(long number, ...);
   int close(int fd);
   int kill(int pid, int signal);
@@ -25,6 +26,7 @@ local READ, WRITE_CREATE_TRUNCATE, MODE = 0, 0x241, tonumber("666", 8)
 local OWN_GROUP_AND_DEFAULT_SIGNALS = 0x06
 local HUP_INT_QUIT_TERM = 0x4007
 local PIDFD_OPEN, POLLIN, EINTR, KILL = 434, 1, 4, 9
+local BY_PID, PEEK_AT_EXIT, POLL_MS = 1, 0x01000005, 5 -- WEXITED, WNOHANG and WNOWAIT
 local NOT_STARTED = 127 -- as in a shell
 
 local function terminated(list)
@@ -33,9 +35,20 @@ local function terminated(list)
   return array
 end
 
+-- Valgrind has no pidfd_open.
+local function polls_until_end(pid, seconds)
+  local info = ffi.new "int[32]"
+  for _ = 1, seconds * 1000 / POLL_MS do
+    assert(C.waitid(BY_PID, pid, info, PEEK_AT_EXIT) == 0, "waitid failed")
+    if info[0] ~= 0 then return true end
+    C.poll(nil, 0, POLL_MS)
+  end
+  return false
+end
+
 local function ends_within(pid, seconds)
   local fd = tonumber(C.syscall(PIDFD_OPEN, ffi.new("long", pid), ffi.new("long", 0)))
-  assert(fd >= 0, "pidfd_open failed; the specs need Linux 5.3 or later")
+  if fd < 0 then return polls_until_end(pid, seconds) end
   local watched = ffi.new("struct moontide_spec_pollfd[1]", { { fd, POLLIN, 0 } })
   local ready
   repeat ready = C.poll(watched, 1, seconds * 1000) until ready >= 0 or ffi.errno() ~= EINTR
