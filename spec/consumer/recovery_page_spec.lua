@@ -152,6 +152,20 @@ dialect.each(function(database)
 
     -- An older version treats the record as a failed message. It moves past it, and only the row remains of the
     -- message.
+    for deaths = 1, 2 do
+      it(("costs no attempt if its consumer stalls after %d deaths"):format(deaths), function()
+        start { count = 5, keys = 5, attempts = 1 }
+        for _ = 1, deaths do die() end
+        app.db:execute "ALTER TABLE ledger RENAME TO away"
+        app:configure(CONFIG:format(0, 1) .. ", schema = { create = false }")
+        app:expect(78, "run", "--until-idle")
+        assert.equal("0|0|0", undelivered())
+        app.db:execute "ALTER TABLE away RENAME TO ledger"
+        assert.equal(0, (run()))
+        applied(5)
+      end)
+    end
+
     it("is an ordinary failed message once its checkpoint has passed it", function()
       start { count = 20, keys = 1, attempts = 1 }
       die()

@@ -380,8 +380,6 @@ enum status recovery_end(struct consumer *c, struct diag *diag)
     bool run;
     enum status status = recovery_page_end(c, diag);
 
-    if (c->recovery.counted.retried)
-        c->recovery.counted.position = 0;
     if (status != STATUS_OK || c->recovery.counted.position == 0)
         return status;
     status = transaction_begin(c, &run, &lock, diag);
@@ -393,7 +391,9 @@ enum status recovery_end(struct consumer *c, struct diag *diag)
                                   c->recovery.counted.position, &c->arena,
                                   &rows, &count, diag);
     if (status == STATUS_OK)
-        status = recovery_undo_count(c, rows, &count, diag);
+        status = c->recovery.counted.retried
+                     ? recovery_count_undo_row(c, rows, count, diag)
+                     : recovery_undo_count(c, rows, &count, diag);
     if (status == STATUS_OK)
         status = db_commit(env->db, NULL, diag);
     db_rollback(env->db);

@@ -82,8 +82,8 @@ enum status recovery_undo_count(struct consumer *consumer,
 void recovery_passed(struct consumer *consumer, const struct poll *poll,
                      int64_t through);
 
-/** Before a stop: deletes the count of an attempt that will not be made. A
- * retry's count stays, because its row is the only record of the message. */
+/** Before a stop or a stall: undoes the count of an attempt that will not be
+ * made. A retry's row stays, because it is the only record of the message. */
 enum status recovery_end(struct consumer *consumer,
                          struct diag *diag) MUST_CHECK;
 

@@ -143,6 +143,21 @@ void recovery_count_mark(const struct consumer *c, struct undelivered_row *row)
                           row->unresolved, row->failure_count);
 }
 
+static const struct undelivered_entry *retry_entry(struct consumer *c,
+                                                   int failures)
+{
+    struct undelivered_entry *entry = arena_alloc(&c->arena, sizeof(*entry));
+    struct failure failure;
+
+    set_reason(&failure);
+    *entry = (struct undelivered_entry){
+        .status = UNDELIVERED_FAILED, /* due immediately */
+        .failure_count = failures,
+        .failure = entries_keep_failure(c, &failure),
+    };
+    return entry;
+}
+
 /* Counts the attempt in all rows of a keyless message together. */
 enum status recovery_count_row(struct consumer *c,
                                const struct undelivered_row *row,
@@ -152,10 +167,9 @@ enum status recovery_count_row(struct consumer *c,
     int64_t position = row->message.position;
     int failures = row->failure_count < INT_MAX ? row->failure_count + 1
                                                 : INT_MAX;
-    struct undelivered_entry *entry = arena_alloc(&c->arena, sizeof(*entry));
+    const struct undelivered_entry *entry = retry_entry(c, failures);
     struct undelivered_failed *failed;
     struct undelivered_recorded *rows;
-    struct failure failure;
     size_t count = 0, nfailed = 0;
     enum status status = undelivered_recorded(env->db, env->catalog, c->row.id,
                                               c->source, position - 1, position,
@@ -163,12 +177,6 @@ enum status recovery_count_row(struct consumer *c,
 
     if (status != STATUS_OK)
         return status;
-    set_reason(&failure);
-    *entry = (struct undelivered_entry){
-        .status = UNDELIVERED_FAILED, /* due immediately */
-        .failure_count = failures,
-        .failure = entries_keep_failure(c, &failure),
-    };
     failed = arena_alloc(&c->arena, (count + 1) * sizeof(*failed));
     for (size_t i = 0; i < count; i++)
         if (leases_hold(&c->leases, rows[i].partition) &&
@@ -181,4 +189,22 @@ enum status recovery_count_row(struct consumer *c,
     c->recovery.counted.retried = true;
     return undelivered_fail(env->db, env->names, failed, nfailed, &c->arena,
                             diag);
+}
+
+enum status recovery_count_undo_row(struct consumer *c,
+                                    const struct undelivered_recorded *rows,
+                                    size_t count, struct diag *diag)
+{
+    const int failures = c->recovery.counted.failures - 1;
+    const struct undelivered_entry *entry = retry_entry(c, failures);
+    struct undelivered_failed *failed;
+    size_t nfailed = 0;
+
+    failed = arena_alloc(&c->arena, (count + 1) * sizeof(*failed));
+    for (size_t i = 0; i < count; i++)
+        if (recovery_count_is_own(c, &rows[i]) &&
+            text_equal(rows[i].reason, TEXT_LITERAL(FAILURE_UNFINISHED)))
+            failed[nfailed++] = (struct undelivered_failed){rows[i].id, entry};
+    return undelivered_fail(c->env->db, c->env->names, failed, nfailed,
+                            &c->arena, diag);
 }

@@ -50,4 +50,10 @@ enum status recovery_count_row(struct consumer *consumer,
                                const struct undelivered_row *row,
                                struct diag *diag) MUST_CHECK;
 
+/** Queues the reverse of recovery_count_row for those of `rows` whose attempt
+ * has not finished. The caller commits. */
+enum status recovery_count_undo_row(struct consumer *consumer,
+                                    const struct undelivered_recorded *rows,
+                                    size_t count, struct diag *diag) MUST_CHECK;
+
 #endif

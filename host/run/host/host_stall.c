@@ -1,4 +1,6 @@
+#include "consumer/recovery/recovery.h"
 #include "consumer/run/checkpoint_cache.h"
+#include "consumer/run/fire.h"
 #include "consumer/run/step.h"
 #include "run/host/host_parts.h"
 #include "run/host/host_shadow.h"
@@ -17,6 +19,21 @@ static void stay_away(struct host *host, const struct host_consumer *hosted,
     coordinator_stay_away(&host->lease.coordinator, hosted->lease, away);
 }
 
+/* Attempts that were counted in advance will not be made, and only the holder
+ * of the leases can undo their counts. If that fails, they count as crashes. */
+static void undo_counts(struct host *host, const struct host_consumer *hosted)
+{
+    struct diag ignored;
+
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        struct consumer *c = &host->consumers[i].declared.consumer;
+
+        if (host->consumers[i].lease == hosted->lease &&
+            recovery_end(c, &ignored) == STATUS_OK)
+            (void)!fire_end(c, &ignored);
+    }
+}
+
 void host_stall(struct host *host, struct host_consumer *hosted)
 {
     const struct consumer *consumer = &hosted->declared.consumer;
@@ -26,6 +43,7 @@ void host_stall(struct host *host, struct host_consumer *hosted)
     hosted->stalled = true;
     hosted->stalled_until = clock_monotonic() +
                             backoff_next(&hosted->stall_backoff);
+    undo_counts(host, hosted);
     stay_away(host, hosted, true);
     if (hosted->stall_logged != hosted->error.status)
         log_write(&host->app->log,
