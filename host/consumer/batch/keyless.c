@@ -1,6 +1,7 @@
 #include "consumer/batch/keyless.h"
 
 #include "consumer/batch/entries.h"
+#include "sql_statements.h"
 
 /* Whether this instance will retry the keyless row. */
 static bool is_tried_here(const struct consumer *c,
@@ -108,4 +109,58 @@ enum status keyless_align(struct consumer *c, const struct undelivered_row *due,
     *changed = ndiffer > 0;
     return undelivered_fail(env->db, env->names, differ, ndiffer, &c->arena,
                             diag);
+}
+
+struct earlier {
+    struct text key;
+    int64_t before;
+    const struct undelivered_row *due;
+    size_t count;
+    enum key_hold hold;
+};
+
+static bool has_status(struct db_rows *row, enum undelivered_status status)
+{
+    return text_equal(db_get_text(row, 1),
+                      text_of(undelivered_status_word(status)));
+}
+
+static enum status take_earlier(void *arg, struct db_rows *row,
+                                struct diag *diag)
+{
+    struct earlier *e = arg;
+    const int64_t position = db_get_int64(row, 0);
+    const bool keyless = db_get_int64(row, 3) != 0;
+
+    (void)diag;
+    if (e->hold != KEY_FREE || position >= e->before || keyless ||
+        has_status(row, UNDELIVERED_DEAD_LETTER))
+        return STATUS_OK;
+    for (size_t i = 0; i < e->count; i++)
+        if (e->due[i].message.position == position &&
+            text_equal(e->due[i].key, e->key))
+            return STATUS_OK;
+    e->hold = has_status(row, UNDELIVERED_DEAD_LETTER_KEY) ? KEY_DEAD
+                                                           : KEY_WAITS;
+    return STATUS_OK;
+}
+
+enum status keyless_hold(struct consumer *c, const struct undelivered_row *row,
+                         struct text key, const struct undelivered_row *due,
+                         size_t count, struct diag *diag)
+{
+    const struct db_value params[] = {db_string(c->row.id),
+                                      db_string(c->source), db_text_value(key),
+                                      db_integer(row->partition)};
+    struct earlier e = {key, row->message.position, due, count, KEY_FREE};
+    enum status status;
+
+    if (c->held_known && undelivered_keys_held(&c->held, key) == KEY_FREE)
+        return STATUS_OK;
+    status = db_rows_each(
+        c->env->db, catalog_sql(c->env->catalog, SQL_UNDELIVERED_KEY_ROWS),
+        params, 4, take_earlier, &e, diag);
+    if (status == STATUS_OK && e.hold != KEY_FREE)
+        undelivered_keys_hold(&c->batch.newly, key, e.hold);
+    return status;
 }

@@ -17,4 +17,11 @@ enum status keyless_align(struct consumer *consumer,
                           const struct undelivered_row *due, size_t count,
                           bool *changed, struct diag *diag) MUST_CHECK;
 
+/** Blocks the key that the retry of `row` has found, if an earlier undelivered
+ * message of that key is not among the batch's rows, `due`. */
+enum status keyless_hold(struct consumer *consumer,
+                         const struct undelivered_row *row, struct text key,
+                         const struct undelivered_row *due, size_t count,
+                         struct diag *diag) MUST_CHECK;
+
 #endif

@@ -451,6 +451,13 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
                                   batch->count * sizeof(*batch->attempts));
     status = rows_to_units(c, batch, diag);
     units = c->batch.nunits;
+    for (size_t i = 0; status == STATUS_OK && i < units; i++) {
+        const struct unit *u = &c->batch.units[i];
+
+        if (batch->rows[u->origin].unresolved)
+            status = keyless_hold(c, &batch->rows[u->origin], u->key,
+                                  batch->rows, batch->count, diag);
+    }
     run.hidden_holds = batch->behind;
     if (status == STATUS_OK)
         status = units_apply(c, &run, &pass->repeat, diag);
@@ -560,6 +567,7 @@ enum status retry_due(struct consumer *c, bool *worked, struct diag *diag)
     case TRANSACTION_SPLIT:
         *worked = status == STATUS_OK;
         c->retries.one_by_one = batch.count;
+        c->retries.next_at = 0; /* the rows are still due */
         drain_continue(c);
         break;
     }
