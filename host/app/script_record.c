@@ -49,7 +49,7 @@ static enum status take_time(void *arg, struct db_rows *row, struct diag *diag)
 static enum status prune(struct application *app, const char *name,
                          struct diag *diag)
 {
-    const struct db_value which[] = {db_string(name), db_integer(KEPT)};
+    const struct db_value which[] = {db_string(name), db_integer(KEPT - 1)};
     int64_t oldest = 0;
     enum status status = db_rows_each(
         app->db, catalog_sql(app->catalog, SQL_SCRIPT_VERSION_FORMER), which, 2,
