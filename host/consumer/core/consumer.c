@@ -224,11 +224,6 @@ void consumer_limit_batch(struct consumer *c, size_t limit)
         c->batch.limit = limit;
 }
 
-void consumer_disable_pipeline(struct consumer *c)
-{
-    c->batch.may_pipeline = false;
-}
-
 void consumer_join(struct consumer *c)
 {
     c->declaration.joins = c->declaration.fingerprint != NULL;

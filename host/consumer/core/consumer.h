@@ -356,9 +356,6 @@ void consumer_inherit(struct consumer *consumer, const struct consumer *former,
 /** Lowers the size of the next pages to at most `limit` messages. */
 void consumer_limit_batch(struct consumer *consumer, size_t limit);
 
-/** Makes the next page check the lease first and wait for its own commit. */
-void consumer_disable_pipeline(struct consumer *consumer);
-
 /** For a start that follows a deployment: a projection must be registered,
  * unless a failover has lost it. Otherwise a later deployment has renamed it,
  * and it would replay its events onto the renamed projection's rows. */

@@ -230,13 +230,6 @@ static const struct db_sql *admit(struct handler_sql *sql,
     return changed;
 }
 
-static enum status refuse_write(struct diag *diag)
-{
-    return diag_set(diag, STATUS_INVALID,
-                    "a projection with state may only query; use "
-                    "sql_projection to write tables");
-}
-
 enum status handler_sql_execute(struct handler_sql *sql,
                                 const struct db_sql *statement,
                                 const struct db_value *params, size_t nparams,
@@ -244,8 +237,7 @@ enum status handler_sql_execute(struct handler_sql *sql,
 {
     struct entry *entry;
 
-    if (!sql->may_write)
-        return refuse_write(diag);
+    assert(sql->may_write);
     statement = admit(sql, statement, diag);
     if (statement == NULL)
         return STATUS_INVALID;
@@ -275,8 +267,7 @@ enum status handler_sql_upsert(struct handler_sql *sql, const char *table,
     struct entry *entry;
     enum status status;
 
-    if (!sql->may_write)
-        return refuse_write(diag);
+    assert(sql->may_write);
     if (sql->redirect != NULL)
         table = redirected(
             sql, sql_redirect_table(sql->redirect, text_of(table), &out, diag),
@@ -390,8 +381,7 @@ enum status handler_sql_update(struct handler_sql *sql,
 {
     enum status status;
 
-    if (!sql->may_write)
-        return refuse_write(diag);
+    assert(sql->may_write);
     statement = admit(sql, statement, diag);
     if (statement == NULL)
         return STATUS_INVALID;

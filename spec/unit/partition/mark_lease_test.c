@@ -114,6 +114,9 @@ static void one_that_was_stopped_moves_nothing(void **state)
     struct db_value params[] = {db_string(TOPIC_EVENT_STORE), db_null(),
                                 db_null(), db_string("a"),
                                 db_integer(LONG_LIFE)};
+    const bool sequence = (db_abilities(a.db) & DB_CAN_SEQUENCE) != 0;
+    const struct db_sql *move = catalog_sql(
+        g->catalog, sequence ? SQL_MARK_PEND : SQL_MARK_ADVANCE);
     int64_t affected = -1, mark;
 
     (void)arrive(g);
@@ -126,14 +129,12 @@ static void one_that_was_stopped_moves_nothing(void **state)
     params[1] = db_integer(mark);
     params[2] = db_integer(mark + 100);
     ok(g->f, db_begin(a.db, &g->f->diag));
-    ok(g->f, db_execute(a.db, catalog_sql(g->catalog, SQL_MARK_ADVANCE), params,
-                        5, &affected, &g->f->diag));
+    ok(g->f, db_execute(a.db, move, params, 5, &affected, &g->f->diag));
     assert_int_equal(affected, 0);
     ok(g->f, db_commit(a.db, NULL, &g->f->diag));
     params[3] = db_string("b");
     ok(g->f, db_begin(b.db, &g->f->diag));
-    ok(g->f, db_execute(b.db, catalog_sql(g->catalog, SQL_MARK_ADVANCE), params,
-                        5, &affected, &g->f->diag));
+    ok(g->f, db_execute(b.db, move, params, 5, &affected, &g->f->diag));
     /* The statement works for the lease's holder. */
     assert_int_equal(affected, 1);
     db_rollback(b.db);

@@ -1,6 +1,7 @@
 -- Moves the mark by compare-and-set and takes its lease. It changes no row if
 -- another host has moved the mark or holds the lease. A lease that ends in more
 -- than a minute is ignored, because the clock must have gone back.
+-- not for: postgres
 -- ?1 topic  ?2 the mark that was read  ?3 the new mark
 -- ?4 lease owner, or NULL  ?5 lease duration in microseconds
 UPDATE ${high_water_mark_store_table}
