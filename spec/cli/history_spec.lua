@@ -72,7 +72,7 @@ dialect.each(function(database)
         brief(history("A", { at = hour(5), last = true, limit = 2 })))
     end)
 
-    it("leaves out dead letters, and marks the events that are not applied yet" .. slow, function()
+    it("leaves out dead letters, and marks the events that are not applied yet", function()
       start('on_error = "dead_letter_key",', { { "A", { n = 1 } }, { "A", { n = 2, bad = true } }, { "A", { n = 4 } },
         { "B", { n = 1 } } })
       put { { "A", { n = 8 } }, { "B", { n = 2 } } }

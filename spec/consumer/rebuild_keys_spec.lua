@@ -27,6 +27,20 @@ dialect.each(function(database)
 
     after_each(function() rig:close() end)
 
+    it("writes a tombstone and every state of a single key again, with changes = every", function()
+      rig = kit.start(database, "return {" .. sums 'changes = "every",' .. [[,
+        moontide.listener "reader" { source = "read-model:sums", start = "beginning", on = {
+          ["read-model.Changed"] = function(event, ctx) ctx:emit("total " .. event.payload.total, {}) end,
+          ["read-model.Deleted"] = function(_, ctx) ctx:emit("deleted", {}) end } } }]])
+      rig:append_all { { "A", "spec.Put", { n = 1 } }, { "A", "spec.Put", { n = 2 } } }
+      rig:run()
+      rig.host:rebuild("sums", { key = "A" })
+      rig:run()
+      local seen = {}
+      for i, event in ipairs(rig.host:emitted()) do seen[i] = event.type end
+      assert.same({ "total 1", "total 3", "deleted", "total 1", "total 3" }, seen)
+    end)
+
     it("repairs all keys that diff prints, whatever their text #slow", function()
       local events, wanted = {}, {}
       for i = 1, 1100 do wanted["K-" .. i] = i end

@@ -327,7 +327,7 @@ dialect.each(function(database)
       assert.same(BEFORE, totals())
     end)
 
-    it("waits for an obstacle that appears later, while the old version continues #slow", function()
+    it("waits for an obstacle that appears later, while the old version continues", function()
       deploy(sums(AUTO, "", CHANGE))
       execute "CREATE VIEW large AS SELECT total FROM sums"
       rig:run()

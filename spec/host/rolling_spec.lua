@@ -198,7 +198,7 @@ dialect.each(function(database)
       await_seen("Paid", 20)
     end)
 
-    it("reports a consumer whose newest host has left, until a reload takes it back #slow", function()
+    it("reports a consumer whose newest host has left, until a reload takes it back", function()
       write("old", listener "Paid")
       local api = http.serve(app, on "old")
       hosts.old = api.host

@@ -142,6 +142,17 @@ dialect.each(function(database)
       assert.same({ "a", "" }, { rig.noted "new", rig.jobs() })
     end)
 
+    it("runs when its handler returns", function()
+      start 'typed "Said", listen("old", {})'
+      rig.say "a"
+      rig.declare 'typed "Said", typed "Other", listen("old", { type = "Other" })'
+      after "1d"
+      assert.equal("blocked", rig:value "SELECT status AS value FROM MOONTIDE_JOBS")
+      rig.declare 'typed "Said", listen("old", {})'
+      rig.host:run()
+      assert.same({ "a", "" }, { rig.noted(), rig.jobs() })
+    end)
+
     it("holds its key while it is unfinished, with ordered", function()
       start('typed "Said", listen("a", { ordered = true }, ' .. PICKY .. ")")
       rig.say "a1 a2 b1 a3 b2 b3"

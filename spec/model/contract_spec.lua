@@ -30,6 +30,27 @@ describe("an event type", function()
     assert.matches("payload.at.x", app:refuses(event '{"at":{"x":"1"}}', 1))
   end)
 
+  for _, case in ipairs {
+    { "t.set(t.text())", "t.list(t.text())" },
+    { "t.uuid()", "t.text()" },
+    { "t.text { max = 3 }", "t.text { max = 4 }" },
+    { "t.decimal(5, 2)", "t.decimal(7, 3)" },
+    { "t.text { optional = true }", "t.text()", "is now required" },
+    { "t.text { max = 4 }", "t.text { max = 3 }", "is now limited to 3 characters" },
+    { "t.decimal(5, 2)", "t.decimal(5, 3)", "has fewer digits" },
+    { "t.record({ x = t.text() }, { extra_fields = true })", "t.record { x = t.text() }", "no longer allows extra" },
+  } do
+    it(("needs %s new revision from %s to %s"):format(case[3] and "a" or "no", case[1], case[2]), function()
+      local log
+      for i = 1, 2 do
+        declare(app, ('moontide.event_type "E" { fields = { n = %s } }'):format(case[i]))
+        log = app:expect(0, "run", "--until-idle").err
+      end
+      if not case[3] then return assert.not_matches(WARNING, log) end
+      assert.matches(WARNING .. ".*payload.n " .. case[3], log)
+    end)
+  end
+
   it("cannot be typed and have extra_fields", function()
     declare(app, 'moontide.event_type "E" { store = "typed", extra_fields = true, fields = {} }')
     assert.matches("cannot have extra_fields", app:fails(78, "check"))

@@ -125,9 +125,9 @@ dialect.each(function(database)
 
   local function parked()
     local list = {}
-    for _, row in ipairs(rig.host:call("outbox.list", { from = "legacy", status = "parked" }).messages) do
-      list[#list + 1] = row.last_error
-    end
+    local page = rig.host:call("outbox.list", { from = "legacy", status = "parked", count = true })
+    for i, row in ipairs(page.messages) do list[i] = row.last_error end
+    assert.equal(#list, page.total)
     return table.concat(list, "\n")
   end
 

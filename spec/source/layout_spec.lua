@@ -169,7 +169,7 @@ dialect.each(function(database)
         { app:seen()["A-1"], app:seen "orders"["A-1"] })
     end)
 
-    it("moontide stalls at an aggregate table that is not listed, but ignores a copy #slow", function()
+    it("moontide stalls at an aggregate table that is not listed, but ignores a copy", function()
       app = source.bare(database)
       local handlers = { ["p.lua"] = [[return require("moontide").projection "p" { on = { Other = function() end } }]] }
       local writer = application.new { handlers = handlers }

@@ -129,7 +129,7 @@ dialect.servers(function(database)
       app:await("A", "1 2 3")
     end)
 
-    it("records a late row once, for the consumers that missed it #slow", function()
+    it("records a late row once, for the consumers that missed it", function()
       local by_key = source.SEEN:format 'key = function(event) return event.key, "all" end,':gsub('"seen"', '"keyed"')
       app = source.new(database, { host = database, rule = 'settle = "50ms"', config = "workers = 2",
         others = source.SEEN:format "" .. "," .. by_key .. "," .. source.SEEN:format "":gsub('"seen"', '"paused"') })
@@ -153,6 +153,18 @@ dialect.servers(function(database)
       assert.same({ A = "1 5 2" }, app:seen())
       assert.same({ A = "1 5 2", all = "1 5 2" }, app:seen "keyed")
       assert.same({ A = "1 2 5" }, app:seen "paused")
+    end)
+
+    it("stops searching a gap after 24 hours", function()
+      app = source.new(database, { rule = 'settle = "50ms"' })
+      app:add { { "A", 1 }, { "A", 3, at = 3 }, { "A", 5, at = 5 } }
+      app:drain()
+      app.db:execute [[UPDATE MOONTIDE_SOURCE_GAPS SET passed_at = '2020-01-01T00:00:00.000000Z'
+        WHERE first_position = 2]]
+      app:drain()
+      app:add { { "A", 2, at = 2 }, { "A", 4, at = 4 } }
+      app:moontide("run", "--until-idle")
+      assert.same({ "4 " .. LATE }, app:letters())
     end)
 
     it("has no dead letter for a late row that a rebuild has applied #slow", function()

@@ -54,7 +54,7 @@ dialect.each(function(database)
         app:letters())
     end)
 
-    it("halts its consumers for good when it was restored, until they are rebuilt" .. slow_on_servers, function()
+    it("halts its consumers for good when it was restored, until they are rebuilt", function()
       app = source.new(database)
       app:add { { "A", 1 }, { "A", 2 }, { "A", 3 } }
       app:drain()

@@ -313,6 +313,15 @@ dialect.each(function(database)
       assert.equal(3, app:count())
     end)
 
+    it("the counter of captured events must be raised to their mark", function()
+      local event = '{"type":"E","payload":{}}\n'
+      app:ok("emit", { stdin = event:rep(3) })
+      app.db:execute "UPDATE HIGH_WATER_MARK_STORE SET high_water_mark = 5 WHERE topic_name = 'event-capture'"
+      app.db:execute(database.sql_dialect == "postgres" and "SELECT setval('EVENT_CAPTURE_GLOBAL_POSITION', 1)"
+        or "UPDATE EVENT_CAPTURE_GLOBAL_POSITION SET val = 1")
+      assert.matches("holds position 3.* at least 5 ", app:fails(3, "emit", { stdin = event }))
+    end)
+
     it("a missing counter is not recreated below stored positions", function()
       app:append { {}, {}, {} }
       app.db:drop_counter()

@@ -97,6 +97,7 @@ static void sql_that_could_reach_live_data_is_refused(void **state)
     static const char *const cases[][3] = {
         {"sqlite", "INSERT INTO x SELECT * FROM t", "could write x"},
         {"sqlite", "WITH a AS (SELECT 1) UPDATE x SET a = 1", "could write x"},
+        {"sqlite", "; SELECT 1; DELETE FROM x", "must be one statement"},
         {"sqlite", "DELETE FROM 't'", "by the string"},
         {"sqlite", "SELECT * FROM main.t", "names main.t"},
         {"sqlite", "SELECT * FROM t, main.v", "the view or sequence v"},
