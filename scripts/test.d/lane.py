@@ -74,7 +74,7 @@ class Log:
 
     def statements(self) -> pathlib.Path:
         """The file in which a coverage build lists the SQL statements of this job."""
-        STATEMENTS.mkdir(exist_ok=True)
+        STATEMENTS.mkdir(parents=True, exist_ok=True)
         return STATEMENTS / self.path.stem
 
     def run(self, command: Sequence[object], cwd: pathlib.Path = ROOT,

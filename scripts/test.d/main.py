@@ -111,6 +111,8 @@ def borrowed(free: queue.SimpleQueue[Lane], job: Job) -> Iterator[Lane]:
 def run_job(free: queue.SimpleQueue[Lane], job: Job) -> Outcome:
     with borrowed(free, job) as lane:
         start, log = time.monotonic(), Log(lane, job.name)
+        if job.preset == "coverage":
+            lane.env["SPEC_STATEMENTS"] = str(log.statements())
         try:
             outcome = job.run(log)
         except Exception:
@@ -206,6 +208,8 @@ def main() -> None:
     if options.coverage:
         reach.report()
     total = summarize(results)
+    if options.coverage and not options.names and not options.wide:
+        total += reach.check_statements()
     if jobs and len(results) == len(builds) and not total.failed:
         sys.exit("scripts/test: these names select no test; see --help")
     print(f"{len(results)} jobs in {time.monotonic() - start:.0f} s")

@@ -1,8 +1,9 @@
 """Lists the jobs of scripts/test. tiers.txt says when each of them runs."""
 
+import os
 import re
 import shutil
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import partial
 
 import specs
@@ -15,6 +16,15 @@ DIALECTS = ("sqlite", "postgres", "mysql")
 FAULT_CASES = ("flow", "delivery", "hosts", "sagas", "compaction", "outage", "messaging", "jobs",
                "shadow", "changes", "decisions", "forget")
 MYSQL_SPECS = ("spec/storage/mysql_spec.lua", "spec/storage/guard_spec.lua")
+# The specs, by file, that run the other statements which sql/mysql8 overrides.
+MYSQL_OVERRIDES = {
+    "spec/consumer/interrupted_attempt_spec.lua": "a stall undoes",
+    "spec/consumer/rebuild_keys_spec.lua": "every state of a single key",
+    "spec/erasure/indexes_spec.lua": "the printed statements",
+    "spec/job/delivery_spec.lua": "runs when its handler returns",
+    "spec/model/saga_steps_spec.lua": "keeps its correlation id",
+    "spec/storage/compaction_spec.lua": "keeps the latest message",
+}
 FUZZ_SECONDS = 10  # per target
 
 
@@ -31,6 +41,10 @@ def build(preset: str, targets: list[str], log: Log) -> Outcome:
 
 def example(name: str, preset: str, log: Log) -> Outcome:
     return count_tap(*specs.busted(log, preset, f"examples/{name}", ["-o", "TAP", "spec"]))
+
+
+def on_servers(step: Callable[..., Outcome], preset: str, log: Log) -> Outcome:
+    return step(log, preset=preset)
 
 
 def model(dialect: str, preset: str, log: Log) -> Outcome:
@@ -50,7 +64,11 @@ def console(file: str, dialect: str, log: Log) -> Outcome:
 
 def c_test(name: str, preset: str, log: Log) -> Outcome:
     words = [*specs.VALGRIND * (preset == "valgrind"), ROOT / "build" / preset / name]
-    return count_cmocka(*log.run(words, env=log.servers()))
+    env = log.servers()
+    # A test that walks the whole catalog only prepares the statements, so it records none.
+    if "SQL_COUNT" in next(ROOT.glob(f"spec/unit/*/{name}.c")).read_text():
+        env["SPEC_STATEMENTS"] = os.devnull
+    return count_cmocka(*log.run(words, env=env))
 
 
 def succeeds(command: str, log: Log) -> Outcome:
@@ -89,11 +107,15 @@ def fuzz(name: str, log: Log) -> Outcome:
                         "-rss_limit_mb=2048", f"-artifact_prefix={found}-")
 
 
-def mysql_driver(log: Log) -> Outcome:
+def mysql_driver(preset: str, log: Log) -> Outcome:
     """The bank example and the driver's specs, in one job so that they share a server."""
-    outcome: Outcome = steps.bank_dialects(log, ["mysql"])
+    outcome: Outcome = steps.bank_dialects(log, ["mysql"], preset)
     for file in MYSQL_SPECS:
-        outcome += specs.run_file(file, specs.Selection("mysql", slow=False), False, "release", log)
+        outcome += specs.run_file(file, specs.Selection("mysql", slow=False), False, preset, log)
+    env = specs.Selection("mysql", slow=False).environment(log)
+    for file, name in MYSQL_OVERRIDES.items():
+        words = ["-o", "TAP", f"--filter={name}", file]
+        outcome += count_tap(*specs.busted(log, preset, ".", words, **env))
     return outcome
 
 
@@ -110,8 +132,8 @@ def examples_on_servers(log: Log) -> Outcome:
 
 def conda_server_jobs() -> Iterator[Job]:
     mysql8, newest = partial(Job, server_set="mysql"), partial(Job, server_set="newest")
-    yield mysql8("driver-mysql8", "", mysql_driver)
-    yield newest("driver-mysql9", "", mysql_driver)
+    yield mysql8("driver-mysql8", "", mysql_driver, any_build=True)
+    yield newest("driver-mysql9", "", mysql_driver, any_build=True)
     yield mysql8("examples-mysql8", "", examples_on_servers)
     yield newest("examples-newest", "", examples_on_servers)
     yield mysql8("connections-mysql8", "", lambda log: steps.other_servers(log, None))
@@ -151,8 +173,8 @@ def jobs(full: bool) -> Iterator[Job]:
     for path in sorted(ROOT.glob("spec/console/*.test.js")):
         yield Job("console", path.name, partial(console, path.name, "sqlite"))
         yield Job("console-postgres", path.name, partial(console, path.name, "postgres"))
-    yield Job("bank-dialects", "", steps.bank_dialects)
-    yield Job("orders-dialects", "", steps.orders_dialects)
+    yield Job("bank-dialects", "", partial(on_servers, steps.bank_dialects), any_build=True)
+    yield Job("orders-dialects", "", partial(on_servers, steps.orders_dialects), any_build=True)
     yield Job("tour", "", steps.tour)
     yield Job("demo", "", steps.demo)
     yield Job("demo", "orders", partial(script, "scripts/demo orders 80"))

@@ -8,7 +8,9 @@ import shutil
 import subprocess
 import sys
 
+from job import WITHOUT_CONDA
 from lane import ROOT, STATEMENTS
+from outcome import Outcome
 
 sys.path.append(str(ROOT / "sql"))
 import embed  # noqa: E402
@@ -52,6 +54,16 @@ def statements() -> dict[str, dict[str, bool]]:
                            if sources.statement(dialect, name) is not None
                            and (dialect.folders[1] == embed.COMMON or dialect.name in texts)}
             for dialect in sources.dialects}
+
+
+def check_statements() -> Outcome:
+    """Fails if a statement did not run on a database that has it."""
+    lines = [f"failed: no test runs {name} on {dialect}; see sql/README.md"
+             for dialect, ran in statements().items() for name in ran
+             if not ran[name] and not (WITHOUT_CONDA and dialect == "mysql8")]
+    for line in lines:
+        print(line)
+    return Outcome(0, 1) if lines else Outcome(1, 0)
 
 
 def report() -> None:

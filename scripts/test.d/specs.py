@@ -52,8 +52,6 @@ def run_file(file: str, selection: Selection, reuse: bool, preset: str, log: Log
     env = selection.environment(log)
     if reuse and not any(fnmatch.fnmatch(file, line) for line in listed("fresh-schema.txt")):
         env["SPEC_REUSES_SCHEMA"] = "1"
-    if preset == "coverage":
-        env["SPEC_STATEMENTS"] = str(log.statements())
     return count_tap(*busted(log, preset, ".", ["-o", "TAP", *selection.words(), file], **env))
 
 

@@ -34,10 +34,10 @@ def fresh_database(log, dialect, name):
     return made, server.rsplit("/", 1)[0] + "/" + name
 
 
-def bank_dialects(log, dialects=SERVER_DIALECTS):
+def bank_dialects(log, dialects=SERVER_DIALECTS, preset="release"):
     """The bank's example on each server: generated events, verified by a
     computation of its own, and then its specs."""
-    bank, moontide = ROOT / "examples/bank", ROOT / "build/release/moontide"
+    bank, moontide = ROOT / "examples/bank", ROOT / "build" / preset / "moontide"
     config = ["--config", bank / "moontide.conf.lua"]
     outcome = Outcome()
     with tempfile.TemporaryDirectory(prefix="moontide-bank-") as folder:
@@ -63,9 +63,9 @@ def bank_dialects(log, dialects=SERVER_DIALECTS):
     return outcome
 
 
-def orders_dialects(log):
+def orders_dialects(log, preset="release"):
     """The specs of the orders example on each server."""
-    moontide = ROOT / "build/release/moontide"
+    moontide = ROOT / "build" / preset / "moontide"
     outcome = Outcome()
     for dialect in SERVER_DIALECTS:
         made, url = fresh_database(log, dialect,
