@@ -24,6 +24,7 @@ class Versions(Model):
         self.replay_end = 0
         self.automatic = False  # on_change has started the rebuild
         self.can_return = False  # the state of the kept version is defined
+        self.awaits_reset = False  # it is halted until on_change has rebuilt it in place
 
     def current_name(self) -> str:
         return self.projection.name_in(self.world.version)
@@ -45,7 +46,7 @@ class Versions(Model):
         return self.request("rebuild", self.current_name(), {option: True})
 
     def run(self) -> list[Event]:
-        live, shadow = self.live, self.second
+        live, shadow, self.awaits_reset = self.live, self.second, False
         applied, was_plain = live.applied(), not live.entries and live.is_running()
         was_halted, start = shadow.is_halted(), shadow.position
         readable = self.world.readable
@@ -94,9 +95,12 @@ class Versions(Model):
         else:
             self.live.world.version = self.world.version
             self.live.deploy()
+            self.awaits_reset = self.projection.change == "rebuild"
 
     def act(self, action: str, key: str) -> list[Step]:
         name, building = self.current_name(), self.phase == "BUILDING"
+        if self.awaits_reset and action == "pause":
+            return []
         if action == "side by side":
             self.begin()
             return self.request("rebuild", name, START)
