@@ -288,7 +288,10 @@ local PLAIN = { integer = true, boolean = true, decimal = true }
 
 function sqlite.literal(_, kind, text, scale)
   if PLAIN[kind] and kind ~= "decimal" then return "(" .. text .. ")" end
-  if kind == "double" then return ("CAST(%s AS REAL)"):format(text) end
+  if kind == "double" then -- SQLite parses decimals with long doubles, which Valgrind lacks
+    local fraction, exponent = math.frexp(tonumber(text))
+    return ("(%.0f / pow(2, 52) * pow(2, %d))"):format(fraction * 2 ^ 53, exponent - 1)
+  end
   if kind == "bytes" then return ("x'%s'"):format(text) end
   if kind == "decimal" then
     local sign, whole, fraction = text:match "^(-?)(%d+)%.?(%d*)$"
