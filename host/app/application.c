@@ -262,6 +262,18 @@ enum status application_tables_of(struct application *app,
     return prepare_tables(app, app->script, NULL, declaration, diag);
 }
 
+static enum status prepare_call_keys(struct application *app, struct diag *diag)
+{
+    struct http_options *http = http_client_options(app->http);
+    enum status status = optional_tables_try(app, TABLE_BIT(TABLE_CALL_KEYS),
+                                             &http->keeps_keys, diag);
+
+    if (status == STATUS_OK)
+        http->reads_keys = http->keeps_keys ||
+                           optional_tables_can_read(app, TABLE_CALL_KEYS);
+    return status;
+}
+
 static enum status prepare_all(struct application *app,
                                const struct script *script,
                                const struct script *former, struct diag *diag)
@@ -291,9 +303,7 @@ static enum status prepare_all(struct application *app,
                                      &app->has_failure_traces, diag);
     if (status == STATUS_OK && app->settings->http_allow != NULL &&
         app->settings->http_allow[0] != NULL)
-        status = optional_tables_try(
-            app, TABLE_BIT(TABLE_CALL_KEYS),
-            &http_client_options(app->http)->keeps_keys, diag);
+        status = prepare_call_keys(app, diag);
     if (status != STATUS_OK)
         return status;
     for (size_t i = 0; i < count; i++) {

@@ -221,18 +221,16 @@ static enum status write_traces(struct job_lane *lane, struct diag *diag)
                                     rows, count, &lane->arena, diag);
 }
 
-/* Saves the keys of new calls, records failures, returns the jobs that did not
- * start to the queue, and renews the leases of the remaining jobs. */
+/* Records failures, returns the jobs that did not start to the queue, and
+ * renews the leases of the remaining jobs. */
 static enum status settle(struct job_lane *lane, struct job_progress *progress,
                           struct diag *diag)
 {
     struct jobs rows = {.count = 0};
     bool needed = false;
     int64_t now = 0;
-    enum status status = call_store_save(lane->calls, diag);
+    enum status status = job_store_now(&lane->env, &now, diag);
 
-    if (status == STATUS_OK)
-        status = job_store_now(&lane->env, &now, diag);
     compact(lane);
     for (size_t i = 0; lane->declaration->delivery.throttles && i < lane->count;
          i++)
@@ -270,6 +268,30 @@ static enum status settle(struct job_lane *lane, struct job_progress *progress,
     }
     report(lane, &rows, progress);
     return STATUS_OK;
+}
+
+/* A blocking call is sent before its key is saved. */
+static bool has_blocking_call(const struct job_lane *lane)
+{
+    for (size_t i = 0; i < lane->count; i++)
+        if (lane->tasks[i].state != TASK_GONE && lane->tasks[i].journal.blocks)
+            return true;
+    return false;
+}
+
+/* A retry needs the keys of all sent requests, so they are saved first. Jobs
+ * whose requests are only held keep their leases while the keys are locked. */
+static enum status save_and_settle(struct job_lane *lane,
+                                   struct job_progress *progress,
+                                   struct diag *diag)
+{
+    enum status saved = call_store_save(lane->calls, diag);
+    enum status status = STATUS_OK;
+
+    if (saved == STATUS_OK ||
+        (saved == STATUS_CONFLICT && !has_blocking_call(lane)))
+        status = settle(lane, progress, diag);
+    return status == STATUS_OK ? saved : status;
 }
 
 /* Whether a conflict was caused by jobs whose token has changed. Removes those
@@ -417,8 +439,8 @@ static enum status run_claimed(struct job_lane *lane,
                               .wary_until = &lane->wary_until};
     enum status status;
 
-    if (lane->count == 0)
-        return STATUS_OK;
+    if (lane->count == 0) /* released jobs may have left unsaved keys */
+        return call_store_save(lane->calls, diag);
     for (size_t i = 0; i < lane->count; i++) {
         batch.room -= lane->tasks[i].journal.count > 0;
         progress->worked |= lane->tasks[i].state == TASK_FAILED ||
@@ -442,7 +464,7 @@ static enum status run_claimed(struct job_lane *lane,
                           : 2 * (int64_t)batch.started;
     job_throttle_succeed(&lane->throttle, (int64_t)batch.completed);
     if (status == STATUS_OK)
-        status = settle(lane, progress, diag);
+        status = save_and_settle(lane, progress, diag);
     compact(lane);
     return status;
 }
@@ -470,11 +492,17 @@ enum status job_lane_step(struct job_lane *lane, const struct job_head *head,
 enum status job_lane_release(struct job_lane *lane, struct diag *diag)
 {
     struct job_progress unused = {.worked = false};
+    struct diag ignored;
 
+    if (lane->count == 0)
+        return STATUS_OK;
+    /* A late save could overwrite the keys that the next owner has stored. */
+    if (!has_blocking_call(lane))
+        call_store_discard(lane->calls);
     for (size_t i = 0; i < lane->count; i++) {
         struct task *task = &lane->tasks[i];
 
-        if (task->journal.count > 0 && task->state != TASK_FAILED)
+        if (journal_has_sent(&task->journal) && task->state != TASK_FAILED)
             log_write(lane->options.log, LOG_WARN,
                       &(struct log_about){.consumer = task->job.listener,
                                           .alike = "interrupted"},
@@ -483,7 +511,9 @@ enum status job_lane_release(struct job_lane *lane, struct diag *diag)
                       typed_store_id(&lane->arena, &task->job.id).data);
         journal_clear(&task->journal);
     }
-    return lane->count > 0 ? settle(lane, &unused, diag) : STATUS_OK;
+    /* A job that stayed claimed would lose an attempt when its lease ends. */
+    (void)!call_store_save(lane->calls, &ignored);
+    return settle(lane, &unused, diag);
 }
 
 bool job_lane_has_jobs(const struct job_lane *lane)

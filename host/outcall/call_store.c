@@ -41,7 +41,7 @@ struct call_store *call_store_new(const struct effects_options *options)
     return store;
 }
 
-static void forget_changes(struct call_store *store)
+void call_store_discard(struct call_store *store)
 {
     map_free(&store->places);
     arena_free(&store->arena);
@@ -51,7 +51,7 @@ static void forget_changes(struct call_store *store)
 
 void call_store_free(struct call_store *store)
 {
-    forget_changes(store);
+    call_store_discard(store);
     mem_free(store);
 }
 
@@ -84,7 +84,7 @@ enum status call_store_load(const struct call_store *store,
     char id[UUID_TEXT_LEN + 1];
     struct db_table table;
 
-    if (!call_store_is_usable(store))
+    if (store == NULL || !http_client_options(store->http)->reads_keys)
         return STATUS_OK;
     table = table_of(store, COLUMN_CALLS);
     uuid_format(&keys->delivery_id, id);
@@ -182,7 +182,7 @@ static enum status save(struct call_store *store, struct diag *diag)
         return status;
     if (now >= store->sweep_at)
         store->sweep_at = now + SWEEP_EVERY_US;
-    forget_changes(store);
+    call_store_discard(store);
     return STATUS_OK;
 }
 

@@ -14,8 +14,8 @@ struct call_store;
 struct call_store *call_store_new(const struct effects_options *options);
 void call_store_free(struct call_store *store);
 
-/** False for NULL, and without the optional table. The functions below then do
- * nothing. */
+/** False for NULL, and if the optional table cannot be written. Nothing is then
+ * stored or held, but readable keys are still loaded. */
 bool call_store_is_usable(const struct call_store *store);
 
 /** Adds the stored calls to the empty `keys`. Statuses as db_lookup. */
@@ -25,6 +25,8 @@ enum status call_store_load(const struct call_store *store,
 void call_store_put(struct call_store *store, const struct call_keys *keys);
 /** Deletes the keys of a completed delivery, together with a later put. */
 void call_store_drop(struct call_store *store, const struct call_keys *keys);
+/** Forgets the unsaved changes. The caller cancels the held requests. */
+void call_store_discard(struct call_store *store);
 
 /** Delays the request until its key is saved, since the worker could die. */
 void call_store_hold(struct call_store *store, struct http_request *request);

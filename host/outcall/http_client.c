@@ -337,6 +337,12 @@ void http_client_send_held(struct http_client *client, const void *holder)
     pthread_mutex_unlock(&client->mutex);
 }
 
+/* It needs no lock, because only the caller's thread writes the holder. */
+bool http_transfer_is_held(const struct http_transfer *t)
+{
+    return t->holder != NULL;
+}
+
 const struct http_response *http_transfer_response(struct http_transfer *t,
                                                    bool wait)
 {

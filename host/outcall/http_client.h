@@ -39,7 +39,8 @@ struct http_options {
     int64_t timeout_us, max_response;
     const char *ca; /* NULL or "": the system's certificates */
     const struct connector_settings *secrets;
-    bool keeps_keys; /* the table of call_store.h can be used */
+    bool reads_keys; /* the table of call_store.h can be read */
+    bool keeps_keys; /* it can also be written */
     /** Set by the testing kit: replaces the network. */
     void (*mock)(void *arg, const struct http_request *request,
                  struct http_response *response);
@@ -65,6 +66,7 @@ enum status http_client_start(struct http_client *client,
                               struct diag *diag) MUST_CHECK;
 
 void http_client_send_held(struct http_client *client, const void *holder);
+bool http_transfer_is_held(const struct http_transfer *transfer);
 
 /** Returns the response. While the transfer runs, it returns NULL, or blocks if
  * `wait` is set. */

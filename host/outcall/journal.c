@@ -39,6 +39,12 @@ bool journal_waits(const struct journal *journal)
                                   false) == NULL;
 }
 
+bool journal_has_sent(const struct journal *journal)
+{
+    return journal->count > 0 &&
+           !http_transfer_is_held(journal->calls[0].transfer);
+}
+
 bool journal_replays(const struct journal *journal)
 {
     return journal != NULL &&

@@ -44,6 +44,8 @@ void journal_clear(struct journal *journal);
 
 /** Whether the response that suspended the handler is still outstanding. */
 bool journal_waits(const struct journal *journal);
+/** Whether a request may have reached its service. */
+bool journal_has_sent(const struct journal *journal);
 
 /** Whether the running code has already run in this attempt. NULL is allowed.
  */

@@ -65,6 +65,20 @@ dialect.servers(function(database)
       await("visits", 1)
     end)
 
+    it("waits alone while the table of its deadlines is locked", function()
+      create [[{ counter("visits", { Seen = count }), m.saga "seller" { id = function(event) return event.key end,
+        starts = { "Sold" }, on = { Sold = function() end }, deadlines = { sell = function() end } } }]]
+      host = running(app, "run", "--workers", "0")
+      app:append { { type = "Seen" } }
+      await("visits", 1)
+      local held = app.db:hold(database.name == "postgres" and "BEGIN; LOCK SAGA_DEADLINES;"
+        or "LOCK TABLES SAGA_DEADLINES WRITE;")
+      finally(function() held.release() end)
+      wait(function() return host:err():find "seller" end)
+      app:append { { type = "Seen" } }
+      await("visits", 2)
+    end)
+
     for kind, seller in pairs {
       page = 'm.sql_projection "seller" { on = { Sold = sell } }',
       retry = [[m.listener "seller" { start = "beginning", retry = { attempts = 3, delay = "10ms" },

@@ -12,6 +12,10 @@ local webhook = require "spec.support.webhook_sink"
 local CONFIG = [[workers = 1, retry = { attempts = 50, delay = 0 }, secrets = { mail = "s3cret" },
   http = { allow = { "127.0.0.1" }, timeout = "5m", max_response = 100 },]]
 local LONG_LEASE = 'lease = { duration = "5m", heartbeat = "200ms", rebalance = "200ms" },'
+local SAGA_AND_OTHER = [[listen("other", { type = "Other", source = "event-capture", start = "beginning" },
+    call),
+  moontide.saga "s" { id = function(event) return event.key end, starts = { "Put" },
+    on = { Put = function() end }, deadlines = { due = function() end } }]]
 
 dialect.each(function(database)
   local app, sink
@@ -178,10 +182,35 @@ dialect.each(function(database)
     await.problem(host, "saved_at")
     process.pause(300) -- time for a request to arrive
     assert.same({}, sink:requests())
+    wait_for(1, "MOONTIDE_JOBS WHERE status = 'pending' AND attempts = 0")
+    assert.equal(0, await.lines(host, "sent a request"))
     app.db:execute "ALTER TABLE MOONTIDE_CALL_KEYS RENAME COLUMN hidden TO saved_at"
     wait_for(1, "MOONTIDE_JOBS WHERE status = 'done' AND attempts = 1")
     assert.equal(1, #sink:requests())
   end)
+
+  for name, case in pairs {
+    MOONTIDE_JOBS = { problem = "stalled", others_run = true },
+    SAGA_DEADLINES = { problem = "stalled", others_run = true },
+    HIGH_WATER_MARK_STORE = { problem = "trying again" },
+  } do
+    it(("keeps an open job while %s cannot be read"):format(name), function()
+      app:configure(CONFIG .. LONG_LEASE)
+      declare('listen("mail", {}, call), ' .. SAGA_AND_OTHER)
+      local host = await.running(app, "run", "--workers", "0")
+      say "a"
+      say("o", "Other")
+      sink:wait(2)
+      app.db:execute(("ALTER TABLE %s RENAME TO away"):format(name))
+      await.state(host, case.problem, function()
+        return assert(host:alive(), host:err()) and await.lines(host, case.problem) > 0
+      end)
+      sink:answer {}
+      if case.others_run then wait_for(1, "ledger WHERE consumer = 'other'") end
+      app.db:execute("ALTER TABLE away RENAME TO " .. name)
+      wait_for(1, "MOONTIDE_JOBS WHERE status = 'done' AND attempts = 1")
+    end)
+  end
 
   it("bounds the time of a call and the size of its response", function()
     declare [[listen("slow", { retry = { attempts = 1 } }, function(_, ctx)

@@ -12,6 +12,7 @@
 /* Polling interval for jobs while only consumers have work. */
 #define BUSY_POLL_US  (CLOCK_SECOND / 20)
 #define UPKEEP_US     (2 * CLOCK_SECOND)
+#define STALL_US      CLOCK_SECOND
 #define DRAIN_POLL_US (CLOCK_SECOND / 100)
 
 struct deferred {
@@ -29,7 +30,7 @@ struct host_jobs {
     struct deferred *listeners; /* ordered by priority */
     size_t count;
     struct typed_page *expiry; /* per event type; NULL if no type is stored */
-    int64_t poll_at, upkeep_at, due_at; /* monotonic */
+    int64_t poll_at, upkeep_at, due_at, stalled_until; /* monotonic */
 };
 
 static void add_listener(struct host *host, const struct declaration *d)
@@ -62,13 +63,20 @@ enum status host_jobs_open(struct host *host, struct diag *diag)
     struct application *app = host->app;
     const struct event_types *types = script_event_types(app->script);
     char **allow = app->settings->http_allow;
+    const bool calls = allow != NULL && *allow != NULL;
     struct host_jobs *jobs;
 
     if (host->jobs != NULL)
         return STATUS_OK;
-    if (allow != NULL && *allow != NULL &&
-        host_wakeup_open(host, diag) != STATUS_OK)
+    if (calls && host_wakeup_open(host, diag) != STATUS_OK)
         return STATUS_FAILED;
+    if (calls && !http_client_options(app->http)->keeps_keys)
+        log_write(&app->log, LOG_WARN, NULL,
+                  "idempotency keys cannot be stored, so a retry that takes "
+                  "another branch can change them; run `moontide schema "
+                  "upgrade`, grant SELECT, INSERT, UPDATE and DELETE on %s, "
+                  "and restart the host",
+                  app->settings->names.table[TABLE_CALL_KEYS]);
     http_client_set_wake(app->http, host_wakeup_send, host);
     host->jobs = jobs = mem_alloc(sizeof(*jobs));
     jobs->env = typed_events_env(app, app->script, &jobs->arena);
@@ -265,6 +273,7 @@ enum status host_jobs_step(struct host *host, bool *worked, struct diag *diag)
     enum status status;
 
     if (jobs == NULL || jobs->expiry == NULL ||
+        clock_monotonic() < jobs->stalled_until ||
         (*worked && clock_monotonic() < jobs->poll_at))
         return STATUS_OK;
     arena_reset(&jobs->arena);
@@ -281,7 +290,12 @@ enum status host_jobs_step(struct host *host, bool *worked, struct diag *diag)
     host->before.applied += progress.completed;
     host->before.failed += progress.failed;
     *worked |= progress.worked;
-    return status;
+    if (!host_awaits_repair(host, status, diag))
+        return status;
+    jobs->stalled_until = clock_monotonic() + STALL_US;
+    log_write(&host->app->log, LOG_ERROR, NULL, "jobs are stalled: %s",
+              diag->message);
+    return STATUS_OK;
 }
 
 void host_jobs_wake(struct host *host)

@@ -151,6 +151,16 @@ static inline bool host_round_ends(enum status status)
            (status != STATUS_OK && !backoff_helps(status));
 }
 
+/** Whether the database lacks a privilege, table or column, and the host waits
+ * for the repair. A start and a run until idle fail instead. */
+static inline bool host_awaits_repair(const struct host *host,
+                                      enum status status,
+                                      const struct diag *diag)
+{
+    return host->env.live && status == STATUS_PERMANENT &&
+           diag->blame == BLAME_HOST;
+}
+
 /** Starts all consumers of a new host, and checks their checkpoints. */
 enum status host_open_consumers(struct host *host,
                                 struct diag *diag) MUST_CHECK;

@@ -76,7 +76,8 @@ static enum status recover(struct host *host, enum status status,
         host_log_error(host, diag);
     }
     host_pause(host, backoff_next(&host->backoff));
-    if (status == STATUS_LOST || status == STATUS_UNAVAILABLE)
+    /* On MySQL, only a new session sees a grant on a whole database. */
+    if (host_round_ends(status))
         return host_reconnect(host, diag);
     return STATUS_OK;
 }
@@ -221,6 +222,13 @@ static void poll_later(struct host *host)
                     pace_next(&host->pace, host_marks_are_behind(host));
 }
 
+/* The open jobs of a worker that exits would each lose an attempt. */
+static bool can_recover(const struct host *host, enum status status,
+                        const struct diag *diag)
+{
+    return backoff_helps(status) || host_awaits_repair(host, status, diag);
+}
+
 static enum status run_on(struct host *host, const volatile sig_atomic_t *stop,
                           struct diag *diag)
 {
@@ -237,9 +245,9 @@ static enum status run_on(struct host *host, const volatile sig_atomic_t *stop,
             status = host_step(host, &progress, diag);
         if (status == STATUS_OK)
             end_error(host);
-        while (backoff_helps(status) && !*stop)
+        while (can_recover(host, status, diag) && !*stop)
             status = recover(host, status, diag);
-        if (status != STATUS_OK && !backoff_helps(status))
+        if (status != STATUS_OK && !can_recover(host, status, diag))
             return status;
         if (!progress.idle) {
             poll_now(host);

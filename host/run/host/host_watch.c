@@ -113,6 +113,7 @@ static enum status see_deadlines(struct host *host, struct arena *arena,
         .consumers = arena_alloc(
             arena, host->nconsumers * sizeof(*seen.consumers) + 1),
     };
+    enum status status = STATUS_OK;
 
     for (size_t i = 0; i < host->nconsumers; i++) {
         const struct consumer *c = &host->consumers[i].declared.consumer;
@@ -124,8 +125,18 @@ static enum status see_deadlines(struct host *host, struct arena *arena,
     }
     if (seen.count == 0)
         return STATUS_OK;
-    return deadline_firsts(app->db, app->catalog, seen.types, seen.count,
-                           first_seen, &seen, diag);
+    if (host->env.live)
+        status = db_lock_wait(app->db, DB_WAIT_SHORT, diag);
+    if (status == STATUS_OK)
+        status = deadline_firsts(app->db, app->catalog, seen.types, seen.count,
+                                 first_seen, &seen, diag);
+    if (!host_awaits_repair(host, status, diag) &&
+        !(host->env.live && status == STATUS_CONFLICT))
+        return status;
+    /* Each saga polls for itself, so that only the sagas stall or rest. */
+    for (size_t i = 0; i < seen.count; i++)
+        first_seen(&seen, i, INT64_MIN);
+    return STATUS_OK;
 }
 
 /* Also reads the database's clock, which corrects for a jump of either
