@@ -144,6 +144,10 @@ void declared_consumer_init(struct declared_consumer *declared,
                          declaration->kind == DECLARATION_ROUTE,
         .retracts = declaration->retracts,
         .passes_gaps = declaration->passes_gaps,
+        .renamed_from = declaration->renamed_from,
+        .nrenamed_from = declaration->kind == DECLARATION_SQL_PROJECTION
+                             ? declaration->nrenamed_from
+                             : 0,
     };
     struct applier applier;
 

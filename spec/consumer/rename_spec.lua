@@ -63,6 +63,17 @@ dialect.each(function(database)
 
     after_each(function() rig:close() end)
 
+    it("keeps older scripts from its earlier name, even if they have never run", function()
+      local function without_tables(...) return (sql_sums(...):gsub('tables = "t.sql",', "")) end
+      rig = kit.new { database = database, handlers = without_tables("balances", RENAMED) }
+      rig:query "CREATE TABLE totals (id VARCHAR(20) PRIMARY KEY, total INTEGER)"
+      rig:run()
+      put("A", 500)
+      assert.matches("'sums' was renamed to 'balances'", refused(without_tables "sums"), 1, true)
+      deploy(without_tables("sums", 'renamed_from = "balances",'))
+      assert.same({ { total = 500 } }, rig:query "SELECT total FROM totals")
+    end)
+
     it("is refused on the old rows, and continues with renamed_from", function()
       start("return " .. sums("sums", TABLE))
       put("C", "no number")

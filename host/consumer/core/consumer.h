@@ -136,6 +136,9 @@ struct consumer_options {
     bool takes_keyless; /* applies messages without a key independently */
     bool retracts;      /* holds back the compaction of read model topics */
     bool passes_gaps;   /* continues after missing history */
+    /* Earlier names under which it writes the same tables; borrowed. */
+    const struct text *renamed_from;
+    size_t nrenamed_from;
 };
 
 /** The sources of the declaration. Written by sources.c. */

@@ -89,6 +89,31 @@ static bool gains_source(const struct consumer *c)
                 FINGERPRINT_CHANGED);
 }
 
+/* A new projection had nothing to rename. Older scripts must not run it under
+ * an earlier name too. */
+static enum status reserve_name(const struct consumer *c, const char *earlier,
+                                struct arena *arena, struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    const struct consumer_name name = {c->name.type, earlier};
+    const char *successor;
+    struct consumer_row row;
+    enum status status = former_read(env->db, env->catalog, earlier, arena,
+                                     &successor, diag);
+
+    if (status == STATUS_OK && successor == NULL)
+        status = former_write(env->db, env->catalog, earlier, c->name.name,
+                              diag);
+    if (status == STATUS_OK)
+        status = registry_read(env->db, env->catalog, &name, &row, diag);
+    if (status != STATUS_OK || !row.exists)
+        return status;
+    return diag_set(diag, STATUS_REFUSED,
+                    "another host has just started projection '%s'; restart "
+                    "this host to rename it to '%s'",
+                    earlier, c->name.name);
+}
+
 /* A projection can be renamed or unsubscribed after the host has checked its
  * tables. Subscribing it again would apply their events twice. */
 static enum status subscribe(struct consumer *c, struct diag *diag)
@@ -113,15 +138,19 @@ static enum status subscribe(struct consumer *c, struct diag *diag)
     status = former_read(env->db, env->catalog, c->name.name, &arena,
                          &successor, diag);
     if (status == STATUS_OK && successor != NULL &&
-        (!registered || strcmp(successor, c->name.name) == 0)) {
-        c->row = before;
+        (!registered || strcmp(successor, c->name.name) == 0))
         status = diag_set(
             diag, STATUS_REFUSED,
             "projection '%s' was %s after this host loaded its scripts: update "
             "them if needed, then run `moontide reload` or restart this host",
             c->name.name,
             strcmp(successor, c->name.name) == 0 ? "unsubscribed" : "renamed");
-    }
+    for (size_t i = 0;
+         status == STATUS_OK && !registered && i < c->options.nrenamed_from;
+         i++)
+        status = reserve_name(c, c->options.renamed_from[i].data, &arena, diag);
+    if (status != STATUS_OK)
+        c->row = before;
     arena_free(&arena);
     return status;
 }

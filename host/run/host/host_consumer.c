@@ -1,6 +1,7 @@
 /* Starts, steps and frees the consumers of a host. */
 #include "app/declared_table.h"
 #include "app/projection_deploy.h"
+#include "app/projection_rename.h"
 #include "app/rebuild_run.h"
 #include "base/memory.h"
 #include "consumer/core/declared.h"
@@ -142,6 +143,19 @@ static enum status check_owner(struct host *host, struct host_consumer *hosted,
     return status;
 }
 
+/* An older host may have registered the earlier name since the deployment. */
+static enum status start_or_rename(struct application *app, struct consumer *c,
+                                   struct diag *diag)
+{
+    enum status status = start_consumer(c, diag);
+
+    if (status != STATUS_REFUSED || c->options.nrenamed_from == 0 ||
+        c->row.exists)
+        return status;
+    status = projection_rename(app, app->script, diag);
+    return status == STATUS_OK ? start_consumer(c, diag) : status;
+}
+
 /* A table that on_change recreates is handled first, because every later step
  * needs it. */
 static enum status start_hosted(struct host *host, struct host_consumer *hosted,
@@ -171,7 +185,7 @@ static enum status start_hosted(struct host *host, struct host_consumer *hosted,
         return status;
     status = host_shadow_may_switch(hosted)
                  ? start_open(&declared->consumer, diag)
-                 : start_consumer(&declared->consumer, diag);
+                 : start_or_rename(host->app, &declared->consumer, diag);
     if (status == STATUS_OK)
         status = declared_consumer_load_name(declared, diag);
     if (status == STATUS_OK && declared->saga != NULL)
