@@ -74,6 +74,18 @@ dialect.each(function(database)
       assert.same({ { total = 500 } }, rig:query "SELECT total FROM totals")
     end)
 
+    if database.name == "sqlite" then
+      it("continues an earlier name that another host registers during the deployment", function()
+        start(sql_sums "sums", { ["t.sql"] = "CREATE TABLE IF NOT EXISTS totals (id TEXT PRIMARY KEY, total INT);" })
+        -- The earlier name is hidden until the host has looked for it and starts its first consumer.
+        rig.app.db:execute [[UPDATE CONSUMERS SET consumer_type = 'listener';
+          CREATE TRIGGER other_host AFTER INSERT ON CONSUMERS WHEN NEW.consumer_name = 'another'
+          BEGIN UPDATE CONSUMERS SET consumer_type = 'projection'; END]]
+        deploy(("return { %s, %s }"):format(sums "another", sql_sums("balances", RENAMED):match "^return (.*)"))
+        assert.same({ { total = 1200 } }, rig:query "SELECT sum(total) AS total FROM totals")
+      end)
+    end
+
     it("is refused on the old rows, and continues with renamed_from", function()
       start("return " .. sums("sums", TABLE))
       put("C", "no number")
