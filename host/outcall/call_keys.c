@@ -5,6 +5,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+/* Only a damaged row has a higher number, and the next ones could overflow. */
+#define NUMBER_MAX 1000000000
+
 struct call_key {
     int number;
     struct call_identity first; /* as it was first sent */
@@ -133,10 +136,12 @@ void call_keys_parse(struct call_keys *keys, const char *text)
     _Static_assert(DIGEST_LEN == 24, "the format below has this width");
     for (;;) {
         char *rest;
-        struct call_key key = {.number = (int)strtol(text, &rest, 10)};
+        const long number = strtol(text, &rest, 10);
+        struct call_key key = {.number = (int)number};
         int len = 0;
 
-        if (sscanf(rest, "%24s %24s %24s%n", key.first.request,
+        if (number < 1 || number > NUMBER_MAX ||
+            sscanf(rest, "%24s %24s %24s%n", key.first.request,
                    key.first.endpoint, key.first.lines, &len) != 3)
             return;
         add(keys, key);

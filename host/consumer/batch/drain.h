@@ -19,7 +19,7 @@ void drain_end(struct consumer *consumer);
 bool drain_is_due(struct consumer *consumer);
 bool drain_is_due_anywhere(struct consumer *consumer);
 
-/** Returns the time up to which rows are due. It stands still during a drain,
+/** Returns the time up to which rows are due. It is constant during a drain,
  * so that failing messages cannot prolong the drain. */
 int64_t drain_clock(struct consumer *consumer, int64_t now);
 
