@@ -1,14 +1,13 @@
 #include "consumer/run/fire_schedule.h"
 
+#include "consumer/run/poll_rest.h"
+
 /* Maximum number of due deadlines to treat as suspect after a crash. */
 #define RECOVERY_MAX 500
 
 /* Maximum time that deadlines wait for the high-water mark to reach the end of
  * the topic. */
 #define MARK_FOR_US (CLOCK_SECOND / 2)
-
-/* After an empty poll, wait this many times as long as the poll took. */
-#define POLL_SHARE 20
 
 void fire_poll_now(struct consumer *c)
 {
@@ -131,5 +130,5 @@ void fire_found_none(struct consumer *c, int64_t began)
     c->fire.through = CHECKPOINT_NONE;
     if (!fire_is_held(c))
         c->fire.recovering = 0;
-    c->fire.not_before = now + POLL_SHARE * (now - began);
+    c->fire.not_before = now + poll_rest(now - began);
 }

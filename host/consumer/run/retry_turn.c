@@ -4,14 +4,12 @@
 #include "consumer/recovery/recovery.h"
 #include "consumer/recovery/recovery_retry.h"
 #include "consumer/run/checkpoint_cache.h"
+#include "consumer/run/poll_rest.h"
 #include "consumer/run/retry.h"
 
 /* Polling interval when no retry is due, since an operator may have changed
  * rows. */
 #define POLL_EVERY_US (2 * CLOCK_SECOND)
-
-/* After an empty poll, wait this many times as long as the poll took. */
-#define POLL_SHARE 20
 
 /* While there are pages, due retries are collected so that they take at most
  * 1/GATHER_SHARE of the time. This delays a retry by at most GATHER_MAX_US. */
@@ -99,9 +97,8 @@ enum status retry_turn_take(struct consumer *c, bool *worked, struct diag *diag)
     }
     r->polled_at = consumer_time(c->env);
     r->doubtful = false;
-    r->not_before = *worked
-                        ? 0
-                        : r->polled_at + POLL_SHARE * (r->polled_at - began);
+    r->not_before = *worked ? 0
+                            : r->polled_at + poll_rest(r->polled_at - began);
     if (blocked && !*worked)
         c->held_known = false;
     /* The next step applies a page, unless a partition was blocked. That
