@@ -290,12 +290,12 @@ static enum status unknown_table(const char *table, struct diag *diag)
     const char *candidates[TABLE_COUNT + 1] = {NULL};
     const char *nearest;
     char shown[SHOWN_SIZE];
-    char upper[SHOWN_SIZE];
+    char upper[SHOWN_SIZE] = "";
 
     for (size_t i = 0; i < TABLE_COUNT; i++)
         candidates[i] = TABLES[i].name;
     text_clean(text_of(table), shown, sizeof(shown));
-    for (size_t i = 0; i < sizeof(upper); i++)
+    for (size_t i = 0; shown[i] != '\0'; i++)
         upper[i] = shown[i] >= 'a' && shown[i] <= 'z'
                        ? (char)(shown[i] - 'a' + 'A')
                        : shown[i];
