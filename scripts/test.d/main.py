@@ -42,7 +42,7 @@ def parse() -> argparse.Namespace:
     # Most jobs spend much of their time waiting for leases and timers.
     parser.add_argument("--lanes", type=int, metavar="N", help="jobs to run at once",
                         default=min(3 * len(os.sched_getaffinity(0)), 12))
-    options = parser.parse_args()
+    options = parser.parse_intermixed_args()
     options.steps = {name for name in options.names if name in steps}
     options.subjects = {os.path.relpath(name, ROOT) if os.path.isfile(name) else name
                         for name in options.names if name not in steps}

@@ -59,6 +59,9 @@ static void run_well(struct script_state *state, const char *source)
 
 static void random_patterns_match_as_in_the_library_of_lua(void **state)
 {
+    struct script_state *script = *state;
+
+    script->limits.time_us = 300 * CLOCK_SECOND; /* enough under Valgrind */
     run_well(
         *state,
         "local own, stock = ...\n"

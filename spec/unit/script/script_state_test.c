@@ -467,9 +467,12 @@ static void deep_recursion_is_an_error(void **state)
 static void deep_recursion_is_an_error_on_a_small_stack(void **state)
 {
     static const rlim_t sizes[] = {4096, 1024, 256};
+    char self[4096] = "";
     int status;
 
     (void)state;
+    /* Under Valgrind, running the link itself would start Valgrind's tool. */
+    assert_true(readlink("/proc/self/exe", self, sizeof(self) - 1) > 0);
     for (size_t i = 0; i < sizeof(sizes) / sizeof(sizes[0]); i++) {
         struct rlimit stack = {.rlim_cur = sizes[i] << 10};
         pid_t child = fork();
@@ -478,8 +481,7 @@ static void deep_recursion_is_an_error_on_a_small_stack(void **state)
         if (child == 0) {
             stack.rlim_max = stack.rlim_cur;
             if (setrlimit(RLIMIT_STACK, &stack) == 0)
-                (void)execl("/proc/self/exe", "script_state_test", "deep",
-                            (char *)NULL);
+                (void)execl(self, "script_state_test", "deep", (char *)NULL);
             _exit(100);
         }
         assert_int_equal(waitpid(child, &status, 0), child);
