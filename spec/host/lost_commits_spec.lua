@@ -194,6 +194,17 @@ dialect.only("postgres", function()
       finish(app, host)
     end)
 
+    it("a host repeats a rename of a keyed projection too", function()
+      local function named(head) return (OTHER_PROJECTION:gsub('"other" {', head .. ' table = "kept",')) end
+      app:write("handlers/other.lua", named '"other" {')
+      app:ok("run", "--until-idle")
+      restore = outage.copy(app)
+      deploy("handlers/other.lua", named '"renamed" { renamed_from = "other",')
+      fail_over()
+      await(host, function() return app:count "CONSUMERS WHERE consumer_name = 'renamed'" == 1 end)
+      assert.equal(0, app:count "CONSUMERS WHERE consumer_name = 'other'")
+    end)
+
     it("a host creates the table of a typed event again", function()
       deploy("handlers/said.lua", [[local m = require "moontide"
         return { m.event_type "Said" { store = "typed", fields = { n = m.types.integer() } },
