@@ -146,7 +146,8 @@ dialect.each(function(database)
     end)
 
     it("adds exactly up to 64 bits, and fails only the message that overflows", function()
-      start()
+      -- A halt would let the next message run only if it is in the same batch, whose size depends on timing.
+      start { handlers = HANDLERS:gsub("on = {", 'on_error = "dead_letter", %0', 1) }
       local large = moontide.json.decode "9223372036854775806"
       rig:append_all { upsert({ add = { a = large } }, "k"), upsert({ add = { a = 1 } }, "k") }
       rig:run()
@@ -156,7 +157,7 @@ dialect.each(function(database)
       rig:run()
       assert.equal("9223372036854775807", rig:query("SELECT CAST(a AS TEXT) AS a FROM cells WHERE \"key\" = 'k'")[1].a)
       assert.equal(1, rig:value "SELECT a AS value FROM cells WHERE \"key\" = 'u'")
-      assert.same({ "3 T HALTED" }, rig:waiting())
+      assert.same({ "3 T DEAD_LETTER" }, rig:waiting())
     end)
 
     it("names the table that refuses a value", function()
