@@ -22,7 +22,7 @@ enum application_need {
     APPLICATION_DATABASE = 1 << 0,  /* connect; schema_prepare */
     APPLICATION_READ_ONLY = 1 << 1, /* connect; schema_verify, no writes */
     APPLICATION_SCRIPTS = 1 << 2,   /* load the handlers */
-    APPLICATION_TABLES = 1 << 3,    /* prepare the declarations' tables */
+    APPLICATION_TABLES = 1 << 3,    /* see deploy_tables_reach */
     APPLICATION_ROWS = 1 << 4, /* connect; schema_verify; only rows change */
     APPLICATION_EVENT_TYPES = 1 << 5, /* load the handlers, if there are any */
     /* use a host's timeouts, as APPLICATION_TABLES and APPLICATION_ROWS do */
@@ -94,21 +94,8 @@ int64_t application_timeout(const struct settings *settings);
 enum status application_script(struct application *app, struct text bundle,
                                struct script **script,
                                struct diag *diag) MUST_CHECK;
-/**
- * Prepares the tables of the declarations in `script` that are new or whose
- * shape differs from `former` (may be NULL). CONFIG, with file and line, if a
- * table does not match. REFUSED, before anything is created, if the user lacks
- * a privilege that a host needs.
- */
-enum status application_tables(struct application *app,
-                               const struct script *script,
-                               const struct script *former,
-                               struct diag *diag) MUST_CHECK;
-/** Prepares the tables of one declaration of the running scripts, as if it were
- * new. */
-enum status application_tables_of(struct application *app,
-                                  const struct declaration *declaration,
-                                  struct diag *diag) MUST_CHECK;
+/** Undoes application_reach. */
+void application_disconnect(struct application *app);
 /** Reads the time against which ages are measured: the database's clock plus
  * clock_offset. A host with a wrong clock therefore cannot delete rows
  * early. */

@@ -1,5 +1,6 @@
 #include "app/command_run.h"
 
+#include "app/declared_consumer.h"
 #include "app/tries.h"
 #include "base/json.h"
 #include "base/json_member.h"
@@ -9,31 +10,10 @@
  * one result, so deleting two drains any backlog. */
 #define EXPIRE_LIMIT 2
 
-struct aggregates_options command_options(struct application *app)
-{
-    struct aggregates_options options = {
-        .handler = script_handler(app->script),
-        .types = script_event_types(app->script),
-        .dialect = db_dialect(app->db),
-        .names = &app->settings->names,
-        .catalog = app->catalog,
-        .store = app->store,
-        .ids = &app->ids,
-        .clock = &app->clock,
-        .log = &app->log,
-        .telemetry = app->telemetry,
-        .payload_limit = app->settings->limit_payload,
-        .erasable = event_types_have_personal(script_event_types(app->script)),
-    };
-
-    options.declarations = script_aggregates(app->script, &options.count);
-    return options;
-}
-
 enum status command_open(struct application *app,
                          struct aggregates **aggregates, struct diag *diag)
 {
-    const struct aggregates_options options = command_options(app);
+    const struct aggregates_options options = declared_consumer_aggregates(app);
 
     return aggregates_open(&options, aggregates, diag);
 }

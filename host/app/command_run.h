@@ -9,10 +9,6 @@
 #include "app/application.h"
 #include "model/aggregate/aggregate.h"
 
-/** Returns the options for opening the application's aggregates. The scripts
- * must be loaded. */
-struct aggregates_options command_options(struct application *app);
-
 enum status command_open(struct application *app,
                          struct aggregates **aggregates,
                          struct diag *diag) MUST_CHECK;

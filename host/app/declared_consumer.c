@@ -1,6 +1,5 @@
 #include "app/declared_consumer.h"
 
-#include "app/command_run.h"
 #include "app/typed_events.h"
 #include "base/memory.h"
 #include "consumer/core/sources.h"
@@ -36,6 +35,27 @@ struct consumer_env declared_consumer_env(const struct application *app)
     };
 }
 
+struct aggregates_options declared_consumer_aggregates(struct application *app)
+{
+    struct aggregates_options options = {
+        .handler = script_handler(app->script),
+        .types = script_event_types(app->script),
+        .dialect = db_dialect(app->db),
+        .names = &app->settings->names,
+        .catalog = app->catalog,
+        .store = app->store,
+        .ids = &app->ids,
+        .clock = &app->clock,
+        .log = &app->log,
+        .telemetry = app->telemetry,
+        .payload_limit = app->settings->limit_payload,
+        .erasable = event_types_have_personal(script_event_types(app->script)),
+    };
+
+    options.declarations = script_aggregates(app->script, &options.count);
+    return options;
+}
+
 struct effects_options declared_consumer_effects(struct application *app)
 {
     return (struct effects_options){
@@ -44,7 +64,7 @@ struct effects_options declared_consumer_effects(struct application *app)
         .clock = &app->clock,
         .payload_limit = app->settings->limit_payload,
         .notify = app->settings->notify,
-        .aggregates = command_options(app),
+        .aggregates = declared_consumer_aggregates(app),
         .outgoing = outbox_outgoing(&app->outbox),
         .typed = typed_events_env(app, app->script, NULL),
         .http = app->http,

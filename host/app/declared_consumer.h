@@ -8,6 +8,7 @@
 
 #include "app/application.h"
 #include "consumer/core/consumer.h"
+#include "model/aggregate/aggregate.h"
 #include "model/effect/effects.h"
 #include "model/projection/projection.h"
 
@@ -61,5 +62,9 @@ enum status declared_consumer_find(const struct application *app,
                                    const char *name,
                                    const struct declaration **declaration,
                                    struct diag *diag) MUST_CHECK;
+
+/** Returns the options for opening the application's aggregates. The scripts
+ * must be loaded. */
+struct aggregates_options declared_consumer_aggregates(struct application *app);
 
 #endif

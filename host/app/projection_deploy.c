@@ -1,6 +1,7 @@
 #include "app/projection_deploy.h"
 
 #include "app/declared_table.h"
+#include "app/deploy_tables.h"
 #include "app/projection_rename.h"
 #include "app/side_by_side.h"
 #include "consumer/store/code_mark.h"
@@ -108,5 +109,5 @@ enum status projection_deploy_lost(struct application *app,
     if (!*lost)
         return status;
     status = projection_rename(app, app->script, diag);
-    return status == STATUS_OK ? application_tables_of(app, d, diag) : status;
+    return status == STATUS_OK ? deploy_tables_of(app, d, diag) : status;
 }

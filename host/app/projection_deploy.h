@@ -17,7 +17,7 @@ enum status projection_deploy(struct application *app,
  * Sets *lost if a projection of the running scripts is unknown to the database,
  * and was neither renamed nor unsubscribed: a failover has lost its
  * registration. Its renamed_from is then applied and its tables are prepared,
- * so that it can start. Errors as for application_tables.
+ * so that it can start. Errors as for deploy_tables_prepare.
  */
 enum status projection_deploy_lost(struct application *app,
                                    const struct declaration *declaration,

@@ -1,5 +1,6 @@
 #include "kit/test_host.h"
 
+#include "app/deploy_tables.h"
 #include "app/emit.h"
 #include "app/old_rows.h"
 #include "base/memory.h"
@@ -29,8 +30,8 @@ enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
     test_http_install(host->app.http);
     host->app.stand_in = &host->publisher.function;
     host->app.stages_only = true;
-    status = application_reach(&host->app,
-                               APPLICATION_DATABASE | APPLICATION_TABLES, diag);
+    status = deploy_tables_reach(
+        &host->app, APPLICATION_DATABASE | APPLICATION_TABLES, diag);
     if (status == STATUS_OK)
         status = test_source_prepare(&host->app, &host->sources, diag);
     if (status == STATUS_OK && !late)

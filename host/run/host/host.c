@@ -1,5 +1,6 @@
 #include "run/host/host.h"
 
+#include "app/deploy_tables.h"
 #include "app/deployment.h"
 #include "app/projection_deploy.h"
 #include "base/memory.h"
@@ -43,7 +44,7 @@ static enum status start_all(struct host *host, struct diag *diag)
     if (host->env.deploying)
         status = deployment_check(&deployment, diag);
     else
-        status = application_tables(app, app->script, app->script, diag);
+        status = deploy_tables_prepare(app, app->script, app->script, diag);
     if (status == STATUS_OK && host->env.deploying)
         status = projection_deploy(app, app->script, diag);
     if (status == STATUS_OK)

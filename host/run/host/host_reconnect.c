@@ -2,6 +2,7 @@
  * Reconnects a host. After a failover, the new primary may lack the latest
  * commits, so nothing in memory is trusted.
  */
+#include "app/deploy_tables.h"
 #include "consumer/run/checkpoint_cache.h"
 #include "db/traits.h"
 #include "run/host/host_parts.h"
@@ -80,7 +81,7 @@ static enum status restore_registrations(struct host *host, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     host->may_lack_schedules = true;
-    status = application_tables(app, app->script, app->script, diag);
+    status = deploy_tables_prepare(app, app->script, app->script, diag);
     if (status == STATUS_OK || backoff_helps(status) || lost)
         return status;
     /* The server may only have restarted, so the running work continues. */

@@ -1,5 +1,6 @@
 #include "run/host/reload.h"
 
+#include "app/deploy_tables.h"
 #include "app/projection_deploy.h"
 #include "app/projection_rename.h"
 #include "app/side_by_side.h"
@@ -276,7 +277,7 @@ enum status host_switch(struct host *host, struct script *script,
     if (status == STATUS_OK && !terms->checked)
         status = deployment_check(&deployment, diag);
     if (status == STATUS_OK)
-        status = application_tables(app, script, app->script, diag);
+        status = deploy_tables_prepare(app, script, app->script, diag);
     if (status != STATUS_OK)
         return status;
     if (!terms->checked)

@@ -1,5 +1,6 @@
 #include "run/host/start.h"
 
+#include "app/deploy_tables.h"
 #include "base/system.h"
 
 #define FIRST_PAUSE (CLOCK_SECOND / 200)
@@ -77,7 +78,7 @@ enum status start_application(struct start *start,
         return status;
     begin(start);
     do {
-        tried = application_reach(app, needs, diag);
+        tried = deploy_tables_reach(app, needs, diag);
         status = wait_for_others(start, app, tried, diag);
     } while (tried != STATUS_OK && status == STATUS_OK);
     if (status != STATUS_OK)
@@ -108,7 +109,7 @@ enum status start_host(struct start *start, struct application *app,
         tried = connect_again(app, tried, diag);
         /* A failover may have lost the tables that this start has created. */
         if (tried == STATUS_OK && deploys && db_server_id(app->db) != server)
-            tried = application_tables(app, app->script, NULL, diag);
+            tried = deploy_tables_prepare(app, app->script, NULL, diag);
         if (tried == STATUS_OK)
             tried = host_open(app, options, host, diag);
         status = wait_for_others(start, app, tried, diag);
