@@ -2,9 +2,9 @@
 
 #include "admin/access.h"
 #include "admin/shape.h"
-#include "app/append_batch.h"
 #include "base/backoff.h"
 #include "base/json_member.h"
+#include "command/append_batch.h"
 #include "script/call/aggregate_check.h"
 #include "telemetry/traceparent.h"
 

@@ -1,8 +1,8 @@
 #include "admin/route_command.h"
 
 #include "admin/access.h"
-#include "app/command_group.h"
 #include "base/memory.h"
+#include "command/command_group.h"
 #include "input/event_record.h"
 #include "telemetry/traceparent.h"
 

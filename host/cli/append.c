@@ -1,8 +1,8 @@
-#include "app/append_batch.h"
 #include "cli/cli.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/stop.h"
+#include "command/append_batch.h"
 
 #include "base/json_member.h"
 #include "script/record_map.h"

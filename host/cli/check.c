@@ -1,12 +1,12 @@
 #include "admin/scope_warnings.h"
 #include "app/publishing.h"
-#include "app/schedules.h"
 #include "cli/check_aggregate.h"
 #include "cli/check_list.h"
 #include "cli/check_saga.h"
 #include "cli/cli.h"
 #include "cli/output.h"
 #include "cli/schedules.h"
+#include "schedule/schedules.h"
 
 #include "app/application.h"
 #include "app/inboxes.h"

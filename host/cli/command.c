@@ -1,10 +1,10 @@
 #include "cli/cli.h"
 #include "cli/output.h"
 
-#include "app/command_run.h"
 #include "app/tagging.h"
 #include "base/encoding.h"
 #include "base/json.h"
+#include "command/command_run.h"
 
 #include <errno.h>
 #include <inttypes.h>

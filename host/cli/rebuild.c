@@ -1,5 +1,3 @@
-#include "app/rebuild_run.h"
-#include "app/side_by_side.h"
 #include "base/encoding.h"
 #include "base/key_list.h"
 #include "base/system.h"
@@ -8,6 +6,8 @@
 #include "cli/progress.h"
 #include "cli/stop.h"
 #include "ops/op_consumers.h"
+#include "rebuild/rebuild_run.h"
+#include "rebuild/side_by_side.h"
 
 #include <errno.h>
 #include <inttypes.h>

@@ -4,11 +4,11 @@
 #include "cli/stop.h"
 #include "cli/streams.h"
 
-#include "app/undeclared.h"
 #include "base/json.h"
 #include "base/path.h"
 #include "db/db.h"
 #include "db/url.h"
+#include "deploy/undeclared.h"
 #include "run/host/host.h"
 #include "run/host/start.h"
 #include "run/supervisor/monitor.h"

@@ -1,9 +1,9 @@
 #include "cli/status_print.h"
 
-#include "app/script_version.h"
 #include "cli/jobs.h"
 #include "cli/output.h"
 #include "cli/schedules.h"
+#include "deploy/script_version.h"
 #include "ops/status/status_inbox.h"
 
 #include <inttypes.h>

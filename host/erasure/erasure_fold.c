@@ -1,11 +1,11 @@
 #include "erasure/erasure_fold.h"
 
-#include "app/key_reader.h"
 #include "base/digest.h"
 #include "base/hash.h"
 #include "base/memory.h"
 #include "consumer/core/recorded.h"
 #include "model/sql/handler_sql.h"
+#include "rebuild/key_reader.h"
 
 #include <inttypes.h>
 

@@ -1,6 +1,6 @@
 #include "kit/core_command.h"
 
-#include "app/command_run.h"
+#include "command/command_run.h"
 #include "db/url.h"
 #include "kit/core_module.h"
 #include "kit/decide.h"

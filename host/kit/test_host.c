@@ -1,13 +1,13 @@
 #include "kit/test_host.h"
 
-#include "app/deploy_tables.h"
-#include "app/emit.h"
-#include "app/old_rows.h"
 #include "base/memory.h"
+#include "command/emit.h"
+#include "deploy/deploy_tables.h"
 #include "kit/test_http.h"
 #include "kit/test_mock.h"
 #include "kit/test_probe.h"
 #include "kit/test_source.h"
+#include "rebuild/old_rows.h"
 
 enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
                            bool late, struct test_host **host_out,

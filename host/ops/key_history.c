@@ -1,6 +1,5 @@
 #include "ops/key_history.h"
 
-#include "app/key_reader.h"
 #include "base/hash.h"
 #include "consumer/store/skipped.h"
 #include "consumer/store/undelivered.h"
@@ -8,6 +7,7 @@
 #include "model/projection/read_model.h"
 #include "ops/replay.h"
 #include "ops/state_diff.h"
+#include "rebuild/key_reader.h"
 #include "sql_statements.h"
 
 #include <inttypes.h>

@@ -1,7 +1,7 @@
 #include "ops/op_aggregates.h"
 
-#include "app/command_run.h"
 #include "base/json_member.h"
+#include "command/command_run.h"
 
 static const struct op_param params[] = {
     OP_PARAM_REQUIRED("aggregate", "the name of the aggregate"),

@@ -1,11 +1,11 @@
 #include "ops/op_consumers.h"
 
-#include "app/side_by_side.h"
 #include "base/system.h"
 #include "job/job_view.h"
 #include "ops/operate_json.h"
 #include "ops/status/status_json.h"
 #include "ops/status/status_rate.h"
+#include "rebuild/side_by_side.h"
 
 #define CONSUMER OP_PARAM_REQUIRED("consumer", "the name of the consumer")
 

@@ -5,8 +5,8 @@
 #ifndef HOST_OPS_OP_CONSUMERS_H
 #define HOST_OPS_OP_CONSUMERS_H
 
-#include "app/rebuild_run.h"
 #include "ops/ops.h"
+#include "rebuild/rebuild_run.h"
 
 extern const struct op op_consumers[];
 /* Indexes of the first op_consumers entries. */

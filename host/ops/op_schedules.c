@@ -1,10 +1,10 @@
 #include "ops/op_schedules.h"
 
-#include "app/schedules.h"
 #include "app/tries.h"
 #include "app/typed_events.h"
 #include "base/json_member.h"
 #include "model/typed/job_store.h"
+#include "schedule/schedules.h"
 
 static const struct op_param list_params[] = {
     {.name = "name", .no_option = true, .doc = "only this schedule"},

@@ -5,9 +5,9 @@
 #ifndef HOST_OPS_OPERATE_JSON_H
 #define HOST_OPS_OPERATE_JSON_H
 
-#include "app/rebuild_run.h"
 #include "base/buffer.h"
 #include "consumer/operate/operate_dead_letters.h"
+#include "rebuild/rebuild_run.h"
 
 /** Appends the result as a JSON object, without a newline. */
 void operate_json_result(struct buffer *out,

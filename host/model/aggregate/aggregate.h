@@ -5,7 +5,7 @@
  * same way, but loads the events that its query selects.
  *
  * This module never begins, commits or rolls back. `moontide command` gives a
- * command its own transaction (app/command_run.c). Listeners and sagas call
+ * command its own transaction (command/command_run.c). Listeners and sagas call
  * aggregate_dispatch in theirs.
  */
 #ifndef HOST_MODEL_AGGREGATE_AGGREGATE_H

@@ -1,9 +1,9 @@
 #include "ops/status/status_intake.h"
 
-#include "app/schedules.h"
 #include "app/typed_events.h"
 #include "base/json_member.h"
 #include "ops/status/status_word.h"
+#include "schedule/schedules.h"
 #include "schema/schema.h"
 
 /* Work that has waited this long is a problem, because hosts take it at once.

@@ -1,6 +1,6 @@
 #include "ops/status/status_keys.h"
 
-#include "app/needed_rights.h"
+#include "deploy/needed_rights.h"
 #include "ops/status/status_word.h"
 #include "schema/keys.h"
 #include "schema/table_swap.h"

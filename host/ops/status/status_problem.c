@@ -1,9 +1,9 @@
 #include "ops/status/status_problem.h"
 
-#include "app/undeclared.h"
 #include "consumer/store/failure.h"
 #include "consumer/store/registry.h"
 #include "consumer/store/undelivered.h"
+#include "deploy/undeclared.h"
 #include "ops/status/status_deadlines.h"
 #include "ops/status/status_declaration.h"
 #include "ops/status/status_inbox.h"

@@ -1,6 +1,6 @@
 #include "ops/status/status_saga.h"
 
-#include "app/undeclared.h"
+#include "deploy/undeclared.h"
 #include "model/saga/saga_declared.h"
 #include "model/saga/saga_steps.h"
 #include "ops/status/status_word.h"

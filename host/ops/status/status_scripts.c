@@ -1,7 +1,7 @@
 #include "ops/status/status_scripts.h"
 
-#include "app/script_record.h"
-#include "app/script_version.h"
+#include "deploy/script_record.h"
+#include "deploy/script_version.h"
 #include "ops/status/status_word.h"
 #include "sql_statements.h"
 

@@ -1,9 +1,9 @@
 #include "ops/status/status_shadow.h"
 
-#include "app/side_by_side.h"
 #include "base/json_member.h"
 #include "ops/status/status_consumer.h"
 #include "ops/status/status_word.h"
+#include "rebuild/side_by_side.h"
 
 static int64_t percent(const struct shadow *s)
 {

@@ -1,12 +1,12 @@
 #include "run/host/host.h"
 
-#include "app/deploy_tables.h"
-#include "app/deployment.h"
-#include "app/projection_deploy.h"
 #include "base/memory.h"
 #include "consumer/batch/pending_commit.h"
 #include "consumer/recovery/recovery.h"
 #include "consumer/run/checkpoint_cache.h"
+#include "deploy/deploy_tables.h"
+#include "deploy/deployment.h"
+#include "deploy/projection_deploy.h"
 #include "run/host/host_parts.h"
 
 /* The first wait after a conflict or a lost connection. It is independent of

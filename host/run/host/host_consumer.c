@@ -1,8 +1,5 @@
 /* Starts, steps and frees the consumers of a host. */
 #include "app/declared_table.h"
-#include "app/projection_deploy.h"
-#include "app/projection_rename.h"
-#include "app/rebuild_run.h"
 #include "base/memory.h"
 #include "consumer/core/declared.h"
 #include "consumer/core/sources.h"
@@ -10,9 +7,12 @@
 #include "consumer/run/rebuild.h"
 #include "consumer/run/start.h"
 #include "consumer/run/step.h"
+#include "deploy/projection_deploy.h"
 #include "model/saga/saga_table.h"
 #include "outbox/route.h"
 #include "outcall/caller.h"
+#include "rebuild/projection_rename.h"
+#include "rebuild/rebuild_run.h"
 #include "run/host/host_parts.h"
 
 /* Minimum interval between a consumer's log lines about being fenced. */

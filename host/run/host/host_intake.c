@@ -1,10 +1,10 @@
 #include "run/host/host_intake.h"
 
-#include "app/job_requests.h"
-#include "app/schedules.h"
 #include "app/typed_events.h"
 #include "base/memory.h"
 #include "run/host/host_parts.h"
+#include "schedule/job_requests.h"
+#include "schedule/schedules.h"
 
 /* Polling interval while other work keeps the host busy, or a lock is taken. */
 #define BUSY_POLL_US (CLOCK_SECOND / 20)

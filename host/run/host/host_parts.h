@@ -6,9 +6,9 @@
 #define HOST_RUN_HOST_HOST_PARTS_H
 
 #include "app/declared_consumer.h"
-#include "app/deployment.h"
 #include "base/backoff.h"
 #include "consumer/batch/pending_commit.h"
+#include "deploy/deployment.h"
 #include "run/host/host.h"
 #include "run/host/host_inbox.h"
 #include "run/host/host_jobs.h"

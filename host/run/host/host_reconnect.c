@@ -2,9 +2,9 @@
  * Reconnects a host. After a failover, the new primary may lack the latest
  * commits, so nothing in memory is trusted.
  */
-#include "app/deploy_tables.h"
 #include "consumer/run/checkpoint_cache.h"
 #include "db/traits.h"
+#include "deploy/deploy_tables.h"
 #include "run/host/host_parts.h"
 
 /* Whether the former server may have lacked the consumer too. The database

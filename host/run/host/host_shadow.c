@@ -1,10 +1,10 @@
 #include "run/host/host_shadow.h"
 
-#include "app/side_by_side.h"
 #include "base/memory.h"
 #include "base/system.h"
 #include "consumer/run/checkpoint_cache.h"
 #include "db/traits.h"
+#include "rebuild/side_by_side.h"
 #include "run/host/host_parts.h"
 #include "schema/table_swap.h"
 

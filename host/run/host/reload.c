@@ -1,18 +1,18 @@
 #include "run/host/reload.h"
 
-#include "app/deploy_tables.h"
-#include "app/projection_deploy.h"
-#include "app/projection_rename.h"
-#include "app/side_by_side.h"
 #include "app/table_sources.h"
 #include "base/log_limit.h"
 #include "base/memory.h"
 #include "consumer/core/declared.h"
 #include "consumer/operate/table_readers.h"
 #include "db/traits.h"
+#include "deploy/deploy_tables.h"
+#include "deploy/projection_deploy.h"
 #include "model/saga/saga_association_store.h"
 #include "model/saga/saga_declared.h"
 #include "ops/status/status_declaration.h"
+#include "rebuild/projection_rename.h"
+#include "rebuild/side_by_side.h"
 #include "run/host/host_parts.h"
 
 void reload_report_free(struct reload_report *report)

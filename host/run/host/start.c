@@ -1,7 +1,7 @@
 #include "run/host/start.h"
 
-#include "app/deploy_tables.h"
 #include "base/system.h"
+#include "deploy/deploy_tables.h"
 
 #define FIRST_PAUSE (CLOCK_SECOND / 200)
 #define PAUSE_CAP   (CLOCK_SECOND / 4)

@@ -1,7 +1,7 @@
 #include "run/supervisor/reloader.h"
 
-#include "app/undeclared.h"
 #include "config/config_change.h"
+#include "deploy/undeclared.h"
 #include "run/supervisor/reload_trigger.h"
 #include "run/supervisor/script_child.h"
 #include "run/supervisor/supervisor_parts.h"

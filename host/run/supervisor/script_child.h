@@ -6,7 +6,7 @@
 #ifndef HOST_RUN_SUPERVISOR_SCRIPT_CHILD_H
 #define HOST_RUN_SUPERVISOR_SCRIPT_CHILD_H
 
-#include "app/script_version.h"
+#include "deploy/script_version.h"
 #include "ipc/channel.h"
 #include "run/supervisor/supervisor.h"
 

@@ -1,8 +1,8 @@
 #include "run/supervisor/script_queue.h"
 
-#include "app/undeclared.h"
 #include "base/backoff.h"
 #include "base/memory.h"
+#include "deploy/undeclared.h"
 
 void script_queue_open(struct script_queue *queue)
 {

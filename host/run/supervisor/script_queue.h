@@ -1,12 +1,12 @@
 /*
- * Script queue -- maintains SCRIPT_VERSIONS (app/script_record.h). The loop
+ * Script queue -- maintains SCRIPT_VERSIONS (deploy/script_record.h). The loop
  * queues each version that the host accepts or refuses, and the maintenance
  * thread writes it.
  */
 #ifndef HOST_RUN_SUPERVISOR_SCRIPT_QUEUE_H
 #define HOST_RUN_SUPERVISOR_SCRIPT_QUEUE_H
 
-#include "app/script_record.h"
+#include "deploy/script_record.h"
 
 #include <pthread.h>
 

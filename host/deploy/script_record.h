@@ -1,0 +1,51 @@
+/*
+ * Script record -- the SCRIPT_VERSIONS table: the script version that each host
+ * runs, since when, what changed, and the versions that it refused. These rows
+ * only inform operators. consumer/store/owner.h keeps other rows in the same
+ * table.
+ */
+#ifndef HOST_DEPLOY_SCRIPT_RECORD_H
+#define HOST_DEPLOY_SCRIPT_RECORD_H
+
+#include "app/application.h"
+#include "base/digest.h"
+
+/* A host counts as stopped after it has missed this many calls of
+ * script_record_seen. */
+#define SCRIPT_RECORD_MISSED 4
+
+/* Column width in characters; longer text is truncated. */
+#define SCRIPT_RECORD_TEXT 4000
+
+struct script_record {
+    bool live;                    /* false: the version was refused */
+    char version[DIGEST_LEN + 1]; /* empty if the scripts could not be loaded */
+    struct buffer
+        declared; /* consumers of a live version (deploy/undeclared.h) */
+    struct buffer changes;
+    struct buffer error;
+};
+
+void script_record_free(struct script_record *record);
+
+/**
+ * Writes the record under the host's id and deletes the machine's oldest
+ * records, in one transaction.
+ */
+enum status script_record_write(struct application *app,
+                                const struct uuid *host,
+                                const struct script_record *record,
+                                struct diag *diag) MUST_CHECK;
+
+/** The interval at which a host calls script_record_seen. The interval depends
+ * on lease.duration, so a killed host counts as stopped soon after its leases
+ * expire. */
+int64_t script_record_interval(const struct application *app);
+
+/**
+ * Confirms that the host still runs its version or, with `ended`, has stopped.
+ */
+enum status script_record_seen(struct application *app, const struct uuid *host,
+                               bool ended, struct diag *diag) MUST_CHECK;
+
+#endif

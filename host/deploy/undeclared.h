@@ -1,0 +1,37 @@
+/*
+ * Undeclared -- finds consumers that exist in the database but not in the
+ * scripts, because their declarations were removed or renamed. (A renamed
+ * consumer starts from scratch.) Nothing runs them, which is easy to miss.
+ */
+#ifndef HOST_DEPLOY_UNDECLARED_H
+#define HOST_DEPLOY_UNDECLARED_H
+
+#include "app/application.h"
+
+/**
+ * Counts the active sagas of a type, in the caller's transaction. The count is
+ * 0 for other consumers.
+ */
+enum status undeclared_sagas(struct application *app, const char *type,
+                             const char *name, int64_t *count,
+                             struct diag *diag) MUST_CHECK;
+
+/**
+ * Appends the consequences and the remedy to a sentence about an undeclared
+ * consumer. `sagas` is its number of active sagas.
+ */
+void undeclared_remedy(const char *type, const char *name, int64_t sagas,
+                       struct buffer *sentence);
+
+/** Adds a name to a list of declared consumers. */
+void undeclared_add(struct buffer *declared, const char *name);
+
+/** Logs a warning for each consumer that is not in the list. */
+enum status undeclared_log(struct application *app, struct text declared,
+                           struct diag *diag) MUST_CHECK;
+/** Like undeclared_log, with the list of consumers that the application's
+ * scripts declare. */
+enum status undeclared_log_scripts(struct application *app,
+                                   struct diag *diag) MUST_CHECK;
+
+#endif

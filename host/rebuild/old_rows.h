@@ -1,0 +1,29 @@
+/*
+ * Old rows -- detects rows that an earlier projection left in a new
+ * projection's tables. A new projection starts at the first event, so the
+ * events that produced those rows would be applied twice.
+ */
+#ifndef HOST_REBUILD_OLD_ROWS_H
+#define HOST_REBUILD_OLD_ROWS_H
+
+#include "app/application.h"
+
+/**
+ * CONFIG if the projection is new and another projection has filled its tables,
+ * or if it has a former name. If the rows are the projection's own, from before
+ * an `unsubscribe`, the projection starts with a rebuild; without a `reset`,
+ * the result is CONFIG. If its renamed_from is still pending, the function sets
+ * *renamed and checks nothing. Only this check registers a former name again.
+ */
+enum status old_rows_check(struct application *app, const struct script *script,
+                           const struct declaration *declaration, bool *renamed,
+                           struct diag *diag) MUST_CHECK;
+
+/** Finds a non-empty table that is named in this SQL projection's tables file
+ * and in no other. *table is in `arena`, or NULL. Needs a transaction. */
+enum status old_rows_table(struct application *app, const struct script *script,
+                           const struct declaration *declaration,
+                           struct arena *arena, const char **table,
+                           struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,18 @@
+/*
+ * Rebuild trial -- runs a SQL projection's `reset` and its handlers on a sample
+ * of the history, and rolls everything back. A rebuild would otherwise empty
+ * the tables before it finds that the scripts cannot fill them.
+ */
+#ifndef HOST_REBUILD_REBUILD_TRIAL_H
+#define HOST_REBUILD_REBUILD_TRIAL_H
+
+#include "app/application.h"
+
+/** `declaration` belongs to `script`. FAILED if `reset` fails. REFUSED if a
+ * handler's SQL does not fit the tables, or if the tables have rows and every
+ * sampled message fails. Call it outside of a transaction. */
+enum status rebuild_trial(struct application *app, const struct script *script,
+                          const struct declaration *declaration,
+                          struct diag *diag) MUST_CHECK;
+
+#endif
