@@ -96,7 +96,8 @@
     X(EVENT_TAGS, "event_tags_table", "MOONTIDE_EVENT_TAGS", "event-store")    \
     X(TAG_RULES, "tag_rules_table", "MOONTIDE_TAG_RULES", "event-store")       \
     X(TAG_HEADS, "tag_heads_table", "MOONTIDE_TAG_HEADS", "event-store")       \
-    X(CALL_KEYS, "call_keys_table", "MOONTIDE_CALL_KEYS", "messaging")
+    X(CALL_KEYS, "call_keys_table", "MOONTIDE_CALL_KEYS", "messaging")         \
+    X(STATE, "state_table", "MOONTIDE_STATE", "messaging")
 
 enum table_id {
 #define TABLE_ENUM(id, placeholder, name, area) TABLE_##id,
@@ -113,6 +114,8 @@ enum table_id {
 #define TABLE_BIT(id) (UINT64_C(1) << (id))
 #define TABLES_CORE   (TABLE_BIT(TABLE_FIRST_OPTIONAL) - 1)
 #define TABLES_ALL    (TABLE_BIT(TABLE_COUNT) - 1)
+
+_Static_assert(TABLE_COUNT < 64, "a set of tables is a 64-bit mask");
 
 #define TABLE_NAME_MAX 63
 

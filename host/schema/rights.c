@@ -108,3 +108,15 @@ enum status rights_check(struct db *db, const struct rights_wanted *wanted,
     db_rollback(db);
     return status;
 }
+
+enum status rights_held(struct db *db, const char *table, unsigned rights,
+                        bool *held, struct diag *diag)
+{
+    const struct rights_wanted wanted = {table, rights};
+    enum status status = STATUS_OK;
+
+    if (catalog_raw(db_dialect(db), SQL_RIGHTS_LACKING).data != NULL)
+        status = ask(db, &wanted, 1, diag);
+    *held = status == STATUS_OK;
+    return status == STATUS_REFUSED ? STATUS_OK : status;
+}

@@ -12,6 +12,7 @@
 #define RIGHT_INSERT 2u
 #define RIGHT_UPDATE 4u /* for a sequence, INSERT and UPDATE mean USAGE */
 #define RIGHT_DELETE 8u
+#define RIGHT_ALL    15u
 
 struct rights_wanted {
     const char *table; /* an existing table; the name was validated */
@@ -22,5 +23,10 @@ struct rights_wanted {
  * transaction may be open. */
 enum status rights_check(struct db *db, const struct rights_wanted *wanted,
                          size_t count, struct diag *diag) MUST_CHECK;
+
+/** Whether the user has `rights` on an existing table. It only queries, so a
+ * transaction may be open. MariaDB and MySQL cannot report DELETE this way. */
+enum status rights_held(struct db *db, const char *table, unsigned rights,
+                        bool *held, struct diag *diag) MUST_CHECK;
 
 #endif
