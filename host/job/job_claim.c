@@ -16,11 +16,6 @@
     "crash: the worker stopped responding during this attempt, and its lease " \
     "expired"
 
-/* A renamed listener prevents hosts that use its former name from claiming
- * jobs. It stores an expiry time plus this offset as the former name's next
- * start time. The offset distinguishes an expiry from a real start time. */
-#define SUPERSEDED_US (INT64_C(365000) * 86400 * CLOCK_SECOND)
-
 struct ordering {
     struct jobs *jobs;
     struct map places;
@@ -147,7 +142,7 @@ enum status job_claim_supersede(const struct typed_env *env,
     status = db_begin(env->db, diag);
     for (size_t i = 0; status == STATUS_OK && i < rule->nformer; i++)
         status = job_store_set_rate(env, rule->former[i].data,
-                                    until + SUPERSEDED_US, diag);
+                                    until + JOB_SUPERSEDED_US, diag);
     return job_store_end(env, status, diag);
 }
 
@@ -180,8 +175,8 @@ static enum status apply_limits(const struct typed_env *env,
                                 diag);
     if (status == STATUS_OK)
         status = job_store_now(env, now, diag);
-    if (claim->rate_at > *now + SUPERSEDED_US) {
-        claim->rate_at -= SUPERSEDED_US;
+    if (claim->rate_at > *now + JOB_SUPERSEDED_US) {
+        claim->rate_at -= JOB_SUPERSEDED_US;
         claim->limit = 0;
         claim->superseded = true;
         return status;

@@ -7,6 +7,11 @@
 
 #include "model/typed/job_store.h"
 
+/* A renamed listener prevents hosts that use its former name from claiming
+ * jobs. It stores an expiry time plus this offset as the former name's next
+ * start time. The offset distinguishes an expiry from a real start time. */
+#define JOB_SUPERSEDED_US (INT64_C(365000) * 86400 * CLOCK_SECOND)
+
 struct job_claim {
     const struct declaration *listener;
     int64_t lease_us;

@@ -472,9 +472,15 @@ static enum status run_claimed(struct job_lane *lane,
 enum status job_lane_step(struct job_lane *lane, const struct job_head *head,
                           struct job_progress *progress, struct diag *diag)
 {
-    /* The lane renews its own leases before it recovers expired ones. */
-    enum status status = run_claimed(lane, progress, diag);
+    enum status status;
 
+    /* An operator may have ended the wait. */
+    if (head != NULL && !lane->throttle.unsaved) {
+        lane->rate_at = least(lane->rate_at, head->rate_at);
+        lane->throttle.until = least(lane->throttle.until, head->rate_at);
+    }
+    /* The lane renews its own leases before it recovers expired ones. */
+    status = run_claimed(lane, progress, diag);
     if (clock_monotonic() > lane->postponed_until + POSTPONED_GRACE_US)
         lane->postponed_until = 0;
     if (status == STATUS_OK && head != NULL)

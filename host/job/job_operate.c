@@ -1,6 +1,7 @@
 #include "job/job_operate.h"
 
 #include "base/map.h"
+#include "job/job_throttle.h"
 #include "job/job_upkeep.h"
 #include "model/typed/job_detail.h"
 #include "model/typed/job_unique.h"
@@ -38,6 +39,27 @@ static void restart(struct job *job, int64_t now)
     job_set(job, JOB_PENDING, 0);
 }
 
+/* A retry of a waiting job also ends the wait of its throttled listener. */
+static enum status end_waits(const struct typed_env *env,
+                             const struct jobs *jobs, int64_t now,
+                             struct diag *diag)
+{
+    const char *done = "";
+    enum status status = STATUS_OK;
+    bool ended;
+
+    for (size_t i = 0; status == STATUS_OK && i < jobs->count; i++) {
+        const struct job *job = &jobs->items[i];
+
+        if (job->status > JOB_HELD || strcmp(job->listener, done) == 0)
+            continue;
+        done = job->listener;
+        status = job_throttle_end(env, job_view_listener(env->types, done), now,
+                                  &ended, diag);
+    }
+    return status;
+}
+
 static enum status retry_page(void *arg, const struct typed_env *env,
                               struct jobs *jobs, struct diag *diag)
 {
@@ -45,6 +67,8 @@ static enum status retry_page(void *arg, const struct typed_env *env,
     struct jobs retried = {.count = 0};
     enum status status = begin(env, op, diag);
 
+    if (status == STATUS_OK)
+        status = end_waits(env, jobs, op->now, diag);
     if (status == STATUS_OK)
         status = job_detail_load(env, jobs, diag);
     for (size_t i = 0; i < jobs->count; i++) {
@@ -93,6 +117,7 @@ enum status job_operate_pause(const struct typed_env *env,
                                                     op->filter.listener);
     const struct job_head *head;
     struct job_heads heads;
+    bool ended = false;
     enum status status = job_view_heads(env, &heads, diag);
 
     if (status != STATUS_OK)
@@ -107,13 +132,15 @@ enum status job_operate_pause(const struct typed_env *env,
                         "the database has no deferred listener '%.255s'; "
                         "`moontide jobs counts` lists them",
                         op->filter.listener);
-    if (head->paused == paused)
+    if (head->paused && paused)
         return STATUS_OK;
     status = begin(env, op, diag);
-    if (status == STATUS_OK)
+    if (status == STATUS_OK && !paused)
+        status = job_throttle_end(env, d, op->now, &ended, diag);
+    if (status == STATUS_OK && head->paused != paused)
         status = job_store_set_paused(env, head->listener, paused ? op->now : 0,
                                       diag);
-    return end(env, op, status, 1, diag);
+    return end(env, op, status, ended || head->paused != paused, diag);
 }
 
 /* --- replay --------------------------------------------------------------- */

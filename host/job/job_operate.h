@@ -25,8 +25,8 @@ enum status job_operate_delete(const struct typed_env *env,
                                struct job_operation *op,
                                struct diag *diag) MUST_CHECK;
 
-/** Pauses or resumes the filter's listener. USAGE if the database has no such
- * listener. */
+/** Pauses or resumes the filter's listener. Resuming also ends a wait after
+ * status 429. USAGE if the database has no such listener. */
 enum status job_operate_pause(const struct typed_env *env,
                               struct job_operation *op, bool paused,
                               struct diag *diag) MUST_CHECK;

@@ -1,5 +1,7 @@
 #include "job/job_throttle.h"
 
+#include "job/job_claim.h"
+
 /* Without Retry-After, the pause starts at one second and doubles at most this
  * many times. */
 #define DOUBLINGS_MAX 6
@@ -49,4 +51,27 @@ enum status job_throttle_save(const struct job_throttle *throttle,
     if (status != STATUS_OK || stored >= throttle->until)
         return status;
     return job_store_set_rate(env, listener, throttle->until, diag);
+}
+
+int64_t job_throttle_wait(const struct declaration *listener, int64_t rate_at,
+                          int64_t now)
+{
+    return listener != NULL && listener->delivery.throttles &&
+                   rate_at > now + listener->delivery.interval_us &&
+                   rate_at <= now + JOB_SUPERSEDED_US
+               ? rate_at
+               : 0;
+}
+
+enum status job_throttle_end(const struct typed_env *env,
+                             const struct declaration *listener, int64_t now,
+                             bool *ended, struct diag *diag)
+{
+    int64_t stored = 0;
+    enum status status = STATUS_OK;
+
+    if (listener != NULL && listener->delivery.throttles)
+        status = job_store_lock(env, listener->name, &stored, diag);
+    *ended = job_throttle_wait(listener, stored, now) != 0;
+    return *ended ? job_store_set_rate(env, listener->name, 0, diag) : status;
 }

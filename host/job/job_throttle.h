@@ -30,4 +30,14 @@ enum status job_throttle_save(const struct job_throttle *throttle,
                               const struct typed_env *env, const char *listener,
                               struct diag *diag) MUST_CHECK;
 
+/** The time until which all hosts wait because of status 429, or 0. */
+int64_t job_throttle_wait(const struct declaration *listener, int64_t rate_at,
+                          int64_t now);
+
+/** Queues the end of that wait, in the open transaction. `listener` may be
+ * NULL. Sets *ended if there was a wait. */
+enum status job_throttle_end(const struct typed_env *env,
+                             const struct declaration *listener, int64_t now,
+                             bool *ended, struct diag *diag) MUST_CHECK;
+
 #endif

@@ -26,6 +26,7 @@ struct job_count {
     int64_t
         oldest_at; /* creation time of the oldest job that could run, or 0 */
     bool paused;
+    int64_t rate_at; /* see struct job_head */
 };
 
 struct job_counts {

@@ -71,6 +71,35 @@ dialect.each(function(database)
     assert.same({ "y x", "x done 1, y done 1" }, { rig.noted(), rig.jobs { status = "done" } })
   end)
 
+  it("reports the wait after status 429, and lets an operator end it", function()
+    start [[listen("a", { throttle = true }, function(_, ctx, n)
+      ctx:http { url = "https://mail.test", path = { n } }
+    end)]]
+    local function refuse(key, seconds)
+      rig.host:mock_http("https://mail.test/" .. key,
+        { status = 429, headers = { ["Retry-After"] = seconds }, times = 1 })
+      rig.say(key)
+      rig:run()
+      rig.say(key .. "2")
+      rig:run()
+    end
+    local function notes() return table.concat(rig.host:call("status").notes, "\n") end
+    rig.host:mock_http("https://", {})
+    refuse("x", "86400")
+    assert.equal("", rig.noted())
+    assert.matches("listener 'a' starts no job for", notes())
+    rig.host:call("jobs.retry", { listener = "a", status = "pending" })
+    rig:run()
+    assert.same({ "x x2", "" }, { rig.noted(), notes() })
+    refuse("y", "60") -- the former wait does not return
+    after "2m"
+    assert.equal("x x2 y y2", rig.noted())
+    refuse("z", "86400")
+    rig.host:call("jobs.resume", { listener = "a" })
+    rig:run()
+    assert.equal("x x2 y y2 z2", rig.noted())
+  end)
+
   describe("on_failed", function()
     it("runs once after the last attempt, a permanent error, an expiry, a crash or an unreadable event", function()
       start([[listen("a", { max_age = "9h", ]] .. TELL .. [[ }, function(_, _, n)

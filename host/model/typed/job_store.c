@@ -220,7 +220,8 @@ static enum status take_head(void *arg, struct db_rows *row, struct diag *diag)
     struct job_heads *heads = r->list;
     struct job_head head = {
         .listener = arena_string(r->arena, db_get_text(row, 0)),
-        .paused = !db_is_null(row, JOB_DONE + 1)};
+        .paused = !db_is_null(row, JOB_DONE + 1),
+        .rate_at = time_or(row, JOB_DONE + 2, 0)};
 
     (void)diag;
     for (size_t i = 0; i < JOB_DONE; i++)

@@ -66,6 +66,7 @@ struct job_head {
     const char *listener;
     int64_t due_at[JOB_DONE];
     bool paused;
+    int64_t rate_at; /* no job starts before this time, or 0 */
 };
 
 struct job_heads {

@@ -1,6 +1,7 @@
 #include "ops/status/status_jobs.h"
 
 #include "app/typed_events.h"
+#include "job/job_throttle.h"
 #include "ops/status/status_word.h"
 
 #include <inttypes.h>
@@ -22,6 +23,30 @@ static void add_problem(struct status_report *report, const char *listener,
     status_word_classify(
         report, strcmp(status, "failed") == 0 ? "jobs_failed" : "jobs_blocked",
         listener, count, NULL);
+    buffer_free(&sentence);
+}
+
+static void note_wait(struct status_report *report, const struct typed_env *env,
+                      const struct job_count *count)
+{
+    const struct declaration *d = job_view_listener(env->types,
+                                                    count->listener);
+    struct buffer sentence = BUFFER_EMPTY;
+    struct diag ignored;
+    int64_t now;
+
+    if (count->rate_at == 0 ||
+        job_store_now(env, &now, &ignored) != STATUS_OK ||
+        job_throttle_wait(d, count->rate_at, now) == 0)
+        return;
+    buffer_printf(&sentence, "listener '%s' starts no job for ", d->name);
+    status_word_age(&sentence, count->rate_at - now);
+    buffer_append_string(
+        &sentence,
+        ", because a service answered 429; `moontide "
+        "jobs retry --listener NAME --status pending` ends the wait");
+    status_word_keep(&report->arena, &report->notes, &report->nnotes,
+                     &sentence);
     buffer_free(&sentence);
 }
 
@@ -55,6 +80,7 @@ void status_jobs_add(struct application *app, const struct script *script,
                                  NULL);
             buffer_free(&sentence);
         }
+        note_wait(report, &env, count);
         add_problem(report, count->listener, count->failed, "failed",
                     "retry or delete");
         add_problem(report, count->listener, count->blocked, "blocked",

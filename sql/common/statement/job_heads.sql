@@ -16,6 +16,6 @@ SELECT l.listener,
          WHERE j.listener = l.listener AND status = 'blocked' ORDER BY due_at LIMIT 1),
        (SELECT due_at FROM ${jobs_table} AS j
          WHERE j.listener = l.listener AND status = 'failed' ORDER BY due_at LIMIT 1),
-       l.paused_at
+       l.paused_at, l.rate_at
   FROM ${job_listeners_table} AS l
  ORDER BY l.listener

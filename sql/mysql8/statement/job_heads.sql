@@ -25,6 +25,6 @@ SELECT l.listener,
        (SELECT due_at FROM ${jobs_table} AS j FORCE INDEX (idx_${jobs_table}_due)
          WHERE j.listener = l.listener AND status = 'failed'
          ORDER BY j.listener, status, due_at LIMIT 1),
-       l.paused_at
+       l.paused_at, l.rate_at
   FROM ${job_listeners_table} AS l
  ORDER BY l.listener
