@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "db/table_rows.h"
+#include "ops/dead_letter_events.h"
 #include "ops/replay.h"
 #include "script/call/sql_text.h"
 #include "topic/event_stream.h"
@@ -12,7 +13,6 @@
 #include <strings.h>
 
 #define SCRIPT_BYTES ((size_t)64 << 20)
-#define STREAMS_MAX  1000 /* ids that are tried per aggregate */
 /* Up to this many times --rows related rows and events are exported. */
 #define RELATED_FACTOR 10
 
@@ -32,12 +32,17 @@ struct selection {
     int64_t scan;
     struct text *tables; /* in reverse order of insertion */
     size_t ntables;
+    struct map owners; /* other sagas that hold an exported association */
+    struct text *owner_ids;
 };
 
 enum choice {
     ROWS_OF_KEY,
     ROWS_OF_SAGA,
-    ROWS_RELATED, /* a unique column has a known value */
+    ROWS_OF_OWNER,   /* like ROWS_OF_SAGA, for another saga */
+    ROWS_ASSOCIATED, /* the saga's associations, and those of known values */
+    ROWS_RESULTS,    /* of commands with a known id or aggregate id */
+    ROWS_RELATED,    /* a unique column has a known value */
     /* Like ROWS_OWN, but without the row of the dead letter's key. */
     ROWS_RIVALS,
     ROWS_OWN,   /* all rows, or only the related rows of a large table */
@@ -120,6 +125,43 @@ static bool is_duplicate(const struct selection *s, struct text value)
     return false;
 }
 
+static struct text cell_named(const struct table *t, const struct db_value *row,
+                              const char *name)
+{
+    for (size_t i = 0; i < t->shape.ncolumns; i++)
+        if (strcmp(t->shape.columns[i].name, name) == 0)
+            return row[i].as.text;
+    return TEXT_NONE;
+}
+
+static bool is_of_saga_type(const struct table *t, const struct db_value *row)
+{
+    return text_equal(cell_named(t, row, "saga_type"),
+                      text_of(t->of->declaration->name));
+}
+
+/* An association counts only while its saga exists, so that saga is noted. */
+static bool takes_association(const struct table *t, const struct db_value *row)
+{
+    struct selection *s = t->of;
+    struct arena *arena = &s->call->arena;
+    struct text value = cell_named(t, row, "value");
+    struct text owner = cell_named(t, row, "saga_id");
+    size_t count = s->owners.count;
+    bool added;
+
+    if (!is_of_saga_type(t, row))
+        return false;
+    if (text_equal(owner, s->letter->key))
+        return true;
+    if (map_get(&s->known, value) == MAP_ABSENT && !is_duplicate(s, value))
+        return false;
+    s->owner_ids = arena_grow(arena, s->owner_ids, count, sizeof(owner));
+    s->owner_ids[count] = arena_copy(arena, owner);
+    map_put(&s->owners, s->owner_ids[count], 0, &added);
+    return true;
+}
+
 /*
  * A value from the message or its state selects a row if it matches any column
  * of a key. Values from other tables' rows must match a whole key, as foreign
@@ -133,6 +175,13 @@ static bool is_wanted(const struct table *t, const struct db_value *row)
     size_t nprimary = 0, nmatching = 0;
     char digits[24];
 
+    if (t->choice == ROWS_OF_SAGA || t->choice == ROWS_OF_OWNER)
+        return is_of_saga_type(t, row);
+    if (t->choice == ROWS_ASSOCIATED)
+        return takes_association(t, row);
+    if (t->choice == ROWS_RESULTS)
+        return map_get(&s->known, cell_named(t, row, "id")) == 0 ||
+               map_get(&s->known, cell_named(t, row, "aggregate_id")) == 0;
     for (size_t i = 0; i < t->shape.ncolumns; i++) {
         const struct db_shape_column *c = &t->shape.columns[i];
         struct text value = text_of_cell(&row[i], digits);
@@ -140,8 +189,6 @@ static bool is_wanted(const struct table *t, const struct db_value *row)
         bool own = scan == 0;
         bool known = own || (scan != MAP_ABSENT && scan < s->scan);
 
-        if (t->choice == ROWS_OF_SAGA && strcmp(c->name, "saga_type") == 0)
-            return text_equal(value, text_of(s->declaration->name));
         if (t->choice == ROWS_RIVALS && c->primary &&
             text_equal(value, s->letter->key))
             return false;
@@ -208,13 +255,13 @@ static enum status is_small(const struct table *t, struct db *db, bool *small,
     return status;
 }
 
-static enum status add_table(struct selection *s, struct db *db,
-                             const char *name, enum choice choice,
-                             struct diag *diag)
+static enum status add_rows(struct selection *s, struct db *db,
+                            const char *name, enum choice choice,
+                            struct text key, struct diag *diag)
 {
-    const char *column = choice == ROWS_OF_KEY    ? "read_model_id"
-                         : choice == ROWS_OF_SAGA ? "saga_id"
-                                                  : NULL;
+    const char *column = choice == ROWS_OF_KEY     ? "read_model_id"
+                         : choice <= ROWS_OF_OWNER ? "saga_id"
+                                                   : NULL;
     struct arena *arena = &s->call->arena;
     struct table t = {.of = s,
                       .choice = choice,
@@ -238,8 +285,7 @@ static enum status add_table(struct selection *s, struct db *db,
     spec_text_member(s->spec, &t.out, "    { ", "name", db_string(name), "\n");
     spec_text_member(s->spec, &t.out, "      ", "create", db_string(ddl.data),
                      "\n");
-    status = table_rows_each(db, &t.shape, column, s->letter->key, take_row, &t,
-                             diag);
+    status = table_rows_each(db, &t.shape, column, key, take_row, &t, diag);
     buffer_append_string(&t.out, "    },\n");
     if (t.count > t.limit)
         op_note(s->notes,
@@ -253,6 +299,27 @@ static enum status add_table(struct selection *s, struct db *db,
     }
     buffer_free(&ddl);
     buffer_free(&t.out);
+    return status;
+}
+
+static enum status add_table(struct selection *s, struct db *db,
+                             const char *name, enum choice choice,
+                             struct diag *diag)
+{
+    return add_rows(s, db, name, choice, s->letter->key, diag);
+}
+
+static enum status add_associations(struct selection *s, struct diag *diag)
+{
+    const struct names *names = &s->app->settings->names;
+    enum status status = add_table(s, s->app->db,
+                                   names->table[TABLE_SAGA_ASSOCIATIONS],
+                                   ROWS_ASSOCIATED, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < s->owners.count; i++)
+        status = add_rows(s, s->app->db,
+                          names_saga_table(names, s->declaration->name),
+                          ROWS_OF_OWNER, s->owner_ids[i], diag);
     return status;
 }
 
@@ -322,6 +389,8 @@ static enum status add_state(struct selection *s, struct diag *diag)
     for (size_t i = 0;
          status == STATUS_OK && d->kind == DECLARATION_SAGA && i < 3; i++)
         status = add_table(s, s->app->db, sagas[i], ROWS_OF_SAGA, diag);
+    if (status == STATUS_OK && d->nassociations > 0)
+        status = add_associations(s, diag);
     return status;
 }
 
@@ -479,42 +548,30 @@ static enum status write_previous(struct selection *s, struct buffer *out,
     return STATUS_OK;
 }
 
-static enum status write_streams(struct selection *s, const char *aggregate,
-                                 struct buffer *out, struct diag *diag)
+static enum status write_events(struct selection *s, struct buffer *out,
+                                struct diag *diag)
 {
-    size_t limit = RELATED_FACTOR * (size_t)op_integer(s->call, "rows");
-    size_t before = out->len;
-    enum status status = STATUS_OK;
+    struct dead_letter_events events = {
+        .call = s->call,
+        .notes = s->notes,
+        .code = buffer_text(&s->code).data,
+        .values = s->values,
+        .nvalues = s->nvalues,
+        .limit = RELATED_FACTOR * (size_t)op_integer(s->call, "rows")};
+    enum status status = dead_letter_events_read(&events, diag);
 
-    if (s->nvalues > STREAMS_MAX)
-        op_note(s->notes, "only the first %d values were tried as ids of %s",
-                STREAMS_MAX, aggregate);
-    for (size_t i = 0; status == STATUS_OK && i < s->nvalues && i < STREAMS_MAX;
-         i++) {
-        struct arena arena = ARENA_EMPTY;
-        struct message *events = NULL;
-        size_t count = 0;
-
-        status = event_stream_read(s->app->store, s->app->db,
-                                   text_of(aggregate), s->values[i], 0,
-                                   limit + 1, &arena, &events, &count, diag);
-        if (count > limit)
-            op_note(s->notes,
-                    "a stream of %s is cut after %zu events; raise --rows",
-                    aggregate, limit);
-        for (size_t k = 0; status == STATUS_OK && k < count && k < limit; k++) {
-            buffer_append_string(out, "    {");
-            write_message(s, &events[k], " ", out);
-            buffer_append_string(out, " },\n");
-        }
-        arena_free(&arena);
+    buffer_append_string(out, "  events = {\n");
+    for (size_t i = 0; i < events.count; i++) {
+        buffer_append_string(out, "    {");
+        write_message(s, &events.items[i], " ", out);
+        buffer_append_string(out, " },\n");
     }
-    if (out->len == before && mentions(s, aggregate))
-        op_note(s->notes,
-                "no related stream of %s was found; if the script computes its "
-                "id, add --related ID",
-                aggregate);
-    return status;
+    buffer_append_string(out, "  },\n");
+    if (status != STATUS_OK || !mentions(s, "command_id"))
+        return status;
+    return add_table(s, s->app->db,
+                     s->app->settings->names.table[TABLE_COMMAND_RESULTS],
+                     ROWS_RESULTS, diag);
 }
 
 static enum status write_state(struct selection *s, struct buffer *out,
@@ -522,22 +579,17 @@ static enum status write_state(struct selection *s, struct buffer *out,
 {
     const struct declaration *d = s->declaration;
     size_t count = 0;
-    const struct declaration *aggregates = script_aggregates(s->app->script,
-                                                             &count);
     enum status status = read_code(s, diag);
 
+    (void)script_aggregates(s->app->script, &count);
     if (status == STATUS_OK && !s->letter->unresolved)
         status = add_state(s, diag);
     if (!declaration_is_projection(d) && mentions(s, ":http"))
         op_note(s->notes, "HTTP responses are not recorded; add host:mock_http "
                           "before host:reproduce");
-    if (count > 0 && !declaration_is_projection(d) &&
-        (d->nsteps > 0 || mentions(s, ":dispatch"))) {
-        buffer_append_string(out, "  events = {\n");
-        for (size_t i = 0; status == STATUS_OK && i < count; i++)
-            status = write_streams(s, aggregates[i].name, out, diag);
-        buffer_append_string(out, "  },\n");
-    }
+    if (status == STATUS_OK && count > 0 && !declaration_is_projection(d) &&
+        (d->nsteps > 0 || mentions(s, ":dispatch")))
+        status = write_events(s, out, diag);
     if (status == STATUS_OK)
         status = add_tables(s, diag);
     buffer_append_string(out, "  tables = {\n");
@@ -584,5 +636,6 @@ enum status dead_letter_state_write(struct op_call *call,
     db_rollback(s.app->db);
     buffer_free(&s.code);
     map_free(&s.known);
+    map_free(&s.owners);
     return status;
 }

@@ -31,7 +31,8 @@ return function(options, fields)
   local good, failure = pcall(require "moontide.testing_reproduce", host, letter)
   host:close()
   if not good then error(failure, 0) end
-  local outcome = failure and "the message fails: " .. failure or "the message was applied"
+  local outcome = failure and "the message fails: " .. failure
+    or "the message was applied, although it had failed with: " .. letter.reason
   io.stdout:write((outcome .. specs_probe.explain(probe, outcome)):gsub("[%z\1-\8\11-\31\127]", "?"),
     "\nthe dead letter and its database are unchanged\n")
   return failure and 1 or 0

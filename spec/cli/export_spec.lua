@@ -182,6 +182,31 @@ dialect.each(function(database)
       assert.matches("it_sagas", reproduces { reason = "event-store41" })
     end)
 
+    it("includes the saga that holds an associated value, even a computed one", function()
+      script = [[return m.saga "it" { start = "beginning", id = function(e) return e.key end, starts = { "Sent" },
+        associations = { label = { value = m.by "label", events = { "Scanned" } } },
+        on = { Scanned = function() end,
+          Sent = function(saga, e) saga:associate("label", BUG and "L-" .. e.payload.n or e.key) end } }]]
+      run('a Sent {"n":1}', 'other Sent {"n":2}')
+      run 'b Sent {"n":1}'
+      assert.not_matches("other", reproduces())
+      write(true)
+      assert.matches("which belongs to saga 'a'", app:moontide("dead-letters", "debug", "3", { stdin = "q\n" }).out)
+    end)
+
+    it("includes the events that a decision selects", function()
+      script = [[return { m.event_type "Booked" { tags = { "seat" } },
+        m.decision "book" { query = function(args) return { tags = { seat = args.seat } } end,
+          apply = { Booked = function(s) s.n = (s.n or 0) + 1 end },
+          run = function(s) return m.reject("booked " .. (s.n or 0)) end },
+        m.listener "it" { start = "beginning", on = { Go = function(e, ctx)
+          local _, why = ctx:dispatch("book", e.payload)
+          assert(not BUG, why)
+        end } } }]]
+      run('x Booked {"seat":"S"}', 'other Booked {"seat":"T"}', 'y Booked {"seat":"S"}', 'a Go {"seat":"S"}')
+      assert.not_matches("other", reproduces { reason = "booked 2" })
+    end)
+
     it("includes the steps of an orchestrated saga", function()
       script = [[return { m.publisher "out" { to = function() end },
         m.saga "it" { start = "beginning", id = function(e) return e.key end, starts = { "Go" }, steps = {
