@@ -67,13 +67,22 @@ static enum status apply_all(struct deciding *d,
     return status;
 }
 
-/* Appends the current state as JSON. */
+/* Appends the current state as a member. A host never stores it, so it need not
+ * be JSON. */
 static enum status encode(struct deciding *d, struct buffer *out)
 {
-    const struct handler_call call = call_of(d, &d->message);
+    const struct handler *h = &d->handler;
+    struct handler_call call = call_of(d, &d->message);
+    size_t len = out->len;
 
-    return d->handler.ops->state_encode(d->handler.code, &call, SLOT, out, NULL,
-                                        &d->arena, &d->failure);
+    call.unchecked = true;
+    buffer_append_string(out, "\"state\":");
+    if (h->ops->state_encode(h->code, &call, SLOT, out, NULL, &d->arena,
+                             &d->failure) == STATUS_OK)
+        return STATUS_OK;
+    out->len = len;
+    buffer_append_string(out, "\"flat_state\":");
+    return h->ops->state_flatten(h->code, &call, SLOT, out, &d->failure);
 }
 
 static struct handler_command command_of(const struct deciding *d)
@@ -172,8 +181,7 @@ static enum status write_decision(struct deciding *d,
         buffer_append_string(out, i > 0 ? "," : "");
         write_event(out, &decision->events[i]);
     }
-    buffer_append_char(out, ']');
-    json_write_key(out, &first, "state");
+    buffer_append_string(out, "],");
     if (encode(d, out) != STATUS_OK)
         return STATUS_FAILED;
     buffer_append_char(out, '}');

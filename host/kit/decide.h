@@ -23,7 +23,7 @@ struct decide_command {
 /**
  * Appends {"outcome":"accepted","events":[...],"state":...} or
  * {"outcome":"rejected","reason":...,"details":...,"state":...}. The state
- * includes the new events.
+ * includes the new events. If it is not JSON, "flat_state" replaces "state".
  *
  * FAILED: a script error, including a command that changes the state. INVALID:
  * an event does not match its type. USAGE: no such aggregate or command.

@@ -216,21 +216,24 @@ static struct message message_of(const struct append_event *event, size_t i)
         .occurred_at = event->occurred_at,
         .aggregate_type = event->aggregate_type,
         .aggregate_id = event->aggregate_id,
-        .sequence = event->expected >= 0 ? event->expected : (int64_t)i,
+        .sequence = event->expect == APPEND_AT ? event->expected + 1 : -1,
     };
 }
 
-/* Links each message to the first of the given events of its stream. Returns
- * the first events, which the caller frees. */
+/* Links each message to the first of the given events of its stream, and
+ * numbers it within the stream. Returns the first events, which the caller
+ * frees. */
 static struct first_event *link_firsts(struct message *messages, size_t count)
 {
     struct first_event *firsts = mem_alloc((count + 1) * sizeof(*firsts));
     struct arena arena = ARENA_EMPTY;
+    int64_t *next = arena_alloc_zero(&arena, (count + 1) * sizeof(*next));
     struct map streams = MAP_EMPTY;
     struct buffer name = BUFFER_EMPTY;
 
     for (size_t i = 0; i < count; i++) {
         struct message *m = &messages[i];
+        int64_t first;
         bool added;
 
         firsts[i] = (struct first_event){m->type, m->payload, m->revision};
@@ -238,9 +241,12 @@ static struct first_event *link_firsts(struct message *messages, size_t count)
         buffer_append_text(&name, m->aggregate_type);
         buffer_append_char(&name, '\0');
         buffer_append_text(&name, m->aggregate_id);
-        m->first =
-            &firsts[map_put(&streams, arena_copy(&arena, buffer_text(&name)),
-                            (int64_t)i, &added)];
+        first = map_put(&streams, arena_copy(&arena, buffer_text(&name)),
+                        (int64_t)i, &added);
+        m->first = &firsts[first];
+        if (m->sequence < 0)
+            m->sequence = next[first];
+        next[first] = m->sequence + 1;
     }
     buffer_free(&name);
     map_free(&streams);

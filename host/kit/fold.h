@@ -16,7 +16,7 @@ typedef enum status (*fold_fn)(void *arg, struct text key, struct text state,
 /**
  * Calls `fn` for each resulting read model. Missing event fields are filled in
  * as by an append. The events form one stream unless they name other streams;
- * `expected` is their sequence number.
+ * each stream has its own sequence numbers.
  *
  * The events are folded twice in one Lua state. FAILED if the results differ,
  * because a handler keeps data in a file-level local, or if a handler fails

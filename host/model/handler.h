@@ -32,6 +32,7 @@ struct handler_call {
     int partition;
     int attempt; /* attempt number, from 1 */
     bool replaying;
+    bool unchecked; /* state_encode checks neither the size nor the fields */
     struct handler_sql *sql;
     struct effects *effects; /* NULL if effects are not allowed */
     /** Routes: receives the type, revision, payload and metadata that `map`
@@ -210,6 +211,11 @@ struct handler_ops {
                                 size_t slot, struct buffer *json,
                                 struct db_value *fields, struct arena *arena,
                                 struct failure *failure);
+    /** Appends a state that JSON cannot hold, in the form of the Lua module
+     * moontide.flat_tables. */
+    enum status (*state_flatten)(void *code, const struct handler_call *call,
+                                 size_t slot, struct buffer *json,
+                                 struct failure *failure);
     /**
      * Calls on_error to choose the policy for a message that has failed
      * `failures` times. FAILED with *refused if it raised an error or returned

@@ -20,6 +20,10 @@ struct held {
     bool keyless;
 };
 
+/* What becomes of a message after which the state could not be stored. A host
+ * has applied it if a later message of the same batch corrected the state. */
+enum invalid_rule { INVALID_UNDECIDED, INVALID_FAILS, INVALID_APPLIES };
+
 struct walk {
     struct key_history *history;
     struct application *app;
@@ -39,8 +43,10 @@ struct walk {
     /* The state is compared with the stored one at the checkpoint. */
     bool compares;
     struct text stored;
+    bool trusts_stored; /* it was read, and the scripts have not changed */
+    enum invalid_rule invalid[2]; /* up to the checkpoint, and after it */
     /* Messages that the notes mention. */
-    int64_t keyless, left_out, failed, pending;
+    int64_t keyless, left_out, failed, pending, incomplete;
 };
 
 /* Receives the key's messages of one page. */
@@ -138,10 +144,12 @@ static enum status read_progress(struct walk *w, struct diag *diag)
         db_text_value(h->key), db_integer(partition)};
     struct fingerprint_change change = fingerprint_compare(
         registry_fingerprint(&r->row), &h->declaration->fingerprint);
+    bool changed = change.verdict == FINGERPRINT_CHANGED ||
+                   change.part[FINGERPRINT_CODE];
     enum status status;
 
     w->checkpoint = r->sources->checkpoints.position[partition];
-    if (change.verdict == FINGERPRINT_CHANGED || change.part[FINGERPRINT_CODE])
+    if (changed)
         op_note(&h->notes, "the scripts have changed since the last rebuild, "
                            "and this result uses the current handlers");
     status = skips_read(app->db, app->catalog, r->row.id, r->sources->topic, 0,
@@ -150,8 +158,10 @@ static enum status read_progress(struct walk *w, struct diag *diag)
         status = db_rows_each(
             app->db, catalog_sql(app->catalog, SQL_UNDELIVERED_KEY_ROWS),
             params, 4, take_held, w, diag);
-    return status == STATUS_OK && !r->rebuilding ? read_stored(w, diag)
-                                                 : status;
+    if (status == STATUS_OK && !r->rebuilding)
+        status = read_stored(w, diag);
+    w->trusts_stored = w->compares && !changed;
+    return status;
 }
 
 /* --- reading the key's messages ------------------------------------------- */
@@ -274,6 +284,58 @@ static enum status apply(struct walk *w, const struct unit *units, size_t count,
     return status == STATUS_OK ? STATUS_FAILED : status;
 }
 
+static enum status replay_units(struct walk *w, const struct unit *units,
+                                size_t count, struct diag *diag);
+
+/* Batch boundaries are not stored. Invalid states are therefore accepted if a
+ * replay that accepts them ends in a valid state, which at the checkpoint must
+ * be the stored one. */
+static enum status decide_invalid(struct walk *w, bool pending,
+                                  struct diag *diag)
+{
+    struct key_history h = {.call = w->history->call,
+                            .declaration = w->history->declaration,
+                            .key = w->history->key,
+                            .upto = pending ? INT64_MAX : w->checkpoint,
+                            .until_us = INT64_MAX};
+    struct walk trial = *w;
+    const struct folded *model;
+    enum status status;
+
+    trial.history = &h;
+    trial.after = INT64_MAX;
+    trial.before = BUFFER_EMPTY;
+    trial.compares = false;
+    trial.invalid[pending] = INVALID_APPLIES;
+    projection_fold_init(&trial.fold, w->fold.handler, w->app->db, &h.key, 1);
+    status = each_unit(&trial, replay_units, diag);
+    model = trial.fold.models;
+    w->invalid[pending] = model->invalid ||
+                                  (!pending && w->trusts_stored &&
+                                   !state_equal(w->stored, folded_state(model)))
+                              ? INVALID_FAILS
+                              : INVALID_APPLIES;
+    projection_fold_free(&trial.fold);
+    buffer_free(&trial.before);
+    return status;
+}
+
+static enum status apply_step(struct walk *w, const struct unit *unit,
+                              bool pending, struct failure *failure,
+                              struct diag *diag)
+{
+    enum status status;
+
+    w->fold.lenient = w->invalid[pending] == INVALID_APPLIES;
+    status = apply(w, unit, 1, failure, diag);
+    if (status != STATUS_FAILED || !w->fold.met_invalid ||
+        w->invalid[pending] != INVALID_UNDECIDED)
+        return status;
+    status = decide_invalid(w, pending, diag);
+    w->fold.lenient = w->invalid[pending] == INVALID_APPLIES;
+    return status == STATUS_OK ? apply(w, unit, 1, failure, diag) : status;
+}
+
 static const char *outcome_of(struct text before, struct text after)
 {
     if (state_equal(before, after))
@@ -317,7 +379,7 @@ static enum status replay_one(struct walk *w, const struct unit *unit,
     buffer_append_text(&w->before, buffer_text(&model->state));
     step.before = model->present ? buffer_text(&w->before) : TEXT_NONE;
     if (!left_out)
-        status = apply(w, unit, 1, &failure, diag);
+        status = apply_step(w, unit, step.pending, &failure, diag);
     if (status != STATUS_OK && status != STATUS_FAILED)
         return status;
     step.after = folded_state(model);
@@ -329,6 +391,7 @@ static enum status replay_one(struct walk *w, const struct unit *unit,
     }
     w->failed += status == STATUS_FAILED;
     w->left_out += left_out;
+    w->incomplete += status == STATUS_OK && !left_out && model->invalid;
     w->pending += step.pending && !left_out;
     pass(w, unit->message);
     if (unit->message->position > w->after)
@@ -396,6 +459,8 @@ static void conclude(struct walk *w)
                "skipped or undelivered messages that are left out");
     note_count(&h->notes, w->failed,
                "messages that fail in this replay and are left out");
+    note_count(&h->notes, w->incomplete,
+               "messages whose state is not valid until a later message");
     note_count(&h->notes, w->keyless,
                "messages with unknown keys that are left out");
     note_count(&h->notes, w->pending,

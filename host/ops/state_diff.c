@@ -1,6 +1,8 @@
 #include "ops/state_diff.h"
 
+#include "base/arena.h"
 #include "base/json.h"
+#include "base/map.h"
 
 struct walk {
     state_diff_fn fn;
@@ -40,31 +42,59 @@ static struct text member_of(struct text object, struct text name)
     return found;
 }
 
-/* Compares each member of `one` with `other`. With `swapped`, `one` is the
- * computed state, and only members that `other` lacks are reported. */
-static void compare_members(struct walk *walk, struct text one,
-                            struct text other, bool swapped)
+struct member {
+    struct text name, stored, computed;
+};
+
+/* The members of two objects, paired by name. */
+struct pairs {
+    struct arena arena;
+    struct map places;
+    struct member *items;
+    size_t count;
+};
+
+static void add_members(struct pairs *pairs, struct text object, bool stored)
 {
-    struct json_members members = json_members_of(json_first(one));
+    struct json_members members = json_members_of(json_first(object));
     struct buffer scratch = BUFFER_EMPTY;
     struct json_value value;
-    struct text key;
+    struct text name;
 
-    while (json_members_next(&members, &scratch, &key, &value)) {
-        size_t len = walk->path.len;
-        struct text there = member_of(other, key);
+    while (json_members_next(&members, &scratch, &name, &value)) {
+        struct member *member;
+        bool added;
+        int64_t place;
 
-        if (swapped && there.data != NULL)
-            continue; /* already compared in the first pass */
-        buffer_append_string(&walk->path, len > 0 ? "." : "");
-        buffer_append_text(&walk->path, key);
-        if (swapped)
-            compare(walk, TEXT_NONE, value.raw);
-        else
-            compare(walk, value.raw, there);
-        walk->path.len = len;
+        name = arena_copy(&pairs->arena, name);
+        place = map_put(&pairs->places, name, (int64_t)pairs->count, &added);
+        if (added) {
+            pairs->items = arena_grow(&pairs->arena, pairs->items, pairs->count,
+                                      sizeof(*pairs->items));
+            pairs->items[pairs->count++] = (struct member){.name = name};
+        }
+        member = &pairs->items[place];
+        *(stored ? &member->stored : &member->computed) = value.raw;
     }
     buffer_free(&scratch);
+}
+
+static void compare_members(struct walk *walk, struct text stored,
+                            struct text computed)
+{
+    struct pairs pairs = {.count = 0};
+    size_t len = walk->path.len;
+
+    add_members(&pairs, stored, true);
+    add_members(&pairs, computed, false);
+    for (size_t i = 0; i < pairs.count; i++) {
+        buffer_append_string(&walk->path, len > 0 ? "." : "");
+        buffer_append_text(&walk->path, pairs.items[i].name);
+        compare(walk, pairs.items[i].stored, pairs.items[i].computed);
+        walk->path.len = len;
+    }
+    map_free(&pairs.places);
+    arena_free(&pairs.arena);
 }
 
 static void compare(struct walk *walk, struct text stored, struct text computed)
@@ -75,8 +105,7 @@ static void compare(struct walk *walk, struct text stored, struct text computed)
         walk->fn(walk->arg, buffer_text(&walk->path), stored, computed);
         return;
     }
-    compare_members(walk, stored, computed, false);
-    compare_members(walk, computed, stored, true);
+    compare_members(walk, stored, computed);
 }
 
 void state_diff(struct text stored, struct text computed, state_diff_fn fn,

@@ -2,6 +2,8 @@
 --
 --   testing.given(account, { moontide.event("account.Opened") })
 --     :when("withdraw", { amount = 5 }):rejects("insufficient funds", { missing = 5 })
+local flat_tables = require "moontide.flat_tables"
+
 local ID = "A-1"
 
 --- The first member in which two values differ: its path and both values.
@@ -24,6 +26,24 @@ local function show(kit, value)
   if value == nil then return "nothing" end
   local good, text = pcall(kit.encode, value)
   return good and text or tostring(value)
+end
+
+--- A state as text. A host never stores the state, so it need not be JSON.
+---@param kit table
+---@param state table
+---@return string json
+---@return boolean is_flat
+local function encode_state(kit, state)
+  local is_json, text = pcall(kit.encode, state)
+  return is_json and text or kit.encode(flat_tables.flatten(state)), not is_json
+end
+
+---@param kit table
+---@param state table
+---@return table
+local function copy_state(kit, state)
+  local text, is_flat = encode_state(kit, state)
+  return is_flat and flat_tables.restore(kit.decode(text)) or kit.decode(text)
 end
 
 local Given, Outcome = {}, {}
@@ -91,16 +111,27 @@ end
 
 --- leaves(state): the state after the events it emitted.
 function Outcome:leaves(state)
-  local path, x, y = difference(self.state, self.kit.plain(state), "state")
+  local path, x, y = difference(self.state, state and copy_state(self.kit, state), "state")
   if path then fail(self, "expected %s = %s, not %s", path, show(self.kit, y), show(self.kit, x)) end
   return self
+end
+
+--- Whether an event that a command returned changes the state of its aggregate.
+---@param d table
+---@param id string
+---@param event table
+---@return boolean
+local function is_own(d, id, event)
+  return d.by_tags or (event.aggregate_type or d.name) == d.name and (event.aggregate_id or id) == id
 end
 
 --- when(command[, args[, options]]): another command, after those events.
 function Outcome:when(command, args, options)
   local events = {}
   for i, event in ipairs(self.given.events) do events[i] = event end
-  for _, event in ipairs(self.events) do events[#events + 1] = event end
+  for _, event in ipairs(self.events) do
+    if is_own(self.given.aggregate, self.given.id, event) then events[#events + 1] = event end
+  end
   return Given.when(setmetatable({ kit = self.kit, aggregate = self.given.aggregate, id = self.given.id,
     events = events }, Given), command, args, options)
 end
@@ -116,14 +147,14 @@ local function decide_here(kit, d, asked)
     end
   end
   apply(asked.events, 0)
-  local before = kit.encode(state)
+  local before = encode_state(kit, state)
   local metadata = asked.metadata and kit.decode(asked.metadata) or {}
   local result = d.command_functions[asked.command](state, kit.decode(asked.args), {
     metadata = metadata, command_id = "00000000-0000-7000-8000-000000000000",
     now = function() return "1970-01-01T00:00:00.000000Z" end,
     log = setmetatable({}, { __index = function() return function() end end }),
   })
-  if kit.encode(state) ~= before then
+  if encode_state(kit, state) ~= before then
     error(("command '%s' changes the state; only apply may do that"):format(asked.command), 0)
   end
   if type(result) == "table" and getmetatable(result) == "moontide.reject" then
@@ -132,17 +163,20 @@ local function decide_here(kit, d, asked)
   if type(result) == "table" and result.type then result = { result } end
   local events, flat = {}, {}
   for i, event in ipairs(result or {}) do
-    events[i] = { type = event.type, payload = kit.plain(event.payload), metadata = kit.plain(event.metadata) or {} }
-    flat[i] = kit.flatten(event, d.name, asked.id)
+    events[i] = { type = event.type, payload = kit.plain(event.payload), metadata = kit.plain(event.metadata) or {},
+      aggregate_type = event.aggregate_type, aggregate_id = event.aggregate_id }
+    if is_own(d, asked.id, event) then flat[#flat + 1] = kit.flatten(event, d.name, asked.id) end
   end
   apply(flat, #asked.events)
-  return { outcome = "accepted", events = events, state = kit.plain(state) }
+  return { outcome = "accepted", events = events, state = copy_state(kit, state) }
 end
 
 local function decide(kit, d, asked)
   if d.file:match "_spec%.lua$" then return decide_here(kit, d, asked) end
   local app, scripts = kit.folders(d.file)
-  return kit.decode(kit.core.decide(app, scripts, asked, nil, kit.sandbox(app)))
+  local result = kit.decode(kit.core.decide(app, scripts, asked, nil, kit.sandbox(app)))
+  if result.flat_state then result.state, result.flat_state = flat_tables.restore(result.flat_state), nil end
+  return result
 end
 
 --- when(command[, args[, { metadata }]]): what the command makes of the events.

@@ -46,14 +46,28 @@ local function retract(declaration, states, events, before, i)
   end
 end
 
+--- Whether `aggregates` admits the event. An event without a stream is always admitted.
+---@param declaration table
+---@param flat table
+---@return boolean
+local function admits(declaration, flat)
+  for _, name in ipairs(declaration.aggregates or {}) do
+    if name == flat.aggregate_type then return true end
+  end
+  return flat.aggregate_type == "" or #(declaration.aggregates or {}) == 0
+end
+
 -- A declaration made inside the spec has no file of its own to load afresh:
 -- its handlers run here, each event and state a copy.
 local function fold_here(declaration, events)
   local states, firsts = {}, support.firsts_of(declaration, events)
   local latest = {} -- the number of each read model's latest state
+  local lengths = {} -- by stream
   for i, flat in ipairs(events) do
-    local handler = declaration.handlers[flat.type] or declaration.handlers["*"]
-    local event = event_of(declaration, flat, i)
+    local handler = admits(declaration, flat) and (declaration.handlers[flat.type] or declaration.handlers["*"])
+    local event, stream = event_of(declaration, flat, i), flat.aggregate_type .. "\0" .. flat.aggregate_id
+    event.sequence = lengths[stream] or 0
+    lengths[stream] = event.sequence + 1
     math.randomseed(i) -- the host seeds it by the message, too
     if declaration.retracts then
       if latest[event.key] then retract(declaration, states, events, latest[event.key], i) end

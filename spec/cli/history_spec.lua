@@ -85,6 +85,38 @@ dialect.each(function(database)
       assert.equal("included messages that the projection has not applied yet: 1", notes(history "B"))
     end)
 
+    it("includes an event whose state a later event of its batch made valid", function()
+      start("fields = { total = moontide.types.integer() },", { { "A", { n = 0.5 } }, { "A", { n = 1.5 } } })
+      assert.same({ "1 created total >0.5", "2 changed total 0.5>2" }, brief(history "A"))
+      assert.equal("messages whose state is not valid until a later message: 1", notes(history "A"))
+      assert.equal(0.5, rig.host:call("read-models.at", { projection = "sums", key = "A", at = 1 }).state.total)
+      put { { "A", { n = 0.5 } } }
+      assert.same({ "3 failed pending" }, brief(history("A", { after = 2 })))
+      put { { "A", { n = 0.5 } } }
+      assert.same({ "3 changed pending total 2>2.5", "4 changed pending total 2.5>3" },
+        brief(history("A", { after = 2 })))
+    end)
+
+    it("leaves out events that the host skipped because of an invalid state", function()
+      start('fields = { total = moontide.types.integer() }, on_error = "skip",', { { "A", { n = 0.5 } } })
+      for _, n in ipairs { 1.5, 4 } do
+        put { { "A", { n = n } } }
+        rig:run()
+      end
+      rig:query "DELETE FROM CONSUMER_SKIPPED_MESSAGES"
+      assert.same({ "1 failed", "2 failed", "3 created total >4" }, brief(history "A"))
+    end)
+
+    it("compares a state with many members in linear time" .. slow, function()
+      rig = kit.start(database, [[return moontide.projection "sums" { on = { ["spec.Put"] = function(state, event)
+        for i = event.payload.from, event.payload.to do state["t" .. i] = 1 end
+      end } }]])
+      put { { "A", { from = 1, to = 40000 } }, { "A", { from = 0, to = 0 } } }
+      local began = os.clock()
+      assert.same({ "2 changed pending t0 >1" }, brief(history("A", { after = 1 })))
+      assert.is_true(os.clock() - began < 10) -- a search for each member takes minutes
+    end)
+
     it("continues after a failure, even of a query, and lets no query write #slow", function()
       start('on_error = "skip",', { { "A", { n = 1 } }, { "A", { n = 2, bad = true } },
         { "A", { n = 4, sql = "SELECT * FROM missing" } }, { "A", { n = 8, sql = "SELECT 1" } } })

@@ -95,6 +95,21 @@ dialect.each(function(database)
         end)]]
       end)
 
+      it("numbers each stream and applies `aggregates`, as a host does", function()
+        local text = [[moontide.projection "last" { aggregates = { "club.member" },
+          on = { ["member.Joined"] = function(s, e) s.sequence = e.sequence end } }]]
+        app:write("handlers/last.lua", 'local moontide = require "moontide" return ' .. text)
+        passes(([[it("numbers them", function()
+          local events = {}
+          for i, id in ipairs { "A", "B", "A", "C" } do
+            events[i] = testing.stream(id == "C" and "club.guest" or "club.member", id, { joined })[1]
+          end
+          for _, declaration in ipairs { require "handlers.last", %s } do
+            assert.same({ A = { sequence = 1 }, B = { sequence = 0 } }, testing.project(declaration, events))
+          end
+        end)]]):format(text))
+      end)
+
       it("keeps what an empty array is, as host:append does", function()
         app:write("handlers/types.lua", [[
           local t = require("moontide").types

@@ -16,8 +16,12 @@ local here = moontide.aggregate "spec.purse" {
     end,
     spoil = function(purse) purse.sum = 7 end,
     forget = function() return moontide.event("purse.Lost") end,
+    give = function() return moontide.event("purse.Filled", { amount = 1 }, { aggregate_id = "other" }) end,
   },
-  apply = { ["purse.Filled"] = function(purse, event) purse.sum = purse.sum + event.payload.amount end },
+  apply = {
+    ["purse.Filled"] = function(purse, event) purse.sum = purse.sum + event.payload.amount end,
+    ["purse.Sorted"] = function(purse) purse.coins = { [50] = true, limit = math.huge } end,
+  },
 }
 
 local TEXT = [[
@@ -36,8 +40,12 @@ return { moontide.event_type "purse.Filled" { revision = 1, fields = { amount = 
       end,
       spoil = function(purse) purse.sum = 7 end,
       forget = function() return moontide.event("purse.Lost") end,
+      give = function() return moontide.event("purse.Filled", { amount = 1 }, { aggregate_id = "other" }) end,
     },
-    apply = { ["purse.Filled"] = function(purse, event) purse.sum = purse.sum + event.payload.amount end },
+    apply = {
+      ["purse.Filled"] = function(purse, event) purse.sum = purse.sum + event.payload.amount end,
+      ["purse.Sorted"] = function(purse) purse.coins = { [50] = true, limit = math.huge } end,
+    },
   } }
 ]]
 
@@ -90,6 +98,18 @@ for _, where in ipairs { "in a file", "in a spec" } do
       assert.matches("command 'spoil' changes the state", problem(check.when, check, "spoil"), 1, true)
       assert.matches('has no apply for "purse.Lost"', problem(check.when, check, "forget"), 1, true)
       assert.matches("has no command 'spil'", problem(check.when, check, "spil"), 1, true)
+    end)
+
+    it("accepts a state that is not JSON, as a host does", function()
+      local check = given(purse, { moontide.event "purse.Sorted" })
+      local filled = check:when("fill", { amount = 5 }):leaves { sum = 5, coins = { [50] = true, limit = math.huge } }
+      assert.matches("expected state.coins[50] = nothing, not true",
+        problem(filled.leaves, filled, { sum = 5, coins = { limit = math.huge } }), 1, true)
+      assert.matches("command 'spoil' changes the state", problem(check.when, check, "spoil"), 1, true)
+    end)
+
+    it("does not apply an event for another aggregate", function()
+      given(purse, {}):when("give"):leaves { sum = 0 }:when("fill", { amount = 5 }):leaves { sum = 5 }
     end)
 
     it("works with the assertions", function()

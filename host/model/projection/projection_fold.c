@@ -8,7 +8,7 @@
 /* A read model during one projection_fold_apply. */
 struct slot {
     struct folded *model;
-    bool present;
+    bool present, invalid;
     bool filled;                   /* the script holds the state */
     const struct unit *changed_by; /* NULL if no unit has changed the state */
     struct text json;
@@ -103,15 +103,20 @@ static enum status encode(struct batch *b, size_t number,
 {
     struct projection_fold *fold = b->fold;
     struct slot *slot = &b->slots[number];
-    const struct handler_call call = call_of(b, slot->changed_by);
+    const struct handler *h = &fold->handler;
+    struct handler_call call = call_of(b, slot->changed_by);
     struct db_value *fields = arena_alloc(
         &fold->arena, (b->declaration->nfields + 1) * sizeof(*fields));
     enum status status;
 
     buffer_clear(&fold->json);
-    status = fold->handler.ops->state_encode(fold->handler.code, &call, number,
-                                             &fold->json, fields, &fold->arena,
-                                             failure);
+    status = h->ops->state_encode(h->code, &call, number, &fold->json, fields,
+                                  &fold->arena, failure);
+    slot->invalid = call.unchecked = status == STATUS_FAILED;
+    fold->met_invalid = slot->invalid && !fold->lenient;
+    if (slot->invalid && fold->lenient)
+        status = h->ops->state_encode(h->code, &call, number, &fold->json, NULL,
+                                      &fold->arena, failure);
     slot->json = arena_copy(&fold->arena, buffer_text(&fold->json));
     return status;
 }
@@ -122,6 +127,7 @@ static void keep(const struct slot *slot)
     struct folded *model = slot->model;
 
     model->present = slot->present;
+    model->invalid = slot->invalid;
     model->cascade_depth = cause->cascade_depth;
     buffer_clear(&model->metadata);
     if (cause->metadata.data != NULL)
@@ -142,7 +148,7 @@ enum status projection_fold_apply(struct projection_fold *fold,
 
     arena_reset(&fold->arena);
     b.slots = arena_alloc(&fold->arena, (count + 1) * sizeof(*b.slots));
-    fold->aborted = false;
+    fold->aborted = fold->met_invalid = false;
     handler_sql_batch_begin(fold->sql, false);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         status = apply_unit(&b, &units[i], failure, diag);

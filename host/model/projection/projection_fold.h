@@ -12,6 +12,7 @@
 struct folded {
     struct text key;
     bool present;
+    bool invalid; /* the state could not be stored; only with `lenient` */
     struct buffer state; /* JSON; after a deletion, an earlier state */
     /* These two fields describe the latest message that changed the state. */
     struct buffer metadata; /* empty if the message has none */
@@ -25,6 +26,10 @@ struct projection_fold {
     size_t count;
     /* A handler's query has failed, so the transaction must be rolled back. */
     bool aborted;
+    /* Set by the caller: keeps a state that is too large or has an invalid
+     * field, as a batch does between two of its messages. */
+    bool lenient;
+    bool met_invalid; /* such a state has failed the last call */
     /* private */
     struct handler_sql *sql;
     struct arena arena;

@@ -18,6 +18,7 @@
 #include "script/value/native.h"
 #include "script/value/value.h"
 #include "script/vm/lua_call.h"
+#include "script/vm/require.h"
 
 #include <assert.h>
 
@@ -255,12 +256,22 @@ static int enter_encode(lua_State *L)
 
     lua_rawgeti(L, LUA_REGISTRYINDEX, handler_run_slots(job));
     lua_rawgeti(L, -1, (int)job->slot + 1);
+    if (job->flattens) {
+        lua_pushcfunction(L, require_module);
+        lua_pushliteral(L, "moontide.flat_tables");
+        lua_call(L, 1, 1);
+        lua_getfield(L, -1, "flatten");
+        lua_pushvalue(L, -3);
+        lua_call(L, 1, 1);
+    }
     state = lua_gettop(L);
     if (json_codec_encode_tree(L, state, "state", job->out, &diag) !=
         STATUS_OK) {
         failure_set(job->failure, false, "state", "%s", diag.message);
         return handler_run_fail(job);
     }
+    if (job->flattens || job->call->unchecked)
+        return 0;
     if ((int64_t)(job->out->len - from) > job->code->payload) {
         failure_set(job->failure, false, "limit",
                     "the state has %zu bytes; limits.payload allows %lld",
@@ -301,6 +312,20 @@ handler_state_encode(void *self, const struct handler_call *call, size_t slot,
         json->data[from] = '\0';
     }
     return status;
+}
+
+static enum status handler_state_flatten(void *self,
+                                         const struct handler_call *call,
+                                         size_t slot, struct buffer *json,
+                                         struct failure *failure)
+{
+    struct handler_job job = {.call = call,
+                              .failure = failure,
+                              .slot = slot,
+                              .out = json,
+                              .flattens = true};
+
+    return handler_run(self, ENTRY_ENCODE, &job, NULL);
 }
 
 /* --- on_error ----------------------------------------------------------------
@@ -442,6 +467,7 @@ const struct handler_ops handler_call_ops = {
     .saga = saga_call_run,
     .apply = handler_apply,
     .state_encode = handler_state_encode,
+    .state_flatten = handler_state_flatten,
     .on_error = handler_on_error,
     .reset = handler_reset,
     .query = aggregate_call_query,

@@ -58,6 +58,7 @@ struct handler_job {
     const struct handler_command *command;
     struct handler_decision *decision;
     bool asks_query; /* ENTRY_COMMAND: call `query`, not the command */
+    bool flattens;   /* ENTRY_ENCODE: for handler_ops.state_flatten */
     void *arg;
     struct buffer *out;
     struct db_value *fields;
