@@ -24,14 +24,17 @@ local counts = host.core.counts and { shared = 0, pipelined = 0, cached = 0 } or
 local counted = { shared = 0, pipelined = 0 } -- before the last restart
 
 local key_of, call_of = {}, {}
-host:mock_http("https://service.test", function(request)
+---@param request table
+---@return table
+local function service(request)
   local call, key = request.json.delivery .. request.url, request.headers["idempotency-key"]
   key_of[call], call_of[key] = key_of[call] or key, call_of[key] or call
   if key_of[call] ~= key or call_of[key] ~= call then
     errors[#errors + 1] = { consumer = request.json.consumer, reason = "wrong idempotency key for " .. request.url }
   end
   return { json = request.json.value }
-end)
+end
+host:mock_http("https://service.test", service)
 
 --- Programs before 0.4.0 can neither run live in the kit nor count.
 function steps.live()
@@ -110,11 +113,37 @@ function steps.rebuild(consumer, name)
   end
 end
 
+--- Returns a row for each call of tools.py.
+---@param calls any[][]
+---@return table[]
+local function run_tools(calls)
+  local Tools = dofile(arg[0]:gsub("driver%.lua$", "tools.lua"), nil)
+  local tools = setmetatable({
+    host = host, folder = folder, counts = counts,
+    mock = function(scratch) scratch:mock_http("https://service.test", service) end,
+    report = function(consumer, reason) errors[#errors + 1] = { consumer = consumer, reason = reason } end,
+  }, Tools)
+  local rows = moontide.array()
+  for i, call in ipairs(calls) do
+    local _, value = pcall(tools[call[1]], tools, unpack(call, 2))
+    rows[i] = { subject = call[1], consumer = call[2], key = call[3], value = value }
+  end
+  counts.given, counts.exported = 0, nil
+  tools:given()
+  if not existing and database:find "^sqlite" then
+    counts.exported = 0
+    tools:exports()
+  end
+  return rows
+end
+
 ---@param queries table<string, string>
-function steps.observe(queries)
+---@param calls any[][]? only in the last observation
+function steps.observe(queries, calls)
   count()
   local tables = { errors = errors, counts = { counts } }
   for name, sql in pairs(queries) do tables[name] = moontide.array(host:query(sql)) end
+  tables.tools = calls and run_tools(calls)
   io.stdout:write(moontide.json.encode(tables), "\n")
   errors = moontide.array()
 end

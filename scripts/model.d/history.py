@@ -6,6 +6,7 @@ import sys
 import jobs
 import observation
 import sagas
+import tools
 from application import Action, Append, Application, Case, EmitJob, Operate, Tick
 from consumers import Event, Step
 from facts import Facts, Undefined
@@ -110,4 +111,8 @@ def predict(application: Application, dialect: str) -> Prediction:
             steps += [["settle"]] if has_deadlines else []
             steps.append(["observe", observation.queries(application, version)])
             prediction.runs.append({case.name: case.facts() for case in cases})
+    calls: list[Step] = []
+    for case in cases:
+        calls += tools.predict(case.models.values(), version, prediction.runs[-1][case.name])
+    steps[-1].append(calls)
     return prediction

@@ -147,6 +147,8 @@ class Session:
         if self.consumers < CONSUMERS or "keyed_projection" not in self.arguments.areas:
             return
         for path, count in self.counts.items():
+            if path in ("given", "exported") and self.arguments.areas != generate.AREAS:
+                continue
             if count == 0 and (path != "pipelined" or self.target.dialect == "postgres"):
                 self.failed += 1
                 print(f"FAIL no application reached the {path} path")
@@ -161,6 +163,7 @@ def main(description: str | None) -> None:
     counts = session.counts
     print(f"{counts['shared']} shared and {counts['pipelined']} pipelined commits; "
           f"{counts['cached']} runs kept cached states")
+    print(f"{counts['given']} commands and {counts['exported']} exported letters ran in the kit")
     print(f"checked {session.consumers} consumers on {arguments.database}; "
           f"the manual leaves the end of {session.undefined} cases open")
     print(f"{session.passed} passed, {session.failed} failed")

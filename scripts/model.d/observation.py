@@ -107,6 +107,8 @@ def read(application: Application, tables: Tables) -> dict[str, Facts]:
     facts: Facts = {}
     for row in tables.get("errors", []):
         add(facts, (row["consumer"], "errors", ""), row["reason"])
+    for row in tables.get("tools", []):
+        facts[row["consumer"], row["subject"], row["key"]] = row["value"]
     read_effects(tables, facts)
     read_failures(application, tables, facts)
     read_rebuilds(tables, facts)
