@@ -56,12 +56,15 @@ enum status tagging_change(struct application *app, const struct script *script,
                            struct diag *diag)
 {
     struct changing c = {rules_of(app, script), how, 0};
+    bool seals;
     enum status status = optional_tables_require(
         app,
         TABLE_BIT(TABLE_EVENT_TAGS) | TABLE_BIT(TABLE_TAG_RULES) |
             TABLE_BIT(TABLE_TAG_HEADS),
         diag);
 
+    if (status == STATUS_OK && event_tags_by_trigger(app->db))
+        status = optional_tables_try(app, TABLE_BIT(TABLE_STATE), &seals, diag);
     if (status == STATUS_OK)
         status = tries_run(app->db, change_once, &c, diag);
     event_tags_expect(app->store);

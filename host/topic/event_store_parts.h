@@ -29,6 +29,7 @@ struct event_store {
     /* whether appends lock their tags before they draw positions */
     enum { TAGS_NONE, TAGS_UNKNOWN, TAGS_WATCHED } tags;
     char tag_key[TAG_DIGEST_LEN + 1];
+    int64_t tag_triggers; /* see event_tags_trust */
 };
 
 #endif

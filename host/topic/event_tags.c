@@ -1,5 +1,6 @@
 #include "topic/event_tags.h"
 
+#include "base/memory.h"
 #include "sql_statements.h"
 #include "topic/append_call.h"
 #include "topic/event_store_parts.h"
@@ -36,17 +37,20 @@ static const struct db_sql *sql_of(const struct event_store *store,
     return catalog_sql(store->topic.catalog, statement);
 }
 
-static enum status has_trigger(struct event_store *store, struct db *db,
-                               size_t table, bool *has, struct diag *diag)
+size_t event_tags_tables(const struct event_store *store)
+{
+    return store->topic.ntables;
+}
+
+enum status event_tags_trigger(struct event_store *store, struct db *db,
+                               size_t table, struct tag_trigger *trigger,
+                               struct diag *diag)
 {
     const struct db_value name = db_string(store->topic.tables[table].name);
-    int64_t count = 0;
-    bool found;
-    enum status status = db_query_int64(db, sql_of(store, SQL_TAG_TRIGGER_READ),
-                                        &name, 1, &count, &found, diag);
 
-    *has = count > 0;
-    return status;
+    *trigger = (struct tag_trigger){.table = store->topic.tables[table].name};
+    return db_query_int64(db, sql_of(store, SQL_TAG_TRIGGER_READ), &name, 1,
+                          &trigger->version, &trigger->exists, diag);
 }
 
 static enum status queue_locks(struct append_call *call, struct diag *diag)
@@ -79,38 +83,83 @@ enum status event_tags_lock_new(struct append_call *call, struct diag *diag)
         !event_tags_by_trigger(call->db))
         return STATUS_OK;
     if (store->tags == TAGS_UNKNOWN) {
-        bool has;
-        enum status status = has_trigger(store, call->db, 0, &has, diag);
+        struct tag_trigger trigger;
+        enum status status = event_tags_trigger(store, call->db, 0, &trigger,
+                                                diag);
 
         if (status != STATUS_OK)
             return status;
-        store->tags = has ? TAGS_WATCHED : TAGS_NONE;
+        store->tags = trigger.exists ? TAGS_WATCHED : TAGS_NONE;
     }
     return store->tags == TAGS_WATCHED ? queue_locks(call, diag) : STATUS_OK;
 }
 
-enum status event_tags_watch(struct event_store *store, struct db *db,
-                             bool wanted, bool change, bool *differs,
+static enum status set_trigger(struct event_store *store, struct db *db,
+                               const char *table, bool wanted,
+                               struct diag *diag)
+{
+    const struct db_value params[] = {db_string(table), db_boolean(wanted)};
+
+    return db_execute(db, sql_of(store, SQL_TAG_TRIGGER_SET), params, 2, NULL,
+                      diag);
+}
+
+enum status event_tags_renew(struct event_store *store, struct db *db,
+                             size_t table, struct tag_trigger *trigger,
                              struct diag *diag)
 {
     enum status status = STATUS_OK;
 
-    *differs = false;
+    if (trigger->exists)
+        status = set_trigger(store, db, trigger->table, false, diag);
+    if (status == STATUS_OK)
+        status = set_trigger(store, db, trigger->table, true, diag);
+    return status == STATUS_OK
+               ? event_tags_trigger(store, db, table, trigger, diag)
+               : status;
+}
+
+enum status event_tags_unwatch(struct event_store *store, struct db *db,
+                               struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
     if (!event_tags_by_trigger(db))
         return STATUS_OK;
     for (size_t t = 0; status == STATUS_OK && t < store->topic.ntables; t++) {
-        const struct db_value params[] = {
-            db_string(store->topic.tables[t].name), db_boolean(wanted)};
-        bool has;
+        struct tag_trigger trigger;
 
-        status = has_trigger(store, db, t, &has, diag);
-        if (status != STATUS_OK || has == wanted)
-            continue;
-        *differs = true;
-        if (change)
-            status = db_execute(db, sql_of(store, SQL_TAG_TRIGGER_SET), params,
-                                2, NULL, diag);
+        status = event_tags_trigger(store, db, t, &trigger, diag);
+        if (status == STATUS_OK && trigger.exists)
+            status = set_trigger(store, db, trigger.table, false, diag);
     }
+    return status;
+}
+
+void event_tags_trust(struct event_store *store, int64_t versions)
+{
+    store->tag_triggers = versions;
+}
+
+bool event_tags_are_trusted(const struct event_store *store)
+{
+    return store->tag_triggers != 0;
+}
+
+enum status event_tags_compare(struct event_store *store, struct db *db,
+                               struct diag *diag)
+{
+    const size_t count = store->topic.ntables;
+    struct text *tables = mem_alloc(count * sizeof(*tables));
+    enum status status;
+
+    for (size_t t = 0; t < count; t++)
+        tables[t] = text_of(store->topic.tables[t].name);
+    status = db_queue(db, sql_of(store, SQL_TAG_TRIGGERS_SAME),
+                      (struct db_value[]){db_texts(tables, count),
+                                          db_integer(store->tag_triggers)},
+                      2, 1, 0, diag);
+    mem_free(tables);
     return status;
 }
 

@@ -46,11 +46,34 @@ void event_tags_expect(struct event_store *store);
 enum status event_tags_lock_new(struct append_call *call,
                                 struct diag *diag) MUST_CHECK;
 
-/** Sets *differs if an event table's trigger is not as `wanted`. With `change`,
- * also creates or drops the trigger. */
-enum status event_tags_watch(struct event_store *store, struct db *db,
-                             bool wanted, bool change, bool *differs,
+/** The trigger of one event table. */
+struct tag_trigger {
+    const char *table;
+    bool exists;
+    int64_t version; /* changes with every ALTER; 0 unless it is enabled */
+};
+
+/** The number of event tables. The next two functions take an index below it,
+ * and require event_tags_by_trigger. */
+size_t event_tags_tables(const struct event_store *store);
+enum status event_tags_trigger(struct event_store *store, struct db *db,
+                               size_t table, struct tag_trigger *trigger,
+                               struct diag *diag) MUST_CHECK;
+/** Replaces *trigger with a new, enabled one. */
+enum status event_tags_renew(struct event_store *store, struct db *db,
+                             size_t table, struct tag_trigger *trigger,
                              struct diag *diag) MUST_CHECK;
+
+/** Drops the triggers, if there are any. */
+enum status event_tags_unwatch(struct event_store *store, struct db *db,
+                               struct diag *diag) MUST_CHECK;
+
+/** Remembers the sum of the versions of sound triggers. 0 forgets it. */
+void event_tags_trust(struct event_store *store, int64_t versions);
+bool event_tags_are_trusted(const struct event_store *store);
+/** Queues a check that fails with CONFLICT if the trusted triggers changed. */
+enum status event_tags_compare(struct event_store *store, struct db *db,
+                               struct diag *diag) MUST_CHECK;
 
 /** Excludes appends with these tags until the transaction ends. */
 enum status event_tags_lock(struct event_store *store, struct db *db,

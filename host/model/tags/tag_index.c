@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "base/refusal.h"
+#include "model/tags/tag_trigger.h"
 #include "topic/event_page.h"
 
 #include <inttypes.h>
@@ -366,9 +367,14 @@ enum status tag_index_complete(const struct tag_index *index,
                                struct diag *diag)
 {
     struct step s = {.index = index, .tags = tags, .ntags = count};
-    enum status status = begin(&s, diag);
-    bool more = status == STATUS_OK && has_work(&s);
+    enum status status = tag_trigger_require(index, diag);
+    bool more;
 
+    if (status == STATUS_OK)
+        status = begin(&s, diag);
+    if (status == STATUS_CONFLICT)
+        event_tags_trust(index->store, 0);
+    more = status == STATUS_OK && has_work(&s);
     if (status == STATUS_OK)
         status = check_rules(&s, diag);
     for (int pages = 0; status == STATUS_OK && more && s.unreadable == 0;

@@ -20,7 +20,8 @@ enum status tag_index_update(struct tag_index *index, int64_t until_us,
 /**
  * Makes the index complete for the names of these tags, in the caller's
  * transaction. REFUSED with the cause REFUSAL_TAGS if a long backfill remains,
- * if the rules do not agree with the scripts, or if an event cannot be read.
+ * if the rules do not agree with the scripts, if a trigger may have missed
+ * events, or if an event cannot be read.
  * With index->brief, also if more than a few pages of other work remain.
  */
 enum status tag_index_complete(const struct tag_index *index,

@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/system.h"
+#include "model/tags/tag_trigger.h"
 #include "sql_statements.h"
 
 #include <sodium.h>
@@ -227,7 +228,7 @@ struct change {
     enum tag_change how;
     struct arena arena;
     struct tag_rules stored, written;
-    bool unwatched; /* an event table lacks its trigger */
+    struct tag_trigger_survey triggers;
     int64_t end;
 };
 
@@ -295,7 +296,7 @@ static enum status plan(struct change *c, struct diag *diag)
     enum status status = tag_rules_read(c->index, &c->arena, &c->stored, diag);
 
     c->written = (struct tag_rules){.count = 0};
-    if (status != STATUS_OK)
+    if (status != STATUS_OK || c->how == TAGS_REPAIR)
         return status;
     if (c->how == TAGS_PRUNE) {
         for (size_t i = 0; i < c->stored.count; i++)
@@ -330,8 +331,12 @@ static enum status restart_all(struct change *c, struct diag *diag)
     enum status status = tag_rules_read(c->index, &c->arena, &c->stored, diag);
 
     for (size_t i = 0; i < c->stored.count; i++) {
-        c->stored.items[i].indexed_to = 0;
-        c->stored.items[i].backfill_to = c->end;
+        struct tag_rule *rule = &c->stored.items[i];
+
+        if (rule->indexed_to >= rule->backfill_to ||
+            rule->indexed_to > c->triggers.sound_to)
+            rule->indexed_to = c->triggers.sound_to;
+        rule->backfill_to = c->end;
     }
     return status == STATUS_OK
                ? tag_rules_write(c->index, DB_UPSERT, &c->stored, diag)
@@ -341,12 +346,12 @@ static enum status restart_all(struct change *c, struct diag *diag)
 static enum status declare(struct change *c, struct diag *diag)
 {
     const struct tag_index *index = c->index;
-    enum status status = event_tags_watch(index->store, index->db, true, true,
-                                          &c->unwatched, diag);
+    enum status status = tag_trigger_survey(index, TAG_TRIGGER_REPAIR,
+                                            &c->triggers, diag);
 
     if (status == STATUS_OK)
         status = tag_rules_end(index, &c->end, diag);
-    if (status == STATUS_OK && c->unwatched)
+    if (status == STATUS_OK && c->triggers.state != TAG_TRIGGER_SOUND)
         status = restart_all(c, diag);
     if (status == STATUS_OK)
         status = plan(c, diag);
@@ -365,8 +370,7 @@ static enum status prune(struct change *c, struct diag *diag)
     if (status == STATUS_OK)
         status = tag_rules_write(index, DB_DELETE, &c->written, diag);
     if (status == STATUS_OK && c->written.count == c->stored.count)
-        status = event_tags_watch(index->store, index->db, false, true,
-                                  &c->unwatched, diag);
+        status = event_tags_unwatch(index->store, index->db, diag);
     return status;
 }
 
@@ -376,6 +380,8 @@ static enum status commit(struct change *c, struct diag *diag)
     int64_t ignored;
     enum status status = db_begin(db, diag);
 
+    if (status == STATUS_OK && c->how == TAGS_REPAIR)
+        status = db_lock_wait(db, DB_WAIT_BATCH, diag);
     if (status == STATUS_OK)
         status = query(c->index, SQL_TAG_APPENDS_LOCK, &ignored, diag);
     if (status == STATUS_OK)
@@ -388,6 +394,13 @@ static enum status commit(struct change *c, struct diag *diag)
     return status;
 }
 
+/* After the last rule is pruned, the trigger is missing on purpose. */
+static bool needs_repair(const struct change *c)
+{
+    return c->triggers.state != TAG_TRIGGER_SOUND && c->triggers.repairable &&
+           c->stored.count > 0;
+}
+
 enum status tag_rules_change(const struct tag_index *index, enum tag_change how,
                              size_t *changed, struct diag *diag)
 {
@@ -395,9 +408,9 @@ enum status tag_rules_change(const struct tag_index *index, enum tag_change how,
     enum status status = plan(&c, diag);
 
     if (status == STATUS_OK && how != TAGS_PRUNE)
-        status = event_tags_watch(index->store, index->db, true, false,
-                                  &c.unwatched, diag);
-    if (status == STATUS_OK && (c.written.count > 0 || c.unwatched))
+        status = tag_trigger_survey(index, TAG_TRIGGER_ADVANCE, &c.triggers,
+                                    diag);
+    if (status == STATUS_OK && (c.written.count > 0 || needs_repair(&c)))
         status = commit(&c, diag);
     *changed = c.written.count;
     arena_free(&c.arena);

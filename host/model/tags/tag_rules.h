@@ -71,6 +71,7 @@ enum tag_change {
     TAGS_ADD,     /* stores only the rules that are missing */
     TAGS_DECLARE, /* stores new and changed rules, but no older revision */
     TAGS_AGAIN,   /* stores every declared rule, and restarts its backfill */
+    TAGS_REPAIR,  /* only replaces bad triggers, without a long wait */
     TAGS_PRUNE,   /* deletes the rules that the scripts do not declare */
 };
 

@@ -3,8 +3,24 @@
 #include "app/tagging.h"
 #include "run/host/host_parts.h"
 
-#define POLL_US  CLOCK_SECOND
-#define SLICE_US (CLOCK_SECOND / 50) /* consumers run between two slices */
+#define POLL_US   CLOCK_SECOND
+#define REPAIR_US (2 * CLOCK_SECOND)
+#define SLICE_US  (CLOCK_SECOND / 50) /* consumers run between two slices */
+
+/* A migration may hold the event table, so a failure only delays the repair. */
+static enum status repair(struct host *host, const struct tag_index *index,
+                          struct diag *diag)
+{
+    size_t changed;
+    enum status status = tag_rules_change(index, TAGS_REPAIR, &changed, diag);
+
+    if (status != STATUS_CONFLICT && status != STATUS_PERMANENT)
+        return status;
+    log_write(&host->app->log, LOG_WARN, NULL,
+              "cannot repair the trigger of the tag index yet: %s",
+              diag->message);
+    return STATUS_OK;
+}
 
 enum status host_tags_step(struct host *host, bool *worked, struct diag *diag)
 {
@@ -21,6 +37,12 @@ enum status host_tags_step(struct host *host, bool *worked, struct diag *diag)
         return STATUS_OK;
     index = tagging_index(host->app, host->app->script);
     index.pending_after = tags->pending_after;
+    if (now >= tags->repair_at && event_tags_by_trigger(index.db)) {
+        tags->repair_at = now + REPAIR_US;
+        status = repair(host, &index, diag);
+        if (status != STATUS_OK)
+            return status;
+    }
     status = tag_index_update(&index, now + SLICE_US, &done, diag);
     tags->pending_after = index.pending_after;
     if (!done) {

@@ -15,6 +15,7 @@ struct host;
 /** Initially zero. */
 struct host_tags {
     int64_t poll_at;       /* monotonic */
+    int64_t repair_at;     /* monotonic */
     int64_t pending_after; /* see struct tag_index */
 };
 

@@ -1,5 +1,7 @@
--- Whether an event table has the trigger that indexes tags.
+-- The version of the trigger that indexes the tags of an event table: 0 if it
+-- is disabled, and no row if it is missing. Every ALTER of it changes xmin.
 -- ?1 table
 -- not for: sqlite mysql
-SELECT count(*) FROM pg_catalog.pg_trigger
+SELECT CASE WHEN tgenabled IN ('O', 'A') THEN oid::bigint + xmin::text::bigint ELSE 0 END
+  FROM pg_catalog.pg_trigger
  WHERE tgrelid = @table_oid(?1) AND tgname = 'moontide_tags'
