@@ -14,6 +14,7 @@ void openapi_document_free(struct openapi_document *document)
     buffer_free(&document->paths);
     buffer_free(&document->schemas);
     map_free(&document->names);
+    map_free(&document->described);
     arena_free(&document->arena);
 }
 
@@ -79,6 +80,38 @@ const char *openapi_begin_schema(struct openapi_document *document,
     buffer_printf(&document->schemas,
                   "%s\"%s\":", document->schemas.len > 0 ? ",\n" : "", name);
     return name;
+}
+
+static void add_named(void *arg, const char *name, const char *shape)
+{
+    struct openapi_document *document = arg;
+    bool added;
+
+    map_put(&document->described, text_of(name), 0, &added);
+    if (!added)
+        return;
+    openapi_begin_schema(document, name);
+    admin_shape_write(&document->schemas, shape);
+}
+
+const char *openapi_result_shape(struct openapi_document *document,
+                                 const struct op *op)
+{
+    const struct admin_shape *listed = admin_result_shapes;
+    struct buffer shape = BUFFER_EMPTY;
+    const char *copy;
+
+    if (op->result == NULL) {
+        while (listed->name != NULL && strcmp(listed->name, op->name) != 0)
+            listed++;
+        return listed->shape;
+    }
+    result_write(
+        &(struct result){.out = &shape, .named = add_named, .arg = document},
+        op->result, NULL);
+    copy = arena_string(&document->arena, buffer_text(&shape));
+    buffer_free(&shape);
+    return copy;
 }
 
 /* --- operations ----------------------------------------------------------- */
@@ -233,18 +266,16 @@ static void write_body(struct buffer *out,
 }
 
 static void write_responses(struct buffer *out,
-                            const struct openapi_operation *operation)
+                            const struct openapi_operation *operation,
+                            const char *shape)
 {
     const struct admin_route *route = operation->route;
-    const struct admin_shape *result = admin_result_shapes;
     bool first = true;
 
-    while (result->name != NULL && strcmp(result->name, route->op->name) != 0)
-        result++;
     /* A generator would merge a second media type into the type of the JSON
      * result, so only the description names it. */
     buffer_append_string(out, ",\"responses\":{\"200\":{\"description\":\"OK");
-    if (result->name != NULL && route->produces != NULL)
+    if (shape != NULL && route->produces != NULL)
         buffer_printf(out, "; %s if the Accept header asks for it",
                       route->produces);
     buffer_append_string(out, "\",");
@@ -252,14 +283,14 @@ static void write_responses(struct buffer *out,
         buffer_append_string(out, "\"headers\":{\"Moontide-Position\":{"
                                   "\"schema\":{\"type\":\"string\"}}},");
     buffer_append_string(out, "\"content\":{");
-    if (result->name != NULL) {
+    if (shape != NULL) {
         json_write_key(out, &first, "application/json");
         buffer_append_string(out, "{\"schema\":");
         if (operation->result != NULL)
             buffer_printf(out, "{\"$ref\":\"" ADMIN_SCHEMAS "%s\"}",
                           operation->result);
         else
-            admin_shape_write(out, result->shape);
+            admin_shape_write(out, shape);
         buffer_append_char(out, '}');
     } else if (route->produces != NULL) {
         json_write_key(out, &first, route->produces);
@@ -292,7 +323,7 @@ static void write_operation(struct openapi_document *document,
     write_parameters(out, route, path);
     if (is_post(route))
         write_body(out, operation);
-    write_responses(out, operation);
+    write_responses(out, operation, openapi_result_shape(document, op));
     buffer_append_char(out, '}');
 }
 

@@ -12,6 +12,7 @@ struct openapi_document {
     const struct admin_routes *routes;
     struct buffer paths, schemas; /* members of JSON objects, without braces */
     struct map names;
+    struct map described; /* the names of results that have a schema */
     struct arena arena;
 };
 
@@ -36,6 +37,11 @@ const char *openapi_reserve(struct openapi_document *document,
  * name: the reserved PascalCase form of `words`. */
 const char *openapi_begin_schema(struct openapi_document *document,
                                  const char *words);
+
+/** Returns the shape of an operation's result, or NULL if it is not JSON. Adds
+ * the schemas that the shape names. */
+const char *openapi_result_shape(struct openapi_document *document,
+                                 const struct op *op);
 
 /** Adds a path with the operations that share it. */
 void openapi_add_path(struct openapi_document *document,

@@ -1,5 +1,6 @@
 /*
- * The results of all HTTP operations, in the notation of admin/shape.h.
+ * The results of the HTTP operations that have no `result` of their own, in the
+ * notation of admin/shape.h. They can use the names of those results too.
  * spec/http/openapi_spec.lua compares them with real responses.
  */
 #include "admin/shape.h"
@@ -37,7 +38,6 @@ const struct admin_shape admin_named_shapes[] = {
     SHAPE("ReadModel", {
         "key": "string", "state": "any", "position": "integer"}),
     SHAPE("Waited", {"projection": "string", "position": "integer"}),
-    SHAPE("Changed", {"changed": "integer"}),
     SHAPE("Health", {"status": "=ok", "warning?": "string"}),
 
     SHAPE("ConsumerChange", {
@@ -48,86 +48,15 @@ const struct admin_shape admin_named_shapes[] = {
         "skips": "integer", "checkpoints_removed": "integer",
         "unread_topic?": "string", "declaration_accepted?": "boolean",
         "incomplete_through?": "integer"}),
-    SHAPE("DeadLetterMessage", {
-        "id": "string", "type": "string|null", "revision": "integer",
-        "key": "string|null", "aggregate_type": "string|null",
-        "aggregate_id": "string|null", "sequence": "integer", "payload": "any",
-        "metadata": "any", "occurred_at": "time"}),
-    SHAPE("DeadLetter", {
-        "id": "string", "consumer": "string", "consumer_type": "string",
-        "topic": "string", "position": "integer", "key": "string|null",
-        "type": "string", "status": "string", "failures": "integer",
-        "next_retry_at?": "time", "recorded_at": "time",
-        "reason": "string|null", "unresolved": "boolean",
-        "partitions": ["integer"], "stack_trace?": "string|null",
-        "message?": "DeadLetterMessage|null"}),
-    SHAPE("DeadLetterPage", {
-        "messages": ["DeadLetter"], "total": "integer",
-        "cursor": "string|null"}),
-    SHAPE("DeadLetterConsumer", {
-        "consumer": "string", "type": "string", "state": "string",
-        "halt_reason?": "string", "retried?": "integer",
-        "deleted?": "integer"}),
-    SHAPE("Deadline", {
-        "id": "string", "saga_type": "string", "saga_id": "string",
-        "name": "string", "due_at": "time|null", "status": "string",
-        "attempts": "integer", "next_retry_at": "time|null",
-        "failure_reason": "string|null", "partition": "integer",
-        "instance_id?": "string", "payload?": "any", "metadata?": "any",
-        "stack_trace?": "string|null"}),
-    SHAPE("DeadlinePage", {
-        "deadlines": ["Deadline"], "total": "integer",
-        "cursor": "string|null"}),
-    SHAPE("DeadlineChange", {
-        "changed": "integer", "dead_letters": "integer", "of_host": "integer"}),
-    SHAPE("OutboxMessage", {
-        "id": "string", "publisher": "string|null", "event_id": "string|null",
-        "type": "string|null", "status": "string",
-        "ordering_key": "string|null", "tenant_id": "string|null",
-        "execution_id": "string|null", "correlation_id": "string|null",
-        "causation_id": "string|null", "metadata": "any", "payload?": "any",
-        "attempts": "integer", "last_error": "string|null",
-        "occurred_at": "time|null", "created_at": "time|null",
-        "available_at": "time|null", "published_at": "time|null"}),
-    SHAPE("OutboxPage", {
-        "messages": ["OutboxMessage"], "more": "boolean", "total?": "integer",
-        "cursor": "string|null"}),
-    SHAPE("Job", {
-        "id": "string", "listener": "string", "type": "string",
-        "event_id": "string", "key": "string|null", "status": "string",
-        "attempts": "integer", "last_error": "string|null",
-        "created_at": "time", "last_attempt_at": "time|null",
-        "next_attempt_at": "time|null", "completed_at": "time|null",
-        "failed_at": "time|null", "retried_at": "time|null",
-        "occurred_at?": "time|null", "metadata?": "any", "payload?": "any",
-        "payload_error?": "string|null", "priority": "integer",
-        "unique": "string|null", "stack_trace?": "string|null",
-        "errors?": [{"attempt": "integer", "at": "time", "error": "string"}]}),
-    SHAPE("JobPage", {
-        "jobs": ["Job"], "more": "boolean", "total?": "integer",
-        "cursor": "string|null"}),
     SHAPE("JobCount", {
         "listener": "string", "pending": "integer", "running": "integer",
         "failed": "integer", "blocked": "integer", "oldest_at": "time|null",
         "scheduled": "integer", "paused": "boolean"}),
-    SHAPE("JobRequest", {
-        "id": "string", "type": "string", "status": "string",
-        "requested_at": "time", "last_error": "string|null",
-        "payload?": "string", "options?": "string|null"}),
     SHAPE("Schedule", {
         "name": "string", "state": "string", "timing": "string",
         "emit": "string", "next_at": "time", "last_at": "time|null",
         "paused_at": "time|null", "last_error": "string|null",
         "next?": ["time"]}),
-    SHAPE("SagaStep", {
-        "step": "string", "round": "integer", "state": "string",
-        "command_id": "string", "compensation_id": "string|null",
-        "sends": "integer", "compensation_sends": "integer",
-        "failure_reason": "string|null", "deadline_at": "time|null",
-        "sent_at": "time|null", "answered_at": "time|null",
-        "compensation_sent_at": "time|null", "compensated_at": "time|null"}),
-    SHAPE("SagaRequest", {
-        "step": "string", "round": "integer", "compensation": "boolean"}),
     SHAPE("Declaration", {
         "name": "string", "kind": "string", "file": "string", "line": "integer",
         "types?": ["string"], "commands?": ["string"], "target?": "string",
@@ -290,67 +219,13 @@ const struct admin_shape admin_result_shapes[] = {
             "consumer": "string", "kind": "string", "target": "string",
             "count": "integer"}]}),
 
-    SHAPE("dead-letters.list", "DeadLetterPage"),
-    SHAPE("dead-letters.show", "DeadLetterPage"),
     SHAPE("dead-letters.groups", {
         "groups": [{
             "consumer": "string", "cause": "string", "count": "integer",
             "reason": "string|null", "recorded_at": "time"}],
         "grouped": "integer", "total": "integer"}),
-    SHAPE("dead-letters.retry", {
-        "retried": "integer", "due": "integer", "waiting": "integer",
-        "consumers": ["DeadLetterConsumer"]}),
-    SHAPE("dead-letters.delete", {
-        "deleted": "integer", "consumers": ["DeadLetterConsumer"]}),
 
-    SHAPE("deadlines.list", "DeadlinePage"),
-    SHAPE("deadlines.show", "DeadlinePage"),
-    SHAPE("deadlines.fire", "DeadlineChange"),
-    SHAPE("deadlines.retry", "DeadlineChange"),
-    SHAPE("deadlines.delete", "DeadlineChange"),
-
-    SHAPE("inbox.list", {
-        "dead_letters": [{
-            "id": "string", "inbox": "string", "reason": "string",
-            "size": "integer", "received_at": "time"}],
-        "more": "boolean", "total?": "integer", "cursor": "string|null"}),
-    SHAPE("inbox.show", {
-        "id": "string", "inbox": "string", "reason": "string",
-        "size": "integer", "received_at": "time", "stack_trace": "string|null",
-        "position?": "string|null", "position_base64?": "string",
-        "key?": "string|null", "key_base64?": "string",
-        "body?": "string|null", "body_base64?": "string",
-        "gap": "boolean", "tombstone": "boolean",
-        "headers": [{
-            "name?": "string", "name_base64?": "string",
-            "value?": "string|null", "value_base64?": "string"}]}),
-    SHAPE("inbox.retry", {"changed": "integer", "refused": "integer"}),
-    SHAPE("inbox.delete", "Changed"),
-    SHAPE("inbox.pause", "Changed"),
-    SHAPE("inbox.resume", "Changed"),
-
-    SHAPE("jobs.list", "JobPage"),
-    SHAPE("jobs.show", "JobPage"),
     SHAPE("jobs.counts", {"jobs": ["JobCount"]}),
-    SHAPE("jobs.events", {
-        "events": [{
-            "id": "string", "type": "string", "key": "string|null",
-            "occurred_at": "time", "metadata": "any", "payload": "any",
-            "payload_error": "string|null"}],
-        "more": "boolean"}),
-    SHAPE("jobs.retry", "Changed"),
-    SHAPE("jobs.delete", "Changed"),
-    SHAPE("jobs.pause", "Changed"),
-    SHAPE("jobs.resume", "Changed"),
-    SHAPE("jobs.replay", "Changed"),
-    SHAPE("jobs.check", {"checked": "integer"}),
-    SHAPE("jobs.migration", {"sql": "string"}),
-
-    SHAPE("job-requests.list", {
-        "requests": ["JobRequest"], "more": "boolean", "cursor": "string|null"}),
-    SHAPE("job-requests.show", "JobRequest"),
-    SHAPE("job-requests.retry", "Changed"),
-    SHAPE("job-requests.delete", "Changed"),
 
     SHAPE("subjects.forget", {
         "dry_run": "boolean", "refused": "boolean", "complete": "boolean",
@@ -363,36 +238,6 @@ const struct admin_shape admin_result_shapes[] = {
     SHAPE("schedules.resume", "Changed"),
     SHAPE("schedules.delete", "Changed"),
     SHAPE("schedules.run", {"id": "string", "type": "string"}),
-
-    SHAPE("outbox.list", "OutboxPage"),
-    SHAPE("outbox.show", "OutboxPage"),
-    SHAPE("outbox.retry", "Changed"),
-    SHAPE("outbox.delete", "Changed"),
-    SHAPE("outbox.pause", "Changed"),
-    SHAPE("outbox.resume", "Changed"),
-
-    SHAPE("sagas.list", {
-        "sagas": [{
-            "type": "string", "id": "string", "state": "string",
-            "begun_at": "time", "completed_at?": "time", "instance": "string",
-            "version": "string", "outcome": "string|null",
-            "step": "string|null", "step_state": "string|null"}],
-        "total": "integer", "cursor": "string|null"}),
-    SHAPE("sagas.show", {
-        "type": "string", "id": "string", "state": "string", "begun_at": "time",
-        "completed_at?": "time", "instance": "string", "version": "string",
-        "outcome": "string|null", "step": "string|null",
-        "step_state": "string|null",
-        "associations": [{"name": "string", "value": "string",
-            "released": "boolean"}],
-        "data": "any", "steps": ["SagaStep"], "deadlines": ["Deadline"],
-        "total": "integer"}),
-    SHAPE("sagas.retry", "SagaRequest"),
-    SHAPE("sagas.confirm", "SagaRequest"),
-    SHAPE("sagas.delete", {
-        "type": "string", "id": "string", "state": "string",
-        "instance": "string", "deadlines": "integer", "steps": "integer",
-        "outbox": "integer|null"}),
 
     SHAPE("scripts.list", {
         "version": "string",

@@ -1,11 +1,11 @@
-#include "cli/dead_letters_print.h"
 #include "cli/operator.h"
 #include "cli/test.h"
 #include "ops/op_dead_letter_export.h"
 
-static void print_export(struct cli *cli,
-                         const struct dead_letter_export *result)
+static void print_export(struct cli *cli, const struct op_call *call)
 {
+    const struct dead_letter_export *result = call->data;
+
     fwrite(result->spec.data, 1, result->spec.len, cli->out);
     operator_print_notes(cli->err, &result->notes);
 }
@@ -15,18 +15,6 @@ static void print_notes(struct cli *cli, const struct op_call *call)
     const struct dead_letter_export *result = call->data;
 
     operator_print_notes(cli->err, &result->notes);
-}
-
-static void print_result(struct cli *cli, const struct op_call *call)
-{
-    if (operator_is(cli, "list"))
-        dead_letters_print_list(cli, call->data, clock_now(call->env.clock));
-    else if (operator_is(cli, "export"))
-        print_export(cli, call->data);
-    else if (operator_is(cli, "show"))
-        dead_letters_print_whole(cli, call->data);
-    else
-        dead_letters_print_change(cli, call->data, operator_is(cli, "delete"));
 }
 
 static enum status check_debug(struct cli *cli, struct diag *diag)
@@ -97,5 +85,6 @@ enum status cli_dead_letters(struct cli *cli, struct diag *diag)
     if (cli_given(cli, "break") || cli_given(cli, "scratch"))
         return diag_set(diag, STATUS_USAGE,
                         "--break and --scratch are for dead-letters debug");
-    return operator_run(cli, positional, print_result, diag);
+    return operator_run(cli, positional,
+                        operator_is(cli, "export") ? print_export : NULL, diag);
 }

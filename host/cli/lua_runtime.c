@@ -8,16 +8,27 @@
 #include <lauxlib.h>
 #include <lualib.h>
 
+/* Compiles a module only when it is required, so that a start is quick. */
+static int load_module(lua_State *L)
+{
+    const struct lua_file
+        *file = &lua_files[lua_tointeger(L, lua_upvalueindex(1))];
+
+    if (luaL_loadbuffer(L, file->data, file->len, file->chunk) != 0)
+        return lua_error(L);
+    lua_insert(L, 1);
+    lua_call(L, lua_gettop(L) - 1, LUA_MULTRET);
+    return lua_gettop(L);
+}
+
 static void preload_modules(lua_State *L)
 {
     lua_getglobal(L, "package");
     lua_getfield(L, -1, "preload");
     for (size_t i = 0; i < lua_files_count; i++) {
-        const struct lua_file *file = &lua_files[i];
-
-        if (luaL_loadbuffer(L, file->data, file->len, file->chunk) != 0)
-            lua_error(L);
-        lua_setfield(L, -2, file->module);
+        lua_pushinteger(L, (lua_Integer)i);
+        lua_pushcclosure(L, load_module, 1);
+        lua_setfield(L, -2, lua_files[i].module);
     }
     lua_pushcfunction(L, luaopen_moontide_core);
     lua_setfield(L, -2, "moontide.core");

@@ -1,6 +1,7 @@
 #include "cli/operator.h"
 
 #include "cli/output.h"
+#include "cli/printer.h"
 #include "cli/progress.h"
 #include "cli/stop.h"
 
@@ -91,28 +92,94 @@ static enum status take_options(const struct cli *cli, struct op_call *call,
     return status;
 }
 
-/* Checks the options that belong to another action of the subcommand. That
- * action's flags are errors. Its other options are only validated, so that one
- * filter works with `list` and then with `retry`. */
-static enum status check_other_action(const struct cli *cli,
-                                      const struct op *op, size_t n,
-                                      struct diag *diag)
+/* Validates the values of the options that the nth action has. */
+static enum status check_values(const struct cli *cli, size_t n,
+                                struct diag *diag)
 {
     struct op_call other;
     enum status status;
 
     op_begin(&other, op_of(cli->subcommand, n));
     status = take_options(cli, &other, diag);
-    for (const struct op_param *p = other.op->params; p->name != NULL; p++) {
-        char option[OP_OPTION_SIZE];
-
-        op_option_name(p, option);
-        if (p->type == OP_FLAG && op_flag(&other, p->name) &&
-            op_param_find(op, p->name) == NULL)
-            status = diag_set(diag, STATUS_USAGE, "--%s is for %s %s", option,
-                              cli->subcommand->name, cli->subcommand->words[n]);
-    }
     op_end(&other);
+    return status;
+}
+
+/* Returns the parameter of an option, and the first action that has it. NULL
+ * for an option of the subcommand itself. */
+static const struct op_param *param_of(const struct cli_subcommand *subcommand,
+                                       const char *option, size_t *action)
+{
+    const struct op *op;
+
+    for (*action = 0; (op = op_of(subcommand, *action)) != NULL; ++*action)
+        for (const struct op_param *p = op->params; p->name != NULL; p++) {
+            char name[OP_OPTION_SIZE];
+
+            op_option_name(p, name);
+            if (!p->no_option && strcmp(name, option) == 0)
+                return p;
+        }
+    return NULL;
+}
+
+/* Whether the action would change fewer rows if it obeyed the option. Only the
+ * stoppable actions change several rows. */
+static bool would_narrow(const struct op *op, const struct op_param *param)
+{
+    if ((op->needs & OP_WRITES) == 0 || param->role == OP_OUTPUT)
+        return false;
+    return param->role != OP_PAGE_SIZE || (op->needs & OP_STOPPABLE) != 0;
+}
+
+/* The actions of a subcommand share its options, so an option that was given
+ * may have no effect on this action. */
+static enum status check_option(const struct cli *cli,
+                                const struct op_call *call, const char *option,
+                                struct diag *diag)
+{
+    const struct cli_subcommand *subcommand = cli->subcommand;
+    size_t n;
+    const struct op_param *param = param_of(subcommand, option, &n);
+    const struct op_param *own = param != NULL
+                                     ? op_param_find(call->op, param->name)
+                                     : NULL;
+
+    if (own != NULL && own->role == OP_JSON_OUTPUT && !cli->json)
+        fprintf(cli->err, "warning: --%s has no effect without --json\n",
+                option);
+    if (param == NULL || (own != NULL && !own->no_option))
+        return STATUS_OK;
+    if (param->type == OP_FLAG)
+        return diag_set(diag, STATUS_USAGE, "--%s is for %s %s", option,
+                        subcommand->name, subcommand->words[n]);
+    /* The option only repeats a positional argument. */
+    if (own != NULL && op_given(call, own->name) &&
+        strcmp(op_text(call, own->name), cli_value(cli, option)) == 0)
+        return STATUS_OK;
+    if (would_narrow(call->op, param))
+        return diag_set(
+            diag, STATUS_USAGE,
+            "--%s is for %s %s and cannot narrow %s %s: nothing changed",
+            option, subcommand->name, subcommand->words[n], subcommand->name,
+            cli->args[0]);
+    fprintf(cli->err, "warning: --%s is ignored; it is for %s %s\n", option,
+            subcommand->name, subcommand->words[n]);
+    return STATUS_OK;
+}
+
+static enum status check_options(const struct cli *cli,
+                                 const struct op_call *call, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t n = 0; status == STATUS_OK && op_of(cli->subcommand, n) != NULL;
+         n++)
+        status = check_values(cli, n, diag);
+    for (const struct cli_option *o = OPERATOR_OPTIONS(cli->subcommand);
+         status == STATUS_OK && o->name != NULL; o++)
+        if (cli_given(cli, o->name))
+            status = check_option(cli, call, o->name, diag);
     return status;
 }
 
@@ -150,12 +217,10 @@ enum status operator_begin(struct cli *cli, const char *const *positional,
         action++;
     op_begin(call, op_of(cli->subcommand, action));
     status = take_options(cli, call, diag);
-    for (size_t n = 0; status == STATUS_OK && words != NULL &&
-                       op_of(cli->subcommand, n) != NULL;
-         n++)
-        status = check_other_action(cli, call->op, n, diag);
     if (status == STATUS_OK)
         status = take_positional(cli, positional, call, diag);
+    if (status == STATUS_OK && words != NULL)
+        status = check_options(cli, call, diag);
     return status == STATUS_OK ? op_check(call, diag) : status;
 }
 
@@ -196,8 +261,10 @@ enum status operator_call(struct cli *cli, struct op_call *call,
     if (status == STATUS_OK && cli->json) {
         buffer_append_char(&call->json, '\n');
         fwrite(call->json.data, 1, call->json.len, cli->out);
-    } else if (status == STATUS_OK) {
+    } else if (status == STATUS_OK && print != NULL) {
         print(cli, call);
+    } else if (status == STATUS_OK) {
+        status = printer_print(cli, call, diag);
     }
     application_close(&app);
     return status;

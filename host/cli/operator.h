@@ -8,7 +8,8 @@
 #include "cli/cli.h"
 #include "ops/ops.h"
 
-/** Prints call->data as text. Not called with --json. */
+/** Prints call->data as text. Not called with --json. Where it is NULL, Lua
+ * prints the JSON result (cli/printer.h). */
 typedef void (*operator_print_fn)(struct cli *cli, const struct op_call *call);
 
 /** Runs the subcommand's operation. `positional` is a NULL-terminated list of

@@ -1,10 +1,5 @@
 #include "db/search.h"
 
-bool search_narrows(const struct search *search)
-{
-    return search->text != NULL || search->since != 0 || search->until != 0;
-}
-
 bool search_matches(const struct search *search, int64_t time,
                     const struct text *fields, size_t count)
 {

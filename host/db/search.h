@@ -15,7 +15,6 @@ struct search {
     int64_t until;    /* latest time, exclusive; 0: no limit */
 };
 
-bool search_narrows(const struct search *search);
 /** Whether `time` is in the range, and one of the `fields` has the text. A
  * field may be TEXT_NONE. */
 bool search_matches(const struct search *search, int64_t time,

@@ -16,18 +16,35 @@ static enum status begin(const struct typed_env *env,
     if (op->stop != NULL && *op->stop)
         return diag_set(diag, STATUS_STOPPED, "stopped after %" PRId64 " jobs",
                         op->changed);
-    return db_begin(env->db, diag);
+    return (op->selection.dry_run ? db_begin_read : db_begin)(env->db, diag);
 }
 
 static enum status end(const struct typed_env *env, struct job_operation *op,
                        enum status status, size_t count, struct diag *diag)
 {
-    if (status == STATUS_OK && env->notify)
-        status = notify_send(env->db, env->catalog, diag);
-    status = job_store_end(env, status, diag);
+    if (op->selection.dry_run) {
+        db_rollback(env->db);
+    } else {
+        if (status == STATUS_OK && env->notify)
+            status = notify_send(env->db, env->catalog, diag);
+        status = job_store_end(env, status, diag);
+    }
     if (status == STATUS_OK)
         op->changed += (int64_t)count;
+    op->done = selection_is_done(&op->selection, op->changed);
     return status;
+}
+
+static bool takes(const struct typed_env *env, const struct job_operation *op,
+                  const struct job *job)
+{
+    return selection_takes(&op->selection, typed_store_id(env->arena, &job->id),
+                           job);
+}
+
+static bool writes(const struct job_operation *op, enum status status)
+{
+    return status == STATUS_OK && !op->selection.dry_run;
 }
 
 static void restart(struct job *job, int64_t now)
@@ -74,12 +91,13 @@ static enum status retry_page(void *arg, const struct typed_env *env,
     for (size_t i = 0; i < jobs->count; i++) {
         enum job_status from = jobs->items[i].status;
 
-        if (from == JOB_FAILED || from == JOB_DELAYED ||
-            from == JOB_SCHEDULED ||
-            (from == JOB_DONE && op->filter.status != NULL))
+        if ((from == JOB_FAILED || from == JOB_DELAYED ||
+             from == JOB_SCHEDULED ||
+             (from == JOB_DONE && op->filter.status != NULL)) &&
+            takes(env, op, &jobs->items[i]))
             restart(job_add(&retried, &jobs->items[i], env->arena), op->now);
     }
-    if (status == STATUS_OK)
+    if (writes(op, status))
         status = job_store_write(env, JOB_UPDATE_IF_SAME, &retried, diag);
     return end(env, op, status, retried.count, diag);
 }
@@ -88,24 +106,33 @@ enum status job_operate_retry(const struct typed_env *env,
                               struct job_operation *op, struct diag *diag)
 {
     op->filter.skip_retried_at = op->now;
+    op->filter.done = &op->done;
     return job_view_each(env, &op->filter, retry_page, op, diag);
 }
 
 static enum status delete_page(void *arg, const struct typed_env *env,
                                struct jobs *jobs, struct diag *diag)
 {
-    enum status status = begin(env, arg, diag);
+    struct job_operation *op = arg;
+    struct jobs deleted = {.count = 0};
+    enum status status = begin(env, op, diag);
 
-    if (status == STATUS_OK)
-        status = job_unique_delete(env, jobs, diag);
-    if (status == STATUS_OK)
-        status = job_store_pass_keys(env, jobs, diag);
-    return end(env, arg, status, jobs->count, diag);
+    if (status == STATUS_OK && op->selection.dry_run)
+        status = job_detail_load(env, jobs, diag);
+    for (size_t i = 0; i < jobs->count; i++)
+        if (takes(env, op, &jobs->items[i]))
+            job_add(&deleted, &jobs->items[i], env->arena);
+    if (writes(op, status) && deleted.count > 0)
+        status = job_unique_delete(env, &deleted, diag);
+    if (writes(op, status) && deleted.count > 0)
+        status = job_store_pass_keys(env, &deleted, diag);
+    return end(env, op, status, deleted.count, diag);
 }
 
 enum status job_operate_delete(const struct typed_env *env,
                                struct job_operation *op, struct diag *diag)
 {
+    op->filter.done = &op->done;
     return job_view_each(env, &op->filter, delete_page, op, diag);
 }
 
@@ -148,7 +175,7 @@ enum status job_operate_pause(const struct typed_env *env,
 struct replay {
     struct typed_env env;
     struct job_operation *op;
-    const struct declaration *listener;
+    const struct job_replay *how;
     struct jobs added, again;
 };
 
@@ -159,6 +186,41 @@ struct stream {
     struct typed_page page;
     struct typed_entry start;
 };
+
+static bool is_wanted(const struct job_filter *filter,
+                      const struct typed_entry *event, struct text id)
+{
+    return (filter->key == NULL ||
+            text_equal(event->key, text_of(filter->key))) &&
+           (filter->event == NULL || text_equal(id, text_of(filter->event))) &&
+           search_matches(&filter->search, event->stored_at, NULL, 0);
+}
+
+/* `known` is the listener's job for the event, or NULL. */
+static enum status plan_job(struct replay *r, const struct event_type *type,
+                            const struct typed_entry *event,
+                            const struct job *known, struct diag *diag)
+{
+    struct job job;
+
+    if (known == NULL && event->stored_at < r->how->kept_since)
+        return diag_set(diag, STATUS_REFUSED,
+                        "some events are older than jobs.keep, so their "
+                        "completed jobs may have been deleted and would run "
+                        "again; exclude them with --since, or set --until to "
+                        "the time at which the listener was added");
+    if (known != NULL && (r->how->missing || known->status != JOB_DONE ||
+                          known->retried_at == r->op->now))
+        return STATUS_OK;
+    job = known != NULL ? *known
+                        : job_make(&r->env, r->how->listener->name, type, event,
+                                   event->stored_at);
+    if (takes(&r->env, r->op, &job))
+        restart(
+            job_add(known != NULL ? &r->again : &r->added, &job, r->env.arena),
+            r->op->now);
+    return STATUS_OK;
+}
 
 static enum status plan_jobs(struct replay *r, const struct stream *s,
                              struct diag *diag)
@@ -174,26 +236,17 @@ static enum status plan_jobs(struct replay *r, const struct stream *s,
         const struct job *job = &known.items[i];
 
         if (strcmp(job->type, s->type->name) == 0 &&
-            job_view_listener(r->env.types, job->listener) == r->listener)
+            job_view_listener(r->env.types, job->listener) == r->how->listener)
             map_put(&places, uuid_bytes(&job->event_id), (int64_t)i, &added);
     }
-    for (size_t i = 0; i < s->page.count; i++) {
+    for (size_t i = 0; status == STATUS_OK && i < s->page.count; i++) {
         const struct typed_entry *event = &s->page.entries[i];
         int64_t place = map_get(&places, uuid_bytes(&event->id));
 
-        if (r->op->filter.key != NULL &&
-            !text_equal(event->key, text_of(r->op->filter.key)))
-            continue;
-        if (place == MAP_ABSENT) {
-            struct job job = job_make(&r->env, r->listener->name, s->type,
-                                      event, event->stored_at);
-
-            restart(job_add(&r->added, &job, r->env.arena), r->op->now);
-        } else if (known.items[place].status == JOB_DONE &&
-                   known.items[place].retried_at != r->op->now) {
-            restart(job_add(&r->again, &known.items[place], r->env.arena),
-                    r->op->now);
-        }
+        if (is_wanted(&r->op->filter, event, s->page.ids[i]))
+            status = plan_job(r, s->type, event,
+                              place != MAP_ABSENT ? &known.items[place] : NULL,
+                              diag);
     }
     map_free(&places);
     return status;
@@ -210,6 +263,8 @@ static enum status read_pages(struct replay *r, struct stream *streams,
     enum status status = STATUS_OK;
 
     *more = false;
+    if (r->op->filter.search.until != 0 && r->op->filter.search.until < until)
+        until = r->op->filter.search.until;
     for (struct stream *s = streams; status == STATUS_OK && s < streams + count;
          s++) {
         s->page.after = s->start;
@@ -241,25 +296,25 @@ static enum status replay_page(struct replay *r, struct stream *streams,
 
     arena_reset(r->env.arena);
     r->added = r->again = (struct jobs){.count = 0};
-    if (status == STATUS_OK)
-        status = job_store_lock(&r->env, r->listener->name, &unused, diag);
+    if (writes(r->op, status))
+        status = job_store_lock(&r->env, r->how->listener->name, &unused, diag);
     if (status == STATUS_OK)
         status = read_pages(r, streams, count, more, diag);
-    if (status == STATUS_OK)
+    if (writes(r->op, status))
         status = job_store_write(&r->env, JOB_INSERT, &r->added, diag);
-    if (status == STATUS_OK)
+    if (writes(r->op, status))
         status = job_store_write(&r->env, JOB_UPDATE_IF_SAME, &r->again, diag);
     return end(&r->env, r->op, status, r->added.count + r->again.count, diag);
 }
 
 enum status job_operate_replay(const struct typed_env *env,
                                struct job_operation *op,
-                               const struct declaration *listener,
-                               int64_t since, struct diag *diag)
+                               const struct job_replay *how, struct diag *diag)
 {
+    const struct declaration *listener = how->listener;
     struct stream *streams = arena_alloc(env->arena,
                                          listener->ntypes * sizeof(*streams));
-    struct replay r = {.env = *env, .op = op, .listener = listener};
+    struct replay r = {.env = *env, .op = op, .how = how};
     struct arena arena = ARENA_EMPTY;
     enum status status = STATUS_OK;
     size_t count = 0;
@@ -271,8 +326,8 @@ enum status job_operate_replay(const struct typed_env *env,
 
         if (type->recorded && (op->filter.type == NULL ||
                                strcmp(op->filter.type, type->name) == 0))
-            streams[count++] = (struct stream){.type = type,
-                                               .start.stored_at = since};
+            streams[count++] = (struct stream){
+                .type = type, .start.stored_at = op->filter.search.since};
     }
     if (count == 0)
         return diag_set(diag, STATUS_USAGE,

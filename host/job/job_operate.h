@@ -5,16 +5,19 @@
 #ifndef HOST_JOB_JOB_OPERATE_H
 #define HOST_JOB_JOB_OPERATE_H
 
+#include "db/selection.h"
 #include "job/job_view.h"
 
 #include <signal.h>
 
 struct job_operation {
     struct job_filter filter;
+    struct row_selection selection; /* a dry run reports each struct job */
     /* May be NULL; once the flag is set, the operation returns STOPPED. */
     const volatile sig_atomic_t *stop;
     int64_t now;     /* from job_store_now */
     int64_t changed; /* output: the number of changes */
+    bool done;       /* the selection has no more jobs */
 };
 
 /** CONFLICT: a worker changed a job meanwhile; call again to continue. */
@@ -31,12 +34,23 @@ enum status job_operate_pause(const struct typed_env *env,
                               struct job_operation *op, bool paused,
                               struct diag *diag) MUST_CHECK;
 
-/** Creates a pending job for each recorded event stored since `since`, unless
- * the listener has an unfinished job for that event. Uses the filter's type and
- * key. USAGE if the listener does not handle that type. */
+struct job_replay {
+    const struct declaration *listener;
+    bool missing; /* completed jobs do not run again */
+    /* The completed jobs of older events may have been deleted; 0: none. */
+    int64_t kept_since;
+};
+
+/**
+ * Gives the listener a pending job for each recorded event, unless it has an
+ * unfinished one. Uses the filter's type, key, event and times. A dry run
+ * reports a job that does not exist yet with the status JOB_PENDING. USAGE if
+ * the listener does not handle the type. REFUSED, before any change, if an
+ * event before `kept_since` has no job.
+ */
 enum status job_operate_replay(const struct typed_env *env,
                                struct job_operation *op,
-                               const struct declaration *listener,
-                               int64_t since, struct diag *diag) MUST_CHECK;
+                               const struct job_replay *how,
+                               struct diag *diag) MUST_CHECK;
 
 #endif

@@ -98,7 +98,8 @@ static enum status walk_range(const struct walk *w, struct job after,
     enum status status = STATUS_OK;
     bool more = in_range(w, &after);
 
-    while (status == STATUS_OK && more) {
+    while (status == STATUS_OK && more &&
+           (w->filter->done == NULL || !*w->filter->done)) {
         struct jobs jobs = {.count = 0};
 
         arena_reset(w->env.arena);

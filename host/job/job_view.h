@@ -18,6 +18,7 @@ struct job_filter {
                              range of creation times */
     /* Keeps a retry from selecting the jobs that it has already retried. */
     int64_t skip_retried_at;
+    const bool *done; /* once it is true, job_view_each reads no more pages */
 };
 
 struct job_count {

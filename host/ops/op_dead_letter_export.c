@@ -1,6 +1,7 @@
 #include "ops/op_dead_letter_export.h"
 
 #include "base/json_member.h"
+#include "consumer/operate/operate_dead_letters.h"
 #include "ops/dead_letter_state.h"
 #include "ops/op_dead_letters.h"
 
@@ -42,14 +43,17 @@ static const struct op_param params[] = {
     {.name = "key", .argument = "K", .doc = "only this key"},
     {.name = "type", .argument = "T", .doc = "only messages of this type"},
     {.name = "table",
+     .role = OP_OUTPUT,
      .argument = "NAME",
      .repeated = true,
      .doc = "export: also include this table; repeatable"},
     {.name = "related",
+     .role = OP_OUTPUT,
      .argument = "ID",
      .repeated = true,
      .doc = "export: also include rows and streams with this id; repeatable"},
     {.name = "rows",
+     .role = OP_OUTPUT,
      .type = OP_INTEGER,
      .argument = "N",
      .min = 1,

@@ -1,52 +1,51 @@
 #include "ops/op_dead_letters.h"
 
 #include "app/optional_tables.h"
+#include "consumer/operate/operate_dead_letters.h"
 #include "consumer/store/failure_trace.h"
-#include "ops/op_list.h"
-#include "ops/operate_json.h"
+#include "ops/op_subject.h"
 
 static const char *const statuses[] = {
     "FAILED", "WAITING", "HALTED", "DEAD_LETTER_KEY", "DEAD_LETTER", NULL};
 
-static const struct op_param params[] = {
+/* clang-format off */
+#define FILTER(member)                                                         \
+    .role = OP_FILTER, OP_INTO(struct dead_letter_filter, member)
+#define FILTER_PARAMS                                                          \
+    {.name = "id", .type = OP_UUID, .no_option = true, .role = OP_FILTER_ONE,  \
+     OP_INTO(struct dead_letter_filter, id),                                   \
+     .doc = "the id of a message or of its row"},                              \
+    {.name = "position", .type = OP_INTEGER, .min = 1, .max = INT64_MAX,       \
+     .no_option = true, .role = OP_FILTER_ONE,                                 \
+     .doc = "the position of a message"},                                      \
+    {.name = "consumer", .argument = "NAME", .role = OP_FILTER,                \
+     .doc = "only this consumer"},                                             \
+    {.name = "type", .argument = "T", FILTER(type),                            \
+     .doc = "only messages of this type"},                                     \
+    {.name = "key", .argument = "K", FILTER(key), .doc = "only this key"},     \
+    {.name = "error", .argument = "TEXT", FILTER(error),                       \
+     .doc = "only where the reason contains this text"},                       \
+    {.name = "status", .argument = "S", .choices = statuses, FILTER(status),   \
+     .doc = "only this status; WAITING means blocked by an earlier message"},  \
+    {.name = "older_than", .type = OP_DURATION, .argument = "AGE",             \
+     .role = OP_FILTER,                                                        \
+     .doc = "only recorded before this age (90s, 30m, 2h, 7d)"},               \
+    {.name = "newer_than", .type = OP_DURATION, .argument = "AGE",             \
+     .role = OP_FILTER, .doc = "only recorded within this age"},               \
+    OP_PARAMS_SEARCH("the key, type or reason", "recorded")
+#define ALL "select all failed messages"
+/* clang-format on */
+
+static const struct op_param list_params[] = {
     OP_PARAM_PAYLOADS,
     OP_PARAM_LIMIT,
     OP_PARAM_CURSOR,
-    {.name = "id",
-     .type = OP_UUID,
-     .no_option = true,
-     .doc = "the id of a message or of its row"},
-    {.name = "position",
-     .type = OP_INTEGER,
-     .min = 1,
-     .max = INT64_MAX,
-     .no_option = true,
-     .doc = "the position of a message"},
-    {.name = "consumer", .argument = "NAME", .doc = "only this consumer"},
-    {.name = "type", .argument = "T", .doc = "only messages of this type"},
-    {.name = "key", .argument = "K", .doc = "only this key"},
-    {.name = "error",
-     .argument = "TEXT",
-     .doc = "only where the reason contains this text"},
-    {.name = "status",
-     .argument = "S",
-     .choices = statuses,
-     .doc = "only this status; WAITING means blocked by an earlier message"},
-    {.name = "older_than",
-     .type = OP_DURATION,
-     .argument = "AGE",
-     .doc = "only recorded before this age (90s, 30m, 2h, 7d)"},
-    {.name = "newer_than",
-     .type = OP_DURATION,
-     .argument = "AGE",
-     .doc = "only recorded within this age"},
-    OP_PARAMS_SEARCH("the key, type or reason", "recorded"),
-    {.name = "all", .type = OP_FLAG, .doc = "select all failed messages"},
+    FILTER_PARAMS,
+    {.name = "all", .type = OP_FLAG, .doc = ALL},
     {.name = NULL},
 };
-
-/* The parameters without the limit, for operations that change every match. */
-#define FILTER_PARAMS (params + 3)
+static const struct op_param change_params[] = {
+    FILTER_PARAMS, OP_PARAMS_ACTION(ALL), {.name = NULL}};
 
 static int64_t time_ago(const struct op_call *call, const char *name)
 {
@@ -60,107 +59,216 @@ static int64_t time_ago(const struct op_call *call, const char *name)
 
 static struct dead_letter_filter filter_of(const struct op_call *call)
 {
-    return (struct dead_letter_filter){
-        .id = op_text(call, "id"),
+    struct dead_letter_filter filter = {
         .position = op_integer(call, "position"),
-        .type = op_text(call, "type"),
-        .key = op_text(call, "key"),
-        .error = op_text(call, "error"),
-        .status = op_text(call, "status"),
         .recorded_before = time_ago(call, "older_than"),
         .recorded_after = time_ago(call, "newer_than"),
         .search = op_search_of(call),
     };
+
+    op_filters_read(call, &filter);
+    return filter;
 }
 
 static enum status check_filter(struct op_call *call, struct diag *diag)
 {
-    const struct dead_letter_filter filter = filter_of(call);
+    const char *error = op_text(call, "error");
 
     /* Reject an empty value, so that an unset shell variable cannot select
      * everything. */
-    if (filter.error != NULL && filter.error[0] == '\0')
+    if (error != NULL && error[0] == '\0')
         return diag_set(
             diag, STATUS_USAGE,
             "--error is empty; use --all to select every failed message");
-    if (op_flag(call, "all") && (filter.id != NULL || filter.position != 0))
-        return diag_set(diag, STATUS_USAGE,
-                        "--all and a single message cannot be combined");
-    return op_search_check(call, diag);
+    return op_filters_check(call, diag);
 }
 
 static enum status check_selection(struct op_call *call, struct diag *diag)
 {
-    const struct dead_letter_filter filter = filter_of(call);
+    enum status status = op_selection_check(call, diag);
 
-    if (!op_flag(call, "all") && op_text(call, "consumer") == NULL &&
-        !dead_letter_filter_narrows(&filter))
-        return diag_set(diag, STATUS_USAGE,
-                        "specify which messages: an id, a filter such as "
-                        "--consumer, or --all");
-    return check_filter(call, diag);
+    return status == STATUS_OK ? check_filter(call, diag) : status;
 }
 
-static void write_cursor(struct op_call *call, const struct letter *last)
+/* --- results -------------------------------------------------------------- */
+
+static void message_members(struct result *r, const void *value)
 {
-    const char *const parts[] = {last->consumer,
-                                 last->consumer_type,
-                                 last->source,
-                                 op_cursor_from_integer(call, last->position),
-                                 last->unresolved ? "1" : "0",
-                                 arena_string(&call->arena, last->key)};
+    const struct message *m = value;
 
-    op_cursor_write(call, parts, 6);
+    result_id(r, "id", &m->id);
+    result_text(r, "type|null", m->type);
+    result_integer(r, "revision", m->revision);
+    result_text(r, "key|null", m->key);
+    result_text(r, "aggregate_type|null", m->aggregate_type);
+    result_text(r, "aggregate_id|null", m->aggregate_id);
+    result_integer(r, "sequence", m->sequence);
+    result_document(r, "payload|null", m->payload);
+    result_document(r, "metadata|null", m->metadata);
+    result_time(r, "occurred_at", m->occurred_at);
 }
 
-static enum status list(struct op_call *call, bool whole, struct diag *diag)
+static const struct result_type message_type = RESULT(
+    "DeadLetterMessage", struct message, message_members);
+
+static void letter_members(struct result *r, const void *value)
+{
+    const struct letter *l = value;
+
+    result_string(r, "id", l->nrows > 0 ? l->rows[0].id : NULL);
+    result_string(r, "consumer", l->consumer);
+    result_string(r, "consumer_type", l->consumer_type);
+    result_string(r, "topic", l->source);
+    result_integer(r, "position", l->position);
+    result_text(r, "key|null", l->key);
+    result_string(r, "type", l->type);
+    result_string(r, "status", l->status);
+    result_integer(r, "failures", l->failures);
+    result_time(r, "next_retry_at?", l->next_retry_at);
+    result_time(r, "recorded_at", l->recorded_at);
+    result_string(r, "reason|null", l->reason);
+    result_bool(r, "unresolved", l->unresolved);
+    if (result_member(r, "partitions", "[\"integer\"]", false)) {
+        for (size_t i = 0; i < l->nrows; i++)
+            buffer_printf(r->out, "%s%d", i > 0 ? "," : "[",
+                          l->rows[i].partition);
+        buffer_append_char(r->out, ']');
+    }
+    if (!result_details(r))
+        return;
+    result_string(r, "stack_trace?|null", l->trace);
+    result_object(r, "message?|null", &message_type,
+                  l->message.position != 0 ? &l->message : NULL);
+}
+
+static const struct result_type letter_type = {.name = "DeadLetter",
+                                               .size = sizeof(struct letter),
+                                               .members = letter_members,
+                                               .own_line = true};
+
+static enum status run_delete(struct op_call *call, struct diag *diag);
+
+static void consumer_members(struct result *r, const void *value)
+{
+    const struct op_call *call = r->context;
+    const struct dead_letters_consumer *c = value;
+    const bool deleted = call != NULL && call->op->run == run_delete;
+
+    result_string(r, "consumer", c->name);
+    result_string(r, "type", c->type);
+    result_string(r, "state", consumer_state_word(c->state));
+    result_string(r, "halt_reason?",
+                  c->halt_reason != HALT_NONE ? halt_reason_word(c->halt_reason)
+                                              : NULL);
+    if (result_if(r, !deleted))
+        result_integer(r, "retried?", c->changed);
+    if (result_if(r, deleted))
+        result_integer(r, "deleted?", c->changed);
+    if (result_if(r, c->due > 0))
+        result_integer(r, "due?", c->due);
+    if (result_if(r, c->waiting > 0))
+        result_integer(r, "waiting?", c->waiting);
+}
+
+static const struct result_type consumer_type = RESULT(
+    "DeadLetterConsumer", struct dead_letters_consumer, consumer_members);
+
+static void retried_members(struct result *r, const void *value)
+{
+    const struct dead_letters_result *result = value;
+
+    result_integer(r, "retried", result->changed);
+    result_integer(r, "due", result->due);
+    result_integer(r, "waiting", result->waiting);
+    result_list(r, "consumers", &consumer_type, result->consumers,
+                result->nconsumers);
+    op_dry_run_members(r);
+}
+
+static void deleted_members(struct result *r, const void *value)
+{
+    const struct dead_letters_result *result = value;
+
+    result_integer(r, "deleted", result->changed);
+    result_list(r, "consumers", &consumer_type, result->consumers,
+                result->nconsumers);
+    op_dry_run_members(r);
+}
+
+static const struct result_type retried_type = RESULT(
+    NULL, struct dead_letters_result, retried_members);
+static const struct result_type deleted_type = RESULT(
+    NULL, struct dead_letters_result, deleted_members);
+
+/* --- operations ----------------------------------------------------------- */
+
+static enum status read_letters(struct op_call *call, struct op_page *page,
+                                struct diag *diag)
 {
     struct dead_letter_filter filter = filter_of(call);
-    struct letters *letters = op_data(call, sizeof(*letters));
-    const char *parts[6];
-    enum status status = op_cursor_read(call, "sssiis", parts, diag);
     const struct letter after = {
-        .consumer = parts[0],
-        .consumer_type = parts[1],
-        .source = parts[2],
-        .position = op_cursor_integer(parts[3]),
-        .unresolved = op_cursor_integer(parts[4]) != 0,
-        .key = text_of(parts[5]),
+        .consumer = page->after[0],
+        .consumer_type = page->after[1],
+        .source = page->after[2],
+        .position = op_cursor_integer(page->after[3]),
+        .unresolved = op_cursor_integer(page->after[4]) != 0,
+        .key = text_of(page->after[5]),
     };
+    struct letters letters;
+    enum status status;
 
     filter.after = after.consumer != NULL ? &after : NULL;
-    if (status == STATUS_OK)
-        status = operate_list(&call->env, op_text(call, "consumer"), &filter,
-                              (size_t)op_integer(call, "limit"),
-                              whole ? DEAD_LETTER_WHOLE : DEAD_LETTER_TYPE,
-                              &call->arena, letters, diag);
-    if (status == STATUS_OK && whole && letters->count > 0 &&
+    status = operate_list(&call->env, op_text(call, "consumer"), &filter,
+                          page->limit,
+                          page->details ? DEAD_LETTER_WHOLE : DEAD_LETTER_TYPE,
+                          &call->arena, &letters, diag);
+    if (status == STATUS_OK && page->details && letters.count > 0 &&
         optional_tables_can_read(call->context.app, TABLE_FAILURE_TRACES))
-        status = failure_trace_read(call->env.db, call->env.catalog, letters,
+        status = failure_trace_read(call->env.db, call->env.catalog, &letters,
                                     &call->arena, diag);
-    if (status != STATUS_OK)
-        return status;
-    operate_json_letters(&call->json, letters, whole);
-    if (letters->more)
-        write_cursor(call, &letters->items[letters->count - 1]);
-    else
-        op_cursor_write(call, NULL, 0);
-    return STATUS_OK;
+    op_page_fill(page, letters.items, letters.count, letters.more,
+                 letters.total);
+    return status;
 }
 
-static enum status run_list(struct op_call *call, struct diag *diag)
+static void position_of(struct op_call *call, const void *row,
+                        const char **parts)
 {
-    return list(call, op_flag(call, "payloads"), diag);
+    const struct letter *letter = row;
+
+    parts[0] = letter->consumer;
+    parts[1] = letter->consumer_type;
+    parts[2] = letter->source;
+    parts[3] = op_cursor_from_integer(call, letter->position);
+    parts[4] = letter->unresolved ? "1" : "0";
+    parts[5] = arena_string(&call->arena, letter->key);
 }
+
+static const char *id_of(struct op_call *call, const void *row)
+{
+    (void)call;
+    return ((const struct letter *)row)->rows[0].id;
+}
+
+static const struct op_subject subject = {
+    .member = "messages",
+    .row = &letter_type,
+    .total = OP_TOTAL_ALWAYS,
+    .read = read_letters,
+    .order = "sssiis",
+    .position = position_of,
+    .id = id_of,
+    .one = "a single message",
+    .which = "messages: an id, a filter such as --consumer, or --all",
+};
+static const struct result_type page_type = OP_PAGE("DeadLetterPage", subject);
 
 static enum status run_show(struct op_call *call, struct diag *diag)
 {
-    enum status status = list(call, true, diag);
-    const struct letters *letters = call->data;
+    enum status status = op_show(call, diag);
 
-    if (status != STATUS_OK || letters->count > 0)
+    if (!call->missing)
         return status;
-    call->missing = true;
     return diag_set(
         diag, STATUS_FAILED,
         "no undelivered message matches; moontide dead-letters lists them");
@@ -170,14 +278,14 @@ static enum status change(struct op_call *call, bool deletes, struct diag *diag)
 {
     const struct dead_letter_filter filter = filter_of(call);
     struct dead_letters_result *result = op_data(call, sizeof(*result));
-    enum status status = (deletes ? operate_delete : operate_retry)(
-        &call->env, op_text(call, "consumer"), &filter, result, diag);
+    enum status status = op_select(call, &letter_type, diag);
 
-    if (status != STATUS_OK)
-        return status;
-    call->adopted = result->arena;
-    operate_json_change(&call->json, result, deletes);
-    return STATUS_OK;
+    if (status == STATUS_OK)
+        status = (deletes ? operate_delete : operate_retry)(
+            &call->env, op_text(call, "consumer"), &filter, result, diag);
+    if (status == STATUS_OK)
+        call->adopted = result->arena;
+    return status;
 }
 
 static enum status run_retry(struct op_call *call, struct diag *diag)
@@ -193,27 +301,35 @@ static enum status run_delete(struct op_call *call, struct diag *diag)
 const struct op op_dead_letters[] = {
     {.name = "dead-letters.list",
      .doc = "List undelivered messages",
-     .params = params,
+     .params = list_params,
      .needs = OP_DECLARATIONS,
      .check = check_filter,
-     .run = run_list},
+     .run = op_list,
+     .result = &page_type,
+     .subject = &subject},
     {.name = "dead-letters.show",
      .doc = "Show undelivered messages with their payloads",
-     .params = params + 1,
+     .params = list_params + 1,
      .needs = OP_DECLARATIONS,
      .check = check_selection,
-     .run = run_show},
+     .run = run_show,
+     .result = &page_type,
+     .subject = &subject},
     {.name = "dead-letters.retry",
      .doc = "Retry undelivered messages",
-     .params = FILTER_PARAMS,
+     .params = change_params,
      .needs = OP_WRITES | OP_DECLARATIONS | OP_STOPPABLE,
      .check = check_selection,
-     .run = run_retry},
+     .run = run_retry,
+     .result = &retried_type,
+     .subject = &subject},
     {.name = "dead-letters.delete",
      .doc = "Skip undelivered messages permanently",
-     .params = FILTER_PARAMS,
+     .params = change_params,
      .needs = OP_WRITES | OP_DECLARATIONS | OP_STOPPABLE,
      .check = check_selection,
-     .run = run_delete},
+     .run = run_delete,
+     .result = &deleted_type,
+     .subject = &subject},
     {.name = NULL},
 };

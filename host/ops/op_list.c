@@ -1,7 +1,5 @@
 #include "ops/op_list.h"
 
-#include "base/json_member.h"
-
 #include <inttypes.h>
 #include <sodium.h>
 #include <stdlib.h>
@@ -92,32 +90,24 @@ enum status op_cursor_read(struct op_call *call, const char *kinds,
     }
     if (valid && at == len)
         return STATUS_OK;
-    return diag_set(diag, STATUS_USAGE,
-                    "the cursor is invalid, or belongs to another list");
+    return diag_set(diag, STATUS_USAGE, OP_CURSOR_INVALID);
 }
 
-void op_cursor_write(struct op_call *call, const char *const *parts,
-                     size_t count)
+const char *op_cursor_text(struct op_call *call, const char *const *parts,
+                           size_t count)
 {
     struct buffer bytes = BUFFER_EMPTY;
-    const char *cursor = NULL;
-    bool first = false;
+    const char *cursor;
+    size_t size;
 
-    if (parts != NULL) {
-        size_t size;
-
-        buffer_append(&bytes, call->op->name, strlen(call->op->name) + 1);
-        for (size_t i = 0; i < count; i++)
-            buffer_append(&bytes, parts[i], strlen(parts[i]) + 1);
-        size = sodium_base64_encoded_len(bytes.len, BASE64);
-        cursor = sodium_bin2base64(arena_alloc(&call->arena, size), size,
-                                   (unsigned char *)bytes.data, bytes.len,
-                                   BASE64);
-    }
-    call->json.len--; /* the closing brace */
-    json_member_string(&call->json, &first, "cursor", cursor);
-    buffer_append_char(&call->json, '}');
+    buffer_append(&bytes, call->op->name, strlen(call->op->name) + 1);
+    for (size_t i = 0; i < count; i++)
+        buffer_append(&bytes, parts[i], strlen(parts[i]) + 1);
+    size = sodium_base64_encoded_len(bytes.len, BASE64);
+    cursor = sodium_bin2base64(arena_alloc(&call->arena, size), size,
+                               (unsigned char *)bytes.data, bytes.len, BASE64);
     buffer_free(&bytes);
+    return cursor;
 }
 
 const char *op_cursor_from_integer(struct op_call *call, int64_t value)
@@ -147,10 +137,4 @@ struct uuid op_cursor_id(const char *part)
 
     return part != NULL && uuid_parse(text_of(part), &id) ? id
                                                           : (struct uuid){{0}};
-}
-
-void op_total_write(struct op_call *call, int64_t total)
-{
-    call->json.len--; /* the closing brace */
-    buffer_printf(&call->json, ",\"total\":%" PRId64 "}", total);
 }

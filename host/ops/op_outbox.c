@@ -2,32 +2,34 @@
 
 #include "app/optional_tables.h"
 #include "app/tries.h"
-#include "base/json_member.h"
-#include "ops/op_list.h"
+#include "ops/op_subject.h"
 #include "outbox/outbox_delay.h"
 #include "outbox/outbox_retry.h"
 #include "outbox/publisher_state.h"
-
-#include <inttypes.h>
 
 static const char *const statuses[] = {"pending", "processing", "published",
                                        "parked",  "cancelled",  "scheduled",
                                        NULL};
 
 /* clang-format off */
+#define FILTER(role_, member)                                                  \
+    .role = (role_), OP_INTO(struct outbox_filter, member)
 #define FILTER_PARAMS                                                          \
     {.name = "id", .type = OP_UUID, .no_option = true,                         \
-     .doc = "the id of a message or of its row"},                              \
-    {.name = "publisher", .argument = "NAME",                                  \
+     FILTER(OP_FILTER_ONE, id), .doc = "the id of a message or of its row"},   \
+    {.name = "publisher", .argument = "NAME", FILTER(OP_FILTER, route),        \
      .doc = "only messages for this publisher"},                               \
-    {.name = "type", .argument = "T", .doc = "only messages of this type"},    \
-    {.name = "key", .argument = "K", .doc = "only this ordering key"},         \
+    {.name = "type", .argument = "T", FILTER(OP_FILTER, type),                 \
+     .doc = "only messages of this type"},                                     \
+    {.name = "key", .argument = "K", FILTER(OP_FILTER, key),                   \
+     .doc = "only this ordering key"},                                         \
     OP_PARAMS_SEARCH("the key, type or error", "staged"),                      \
-    {.name = "from", .argument = "OUTBOX",                                     \
+    {.name = "from", .argument = "OUTBOX", FILTER(OP_FILTER_PART, from),       \
      .doc = "act on this outbox of another program"},                          \
-    {.name = "row", .argument = "ID", .doc = "with --from: only this row"},    \
+    {.name = "row", .argument = "ID", FILTER(OP_FILTER_ONE, row),              \
+     .doc = "with --from: only this row"},                                     \
     {.name = "status", .argument = "S", .choices = statuses,                   \
-     .doc = "only this status"}
+     FILTER(OP_FILTER_PART, status), .doc = "only this status"}
 /* clang-format on */
 
 static const struct op_param list_params[] = {
@@ -37,7 +39,7 @@ static const struct op_param list_params[] = {
 
 static const struct op_param retry_params[] = {
     FILTER_PARAMS,
-    {.name = "all", .type = OP_FLAG, .doc = "select all parked messages"},
+    OP_PARAMS_ACTION("select all parked messages"),
     {.name = NULL},
 };
 
@@ -51,16 +53,12 @@ static const struct op_param pause_params[] = {
 
 static struct outbox_filter filter_of(const struct op_call *call)
 {
-    return (struct outbox_filter){
-        .id = op_text(call, "id"),
-        .route = op_text(call, "publisher"),
-        .status = op_text(call, "status"),
-        .type = op_text(call, "type"),
-        .from = op_text(call, "from"),
-        .row = op_text(call, "row"),
-        .key = op_text(call, "key"),
-        .search = op_search_of(call),
-    };
+    struct outbox_filter filter = {.search = op_search_of(call)};
+
+    if ((call->op->needs & OP_WRITES) != 0)
+        filter.status = "parked";
+    op_filters_read(call, &filter);
+    return filter;
 }
 
 static enum status check_filter(struct op_call *call, struct diag *diag)
@@ -74,35 +72,35 @@ static enum status check_filter(struct op_call *call, struct diag *diag)
         return diag_set(diag, STATUS_USAGE,
                         "with --from, select messages by --row, --publisher or "
                         "--status, or by --text");
-    return op_search_check(call, diag);
+    return op_filters_check(call, diag);
 }
 
-static void write_row(struct buffer *out, const struct outbox_row *row)
+static void row_members(struct result *r, const void *value)
 {
-    bool first = true;
+    const struct outbox_row *row = value;
 
-    buffer_append_char(out, '{');
-    json_member_string(out, &first, "id", row->id);
-    json_member_string(out, &first, "publisher", row->route);
-    json_member_string(out, &first, "event_id", row->event_id);
-    json_member_string(out, &first, "type", row->type);
-    json_member_string(out, &first, "status", row->status);
-    json_member_string(out, &first, "ordering_key", row->ordering_key);
-    json_member_string(out, &first, "tenant_id", row->tenant_id);
-    json_member_string(out, &first, "execution_id", row->execution_id);
-    json_member_string(out, &first, "correlation_id", row->correlation_id);
-    json_member_string(out, &first, "causation_id", row->causation_id);
-    json_member_raw(out, &first, "metadata", text_of(row->metadata));
-    if (row->payload != NULL)
-        json_member_raw(out, &first, "payload", text_of(row->payload));
-    json_member_int64(out, &first, "attempts", row->attempts);
-    json_member_string(out, &first, "last_error", row->last_error);
-    json_member_time_or_null(out, &first, "occurred_at", row->occurred_at);
-    json_member_time_or_null(out, &first, "created_at", row->created_at);
-    json_member_time_or_null(out, &first, "available_at", row->available_at);
-    json_member_time_or_null(out, &first, "published_at", row->published_at);
-    buffer_append_char(out, '}');
+    result_string(r, "id", row->id);
+    result_string(r, "publisher|null", row->route);
+    result_string(r, "event_id|null", row->event_id);
+    result_string(r, "type|null", row->type);
+    result_string(r, "status", row->status);
+    result_string(r, "ordering_key|null", row->ordering_key);
+    result_string(r, "tenant_id|null", row->tenant_id);
+    result_string(r, "execution_id|null", row->execution_id);
+    result_string(r, "correlation_id|null", row->correlation_id);
+    result_string(r, "causation_id|null", row->causation_id);
+    result_document(r, "metadata|null", text_of(row->metadata));
+    result_document(r, "payload?", text_of(row->payload));
+    result_integer(r, "attempts", row->attempts);
+    result_string(r, "last_error|null", row->last_error);
+    result_time(r, "occurred_at|null", row->occurred_at);
+    result_time(r, "created_at|null", row->created_at);
+    result_time(r, "available_at|null", row->available_at);
+    result_time(r, "published_at|null", row->published_at);
 }
+
+static const struct result_type row_type = RESULT(
+    "OutboxMessage", struct outbox_row, row_members);
 
 static bool has_delays(const struct op_call *call)
 {
@@ -111,81 +109,72 @@ static bool has_delays(const struct op_call *call)
 
 /* Delayed messages are listed after the outbox's rows. A cursor holds the id,
  * the status and the due time of a row. */
-static enum status read_rows(struct op_call *call, bool whole,
-                             struct outbox_rows *rows, int64_t *total,
+static enum status read_rows(struct op_call *call, struct op_page *page,
                              struct diag *diag)
 {
     const struct operate_env *env = &call->env;
     struct outbox_filter filter = filter_of(call);
-    size_t limit = (size_t)op_integer(call, "limit");
-    bool delays = filter.from == NULL &&
-                  (filter.status == NULL ||
-                   strcmp(filter.status, "scheduled") == 0) &&
-                  has_delays(call);
-    const char *parts[3];
-    int64_t delayed = 0;
-    enum status status = op_cursor_read(
-        call, filter.from != NULL ? "sst" : "ust", parts, diag);
-    bool in_delays = status == STATUS_OK && parts[1] != NULL &&
-                     strcmp(parts[1], "scheduled") == 0;
+    const bool delays = filter.from == NULL &&
+                        (filter.status == NULL ||
+                         strcmp(filter.status, "scheduled") == 0) &&
+                        has_delays(call);
+    struct outbox_rows rows = {.count = 0};
+    int64_t staged = 0, delayed = 0;
+    struct uuid id;
+    enum status status = STATUS_OK;
 
-    filter.after = parts[0];
-    filter.after_due = op_cursor_integer(parts[2]);
-    if (status == STATUS_OK && !in_delays) {
-        status = outbox_list(env->db, env->catalog, &filter, limit, whole,
-                             &call->arena, rows, diag);
+    filter.after = page->after[0];
+    filter.after_due = op_cursor_integer(page->after[2]);
+    /* Only another program's outbox has ids that are not UUIDs. */
+    if (filter.from == NULL && filter.after != NULL &&
+        !uuid_parse(text_of(filter.after), &id))
+        return diag_set(diag, STATUS_USAGE, OP_CURSOR_INVALID);
+    if (page->after[1] == NULL || strcmp(page->after[1], "scheduled") != 0) {
+        status = outbox_list(env->db, env->catalog, &filter, page->limit,
+                             page->details, &call->arena, &rows, diag);
         filter.after = NULL;
     }
-    if (status == STATUS_OK && delays && !rows->more)
-        status = outbox_list_delayed(env->db, env->catalog, &filter, limit,
-                                     whole, &call->arena, rows, diag);
-    if (status != STATUS_OK || !op_flag(call, "count"))
-        return status;
-    status = outbox_list_total(env->db, env->catalog, &filter, false, total,
-                               diag);
-    if (status == STATUS_OK && delays)
+    if (status == STATUS_OK && delays && !rows.more)
+        status = outbox_list_delayed(env->db, env->catalog, &filter,
+                                     page->limit, page->details, &call->arena,
+                                     &rows, diag);
+    if (status == STATUS_OK && page->counts)
+        status = outbox_list_total(env->db, env->catalog, &filter, false,
+                                   &staged, diag);
+    if (status == STATUS_OK && page->counts && delays)
         status = outbox_list_total(env->db, env->catalog, &filter, true,
                                    &delayed, diag);
-    *total += delayed;
+    op_page_fill(page, rows.items, rows.count, rows.more, staged + delayed);
     return status;
 }
 
-static void write_cursor(struct op_call *call, const struct outbox_row *last)
+static const char *id_of(struct op_call *call, const void *row)
 {
-    const char *const parts[] = {
-        last->id, last->status,
-        op_cursor_from_integer(call, last->available_at)};
-
-    op_cursor_write(call, parts, 3);
+    (void)call;
+    return ((const struct outbox_row *)row)->id;
 }
 
-static enum status list(struct op_call *call, bool whole, struct diag *diag)
+static void position_of(struct op_call *call, const void *value,
+                        const char **parts)
 {
-    struct outbox_rows *rows = op_data(call, sizeof(*rows));
-    int64_t total = 0;
-    enum status status = read_rows(call, whole, rows, &total, diag);
+    const struct outbox_row *row = value;
 
-    if (status != STATUS_OK)
-        return status;
-    buffer_append_string(&call->json, "{\"messages\":[");
-    for (size_t i = 0; i < rows->count; i++) {
-        buffer_append_string(&call->json, i > 0 ? "," : "");
-        write_row(&call->json, &rows->items[i]);
-    }
-    buffer_printf(&call->json, "],\"more\":%s}", rows->more ? "true" : "false");
-    if (op_flag(call, "count"))
-        op_total_write(call, total);
-    if (rows->more)
-        write_cursor(call, &rows->items[rows->count - 1]);
-    else
-        op_cursor_write(call, NULL, 0);
-    return STATUS_OK;
+    parts[0] = row->id;
+    parts[1] = row->status;
+    parts[2] = op_cursor_from_integer(call, row->available_at);
 }
 
-static enum status run_list(struct op_call *call, struct diag *diag)
-{
-    return list(call, op_flag(call, "payloads"), diag);
-}
+static const struct op_subject subject = {
+    .member = "messages",
+    .row = &row_type,
+    .read = read_rows,
+    .order = "sst",
+    .position = position_of,
+    .id = id_of,
+    .one = "a single message",
+    .which = "messages: an id, --publisher, --type, or --all",
+};
+static const struct result_type page_type = OP_PAGE("OutboxPage", subject);
 
 static enum status check_show(struct op_call *call, struct diag *diag)
 {
@@ -198,12 +187,10 @@ static enum status check_show(struct op_call *call, struct diag *diag)
 
 static enum status run_show(struct op_call *call, struct diag *diag)
 {
-    enum status status = list(call, true, diag);
-    const struct outbox_rows *rows = call->data;
+    enum status status = op_show(call, diag);
 
-    if (status != STATUS_OK || rows->count > 0)
+    if (!call->missing)
         return status;
-    call->missing = true;
     return diag_set(diag, STATUS_FAILED,
                     "the outbox has no message %s; moontide outbox lists them",
                     op_text(call, "id"));
@@ -211,25 +198,14 @@ static enum status run_show(struct op_call *call, struct diag *diag)
 
 static enum status check_selection(struct op_call *call, struct diag *diag)
 {
-    const struct outbox_filter f = filter_of(call);
-    bool all = op_flag(call, "all");
+    enum status status = op_selection_check(call, diag);
 
-    if (all && (f.id != NULL || f.row != NULL))
-        return diag_set(diag, STATUS_USAGE,
-                        "--all and a single message cannot be combined");
-    if (all || f.id != NULL || f.route != NULL || f.type != NULL ||
-        f.row != NULL || f.key != NULL || search_narrows(&f.search))
-        return check_filter(call, diag);
-    return diag_set(
-        diag, STATUS_USAGE,
-        "specify which messages: an id, --publisher, --type, or --all");
+    return status == STATUS_OK ? check_filter(call, diag) : status;
 }
 
 static bool has_status(const struct op_call *call, const char *word)
 {
-    const char *status = op_text(call, "status");
-
-    return strcmp(status != NULL ? status : "parked", word) == 0;
+    return strcmp(filter_of(call).status, word) == 0;
 }
 
 static enum status check_retry(struct op_call *call, struct diag *diag)
@@ -256,10 +232,11 @@ static enum status run_retry(struct op_call *call, struct diag *diag)
 {
     const struct outbox_filter filter = filter_of(call);
     int64_t *changed = op_data(call, sizeof(*changed));
-    enum status status = outbox_retry(&call->env, &filter, changed, diag);
+    enum status status = op_select(call, &row_type, diag);
 
-    buffer_printf(&call->json, "{\"changed\":%" PRId64 "}", *changed);
-    return status;
+    return status == STATUS_OK
+               ? outbox_retry(&call->env, &filter, changed, diag)
+               : status;
 }
 
 struct deleting {
@@ -273,25 +250,27 @@ static enum status delete_delayed(void *arg, struct diag *diag)
     struct op_call *call = deleting->call;
     const struct outbox_filter filter = filter_of(call);
 
-    return has_delays(call)
-               ? outbox_delay_delete(&call->context.app->outbox, &filter,
-                                     deleting->deleted, diag)
-               : STATUS_OK;
+    return has_delays(call) ? outbox_delay_delete(&call->context.app->outbox,
+                                                  &filter, &call->env.selection,
+                                                  deleting->deleted, diag)
+                            : STATUS_OK;
 }
 
 static enum status run_delete(struct op_call *call, struct diag *diag)
 {
     const struct outbox_filter filter = filter_of(call);
     int64_t *changed = op_data(call, sizeof(*changed));
-    enum status status = has_status(call, "scheduled")
-                             ? tries_run(call->env.db, delete_delayed,
-                                         &(struct deleting){call, changed},
-                                         diag)
-                             : outbox_delete(&call->env, &filter, changed,
-                                             diag);
+    struct deleting deleting = {call, changed};
+    enum status status = op_select(call, &row_type, diag);
 
-    buffer_printf(&call->json, "{\"changed\":%" PRId64 "}", *changed);
-    return status;
+    if (status != STATUS_OK)
+        return status;
+    if (!has_status(call, "scheduled"))
+        return outbox_delete(&call->env, &filter, changed, diag);
+    /* A repeated dry run would report its messages twice. */
+    return call->env.selection.dry_run
+               ? delete_delayed(&deleting, diag)
+               : tries_run(call->env.db, delete_delayed, &deleting, diag);
 }
 
 static enum status set_paused(struct op_call *call, bool paused,
@@ -319,7 +298,6 @@ static enum status set_paused(struct op_call *call, bool paused,
     if (status != STATUS_OK)
         return status;
     *changed = publisher_states_find(&states, name).paused != paused;
-    buffer_printf(&call->json, "{\"changed\":%" PRId64 "}", *changed);
     return *changed
                ? publisher_state_pause(&app->outbox, name, paused, NULL, diag)
                : STATUS_OK;
@@ -340,33 +318,43 @@ const struct op op_outbox[] = {
      .doc = "List outbox messages in staging order",
      .params = list_params,
      .check = check_filter,
-     .run = run_list},
+     .run = op_list,
+     .result = &page_type,
+     .subject = &subject},
     {.name = "outbox.show",
      .doc = "Show an outbox message with its payload",
      .params = list_params + 1,
      .check = check_show,
-     .run = run_show},
+     .run = run_show,
+     .result = &page_type,
+     .subject = &subject},
     {.name = "outbox.retry",
      .doc = "Make parked messages pending again",
      .params = retry_params,
      .needs = OP_WRITES | OP_STOPPABLE,
      .check = check_retry,
-     .run = run_retry},
+     .run = run_retry,
+     .result = &op_changed,
+     .subject = &subject},
     {.name = "outbox.delete",
      .doc = "Delete outbox messages, by default parked ones",
      .params = retry_params,
      .needs = OP_WRITES | OP_STOPPABLE,
      .check = check_delete,
-     .run = run_delete},
+     .run = run_delete,
+     .result = &op_changed,
+     .subject = &subject},
     {.name = "outbox.pause",
      .doc = "Stop sending to a publisher",
      .params = pause_params,
      .needs = OP_WRITES | OP_DECLARATIONS,
-     .run = run_pause},
+     .run = run_pause,
+     .result = &op_changed},
     {.name = "outbox.resume",
      .doc = "Continue sending to a publisher",
      .params = pause_params,
      .needs = OP_WRITES | OP_DECLARATIONS,
-     .run = run_resume},
+     .run = run_resume,
+     .result = &op_changed},
     {.name = NULL},
 };

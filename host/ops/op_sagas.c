@@ -1,10 +1,11 @@
 #include "ops/op_sagas.h"
 
 #include "app/optional_tables.h"
-#include "base/json.h"
-#include "base/json_member.h"
+#include "model/saga/saga_association_store.h"
+#include "model/saga/saga_delete.h"
+#include "model/saga/saga_list.h"
 #include "ops/op_deadlines.h"
-#include "ops/op_list.h"
+#include "ops/op_subject.h"
 
 #include <inttypes.h>
 
@@ -41,10 +42,14 @@ static const struct op_param list_params[] = {
 
 static const struct op_param saga_params[] = {TYPE, ID, {.name = NULL}};
 
+static const struct op_param retry_params[] = {
+    TYPE, ID, OP_PARAM_DRY_RUN, {.name = NULL}};
+
 static const struct op_param confirm_params[] = {
     TYPE,
     ID,
     OP_PARAM_REQUIRED("step", "the step that awaits a reply"),
+    OP_PARAM_DRY_RUN,
     {.name = NULL},
 };
 
@@ -54,6 +59,7 @@ static const struct op_param delete_params[] = {
     {.name = "force",
      .type = OP_FLAG,
      .doc = "delete a saga even if it is active"},
+    OP_PARAM_DRY_RUN,
     {.name = NULL},
 };
 
@@ -63,33 +69,134 @@ static struct saga_step_subject subject_of(const struct op_call *call)
                                       text_of(op_text(call, "id"))};
 }
 
-/* The members of one saga, without the braces. */
-static void write_saga(struct buffer *out, bool *first, struct text type,
-                       const struct saga_instance *saga)
+/* --- results -------------------------------------------------------------- */
+
+struct shown {
+    struct saga_listed saga; /* its instance includes the state */
+    struct deadline_list deadlines;
+    struct saga_association_list associations;
+    struct saga_steps steps; /* empty unless orchestrated */
+};
+
+static void saga_members(struct result *r, const void *value)
 {
+    const struct saga_listed *item = value;
+    const struct saga_instance *saga = &item->instance;
     char version[24];
 
-    json_member_text(out, first, "type", type);
-    json_member_text(out, first, "id", saga->saga_id);
-    json_member_string(out, first, "state",
-                       saga->completed ? "completed" : "active");
-    json_member_time(out, first, "begun_at", saga_begun_at(&saga->id));
-    if (saga->completed)
-        json_member_time(out, first, "completed_at", saga->completed_at);
-    json_member_id(out, first, "instance", &saga->id);
+    result_text(r, "type", item->type);
+    result_text(r, "id", saga->saga_id);
+    result_string(r, "state", saga->completed ? "completed" : "active");
+    result_time(r, "begun_at", saga_begun_at(&saga->id));
+    result_time(r, "completed_at?", saga->completed ? saga->completed_at : 0);
+    result_id(r, "instance", &saga->id);
     /* a string, because the version starts at a random number too large for a
      * double */
     snprintf(version, sizeof(version), "%" PRId64, saga->version);
-    json_member_string(out, first, "version", version);
+    result_string(r, "version", version);
+    result_text(r, "outcome|null", item->outcome);
+    result_text(r, "step|null", item->step);
+    result_text(r, "step_state|null", item->step_state);
 }
 
-static void write_progress(struct buffer *out, bool *first,
-                           const struct saga_listed *saga)
+static void association_members(struct result *r, const void *value)
 {
-    json_member_text(out, first, "outcome", saga->outcome);
-    json_member_text(out, first, "step", saga->step);
-    json_member_text(out, first, "step_state", saga->step_state);
+    const struct saga_association_listed *item = value;
+
+    result_text(r, "name", item->name);
+    result_text(r, "value", item->value);
+    result_bool(r, "released", item->released);
 }
+
+static void step_members(struct result *r, const void *value)
+{
+    const struct saga_step_row *row = value;
+
+    result_text(r, "step", row->name);
+    result_integer(r, "round", row->round);
+    result_string(r, "state", saga_step_state_word(row->state));
+    result_id(r, "command_id", &row->command_id);
+    result_id(r, "compensation_id|null",
+              row->has_compensation_id ? &row->compensation_id : NULL);
+    result_integer(r, "sends", row->sends);
+    result_integer(r, "compensation_sends", row->compensation_sends);
+    result_text(r, "failure_reason|null", row->reason);
+    result_time(r, "deadline_at|null", row->deadline_at);
+    result_time(r, "sent_at|null", row->sent_at);
+    result_time(r, "answered_at|null", row->answered_at);
+    result_time(r, "compensation_sent_at|null", row->compensation_sent_at);
+    result_time(r, "compensated_at|null", row->compensated_at);
+}
+
+static const struct result_type saga_type = RESULT(NULL, struct saga_listed,
+                                                   saga_members);
+static const struct result_type association_type = RESULT(
+    NULL, struct saga_association_listed, association_members);
+static const struct result_type step_type = {
+    .name = "SagaStep",
+    .size = sizeof(struct saga_step_row),
+    .members = step_members,
+    .own_line = true};
+
+static void shown_members(struct result *r, const void *value)
+{
+    const struct shown *shown = value;
+
+    saga_members(r, &shown->saga);
+    result_document(r, "data|null", shown->saga.instance.state);
+    result_list(r, "associations", &association_type, shown->associations.items,
+                shown->associations.count);
+    result_list(r, "steps", &step_type, shown->steps.rows, shown->steps.nrows);
+    result_list(r, "deadlines", &op_deadline_type, shown->deadlines.items,
+                shown->deadlines.count);
+    result_integer(r, "total", shown->deadlines.total);
+}
+
+static void dry_run_member(struct result *r)
+{
+    if (result_if(r, r->context != NULL && op_flag(r->context, "dry_run")))
+        result_bool(r, "dry_run?", true);
+}
+
+static void request_members(struct result *r, const void *value)
+{
+    const struct saga_step_row *row = value;
+
+    result_text(r, "step", row->name);
+    result_integer(r, "round", row->round);
+    result_bool(r, "compensation", row->has_compensation_id);
+    dry_run_member(r);
+}
+
+struct deleted {
+    struct saga_step_subject subject;
+    struct saga_deletion counts;
+};
+
+static void deleted_members(struct result *r, const void *value)
+{
+    const struct deleted *deleted = value;
+    const struct saga_deletion *d = &deleted->counts;
+
+    result_text(r, "type", deleted->subject.saga_type);
+    result_text(r, "id", deleted->subject.saga_id);
+    result_string(r, "state", d->completed ? "completed" : "active");
+    result_id(r, "instance", &d->instance);
+    result_integer(r, "deadlines", d->deadlines);
+    result_integer(r, "steps", d->steps);
+    if (result_member(r, "outbox|null", "integer", d->outbox < 0))
+        buffer_printf(r->out, "%" PRId64, d->outbox);
+    dry_run_member(r);
+}
+
+static const struct result_type shown_type = RESULT(NULL, struct shown,
+                                                    shown_members);
+static const struct result_type request_type = RESULT(
+    "SagaRequest", struct saga_step_row, request_members);
+static const struct result_type deleted_type = RESULT(NULL, struct deleted,
+                                                      deleted_members);
+
+/* --- operations ----------------------------------------------------------- */
 
 static bool asks_for(const struct op_call *call, const char *state)
 {
@@ -121,10 +228,9 @@ static enum status filter_by_association(struct op_call *call,
         &call->arena, &filter->saga_id, diag);
 }
 
-static enum status run_list(struct op_call *call, struct diag *diag)
+static enum status read_sagas(struct op_call *call, struct op_page *page,
+                              struct diag *diag)
 {
-    const char *after[2];
-    enum status status = op_cursor_read(call, "ss", after, diag);
     struct saga_filter filter = {
         .type = op_text(call, "type"),
         .saga_id = op_text(call, "id"),
@@ -134,72 +240,38 @@ static enum status run_list(struct op_call *call, struct diag *diag)
         .overdue = asks_for(call, "overdue") || asks_for(call, "unanswered"),
         .outcome = op_text(call, "outcome"),
         .search = op_search_of(call),
-        .after_type = after[0],
-        .after_id = after[1],
+        .after_type = page->after[0],
+        .after_id = page->after[1],
     };
-    struct saga_list *list = op_data(call, sizeof(*list));
-    struct buffer *out = &call->json;
+    struct saga_list list = {.count = 0};
+    enum status status = filter_by_association(call, &filter, diag);
 
-    if (status == STATUS_OK)
-        status = filter_by_association(call, &filter, diag);
     if (status == STATUS_OK)
         status = saga_list_read(call->env.db, call->env.catalog, &filter,
-                                (size_t)op_integer(call, "limit"), &call->arena,
-                                list, diag);
-    if (status != STATUS_OK)
-        return status;
-    buffer_append_string(out, "{\"sagas\":[");
-    for (size_t i = 0; i < list->count; i++) {
-        const struct saga_listed *saga = &list->items[i];
-        bool first = true;
-
-        buffer_append_string(out, i > 0 ? ",{" : "{");
-        write_saga(out, &first, saga->type, &saga->instance);
-        write_progress(out, &first, saga);
-        buffer_append_char(out, '}');
-        after[0] = saga->type.data;
-        after[1] = saga->instance.saga_id.data;
-    }
-    buffer_printf(out, "],\"total\":%" PRId64 "}", list->total);
-    op_cursor_write(call, list->more ? after : NULL, 2);
-    return STATUS_OK;
+                                page->limit, &call->arena, &list, diag);
+    op_page_fill(page, list.items, list.count, list.more, list.total);
+    return status;
 }
 
-static void write_associations(struct buffer *out,
-                               const struct saga_association_list *list)
+static void position_of(struct op_call *call, const void *row,
+                        const char **parts)
 {
-    buffer_append_char(out, '[');
-    for (size_t i = 0; i < list->count; i++) {
-        bool first = true;
+    const struct saga_listed *saga = row;
 
-        buffer_append_string(out, i > 0 ? ",{" : "{");
-        json_member_text(out, &first, "name", list->items[i].name);
-        json_member_text(out, &first, "value", list->items[i].value);
-        json_member_bool(out, &first, "released", list->items[i].released);
-        buffer_append_char(out, '}');
-    }
-    buffer_append_char(out, ']');
+    (void)call;
+    parts[0] = saga->type.data;
+    parts[1] = saga->instance.saga_id.data;
 }
 
-static void write_shown(struct buffer *out, const struct op_saga *shown)
-{
-    struct buffer deadlines = BUFFER_EMPTY;
-    bool first = true;
-
-    buffer_append_char(out, '{');
-    write_saga(out, &first, text_of(shown->type), &shown->saga);
-    write_progress(out, &first, &shown->listed);
-    json_member_raw(out, &first, "data", shown->saga.state);
-    json_write_key(out, &first, "associations");
-    write_associations(out, &shown->associations);
-    json_write_key(out, &first, "steps");
-    saga_step_operate_json(out, &shown->steps);
-    /* {"deadlines": [...], "total": n} */
-    operate_deadlines_json(&deadlines, &shown->deadlines, true);
-    buffer_append_char(out, ',');
-    buffer_append(out, deadlines.data + 1, deadlines.len - 1);
-    buffer_free(&deadlines);
-}
+static const struct op_subject sagas = {
+    .member = "sagas",
+    .row = &saga_type,
+    .total = OP_TOTAL_ALWAYS,
+    .read = read_sagas,
+    .order = "ss",
+    .position = position_of,
+};
+static const struct result_type page_type = OP_PAGE(NULL, sagas);
 
 static enum status run_show(struct op_call *call, struct diag *diag)
 {
@@ -207,17 +279,17 @@ static enum status run_show(struct op_call *call, struct diag *diag)
     const struct saga_step_subject subject = subject_of(call);
     const struct deadline_filter filter = {.type = subject.saga_type.data,
                                            .saga_id = subject.saga_id.data};
-    struct op_saga *shown = op_data(call, sizeof(*shown));
+    struct shown *shown = op_data(call, sizeof(*shown));
+    struct saga_instance saga = {.saga_id = subject.saga_id};
     struct saga_instances instances;
     struct saga_list list = {.count = 0};
     enum status status;
 
-    shown->type = filter.type;
-    shown->saga.saga_id = subject.saga_id;
-    saga_instances_init(&instances, shown->type, env->names, env->catalog);
-    status = saga_instances_load(&instances, env->db, &shown->saga, 1,
-                                 &call->arena, diag);
-    call->missing = status == STATUS_OK && !shown->saga.stored;
+    call->details = true;
+    saga_instances_init(&instances, filter.type, env->names, env->catalog);
+    status = saga_instances_load(&instances, env->db, &saga, 1, &call->arena,
+                                 diag);
+    call->missing = status == STATUS_OK && !saga.stored;
     if (call->missing)
         return diag_set(diag, STATUS_FAILED,
                         "there is no saga '%.200s' of type '%.200s'; moontide "
@@ -239,13 +311,13 @@ static enum status run_show(struct op_call *call, struct diag *diag)
             1, &call->arena, &list, diag);
     if (status == STATUS_OK &&
         optional_tables_can_read(call->context.app, TABLE_SAGA_ASSOCIATIONS))
-        status = saga_association_store_list(
-            env->db, env->catalog, &shown->saga.id, ASSOCIATIONS_SHOWN,
-            &call->arena, &shown->associations, diag);
+        status = saga_association_store_list(env->db, env->catalog, &saga.id,
+                                             ASSOCIATIONS_SHOWN, &call->arena,
+                                             &shown->associations, diag);
     if (list.count > 0)
-        shown->listed = list.items[0];
-    if (status == STATUS_OK)
-        write_shown(&call->json, shown);
+        shown->saga = list.items[0];
+    shown->saga.type = subject.saga_type;
+    shown->saga.instance = saga;
     return status;
 }
 
@@ -254,48 +326,24 @@ static enum status run_step(struct op_call *call, struct diag *diag)
 {
     const struct saga_step_subject subject = subject_of(call);
     const char *step = op_text(call, "step");
-    struct saga_step_row *row = op_data(call, sizeof(*row));
-    bool first = true;
-    enum status status = saga_step_operate(
-        &call->env, &subject,
-        step != NULL ? SAGA_STEP_CONFIRM : SAGA_STEP_RETRY, text_of(step),
-        &call->arena, row, diag);
 
-    if (status != STATUS_OK)
-        return status;
-    buffer_append_char(&call->json, '{');
-    json_member_text(&call->json, &first, "step", row->name);
-    json_member_int64(&call->json, &first, "round", row->round);
-    json_member_bool(&call->json, &first, "compensation",
-                     row->has_compensation_id);
-    buffer_append_char(&call->json, '}');
-    return STATUS_OK;
+    return saga_step_operate(&call->env, &subject,
+                             step != NULL ? SAGA_STEP_CONFIRM : SAGA_STEP_RETRY,
+                             text_of(step), &call->arena,
+                             op_data(call, sizeof(struct saga_step_row)), diag);
 }
 
 static enum status run_delete(struct op_call *call, struct diag *diag)
 {
-    const struct saga_step_subject subject = subject_of(call);
-    struct saga_deletion *d = op_data(call, sizeof(*d));
-    struct buffer *out = &call->json;
-    bool first = true;
-    enum status status = saga_delete(&call->env, call->env.names, &subject,
-                                     op_flag(call, "force"), &call->arena, d,
-                                     diag);
+    struct deleted *deleted = op_data(call, sizeof(*deleted));
+    enum status status;
 
+    deleted->subject = subject_of(call);
+    status = saga_delete(&call->env, call->env.names, &deleted->subject,
+                         op_flag(call, "force"), &call->arena, &deleted->counts,
+                         diag);
     call->missing = status == STATUS_FAILED;
-    if (status != STATUS_OK)
-        return status;
-    buffer_append_char(out, '{');
-    json_member_string(out, &first, "type", subject.saga_type.data);
-    json_member_string(out, &first, "id", subject.saga_id.data);
-    json_member_string(out, &first, "state",
-                       d->completed ? "completed" : "active");
-    json_member_id(out, &first, "instance", &d->instance);
-    json_member_int64(out, &first, "deadlines", d->deadlines);
-    json_member_int64(out, &first, "steps", d->steps);
-    json_member_int64_if(out, &first, "outbox", d->outbox >= 0, d->outbox);
-    buffer_append_string(out, "}");
-    return STATUS_OK;
+    return status;
 }
 
 const struct op op_sagas[] = {
@@ -303,29 +351,35 @@ const struct op op_sagas[] = {
      .doc = "List sagas",
      .params = list_params,
      .check = op_search_check,
-     .run = run_list},
+     .run = op_list,
+     .result = &page_type,
+     .subject = &sagas},
     {.name = "sagas.show",
      .doc = "Show a saga with its state, steps and deadlines",
      .path = "/v1/sagas/{type}/{id}",
      .params = saga_params,
-     .run = run_show},
+     .run = run_show,
+     .result = &shown_type},
     {.name = "sagas.retry",
      .doc = "Resend the pending command or compensation",
      .path = "/v1/sagas/{type}/{id}/retry",
-     .params = saga_params,
+     .params = retry_params,
      .needs = OP_WRITES | OP_DECLARATIONS,
-     .run = run_step},
+     .run = run_step,
+     .result = &request_type},
     {.name = "sagas.confirm",
      .doc = "Mark the pending command or compensation as done",
      .path = "/v1/sagas/{type}/{id}/confirm",
      .params = confirm_params,
      .needs = OP_WRITES | OP_DECLARATIONS,
-     .run = run_step},
+     .run = run_step,
+     .result = &request_type},
     {.name = "sagas.delete",
      .doc = "Delete a saga with its steps and deadlines",
      .path = "/v1/sagas/{type}/{id}/delete",
      .params = delete_params,
      .needs = OP_WRITES | OP_DECLARATIONS,
-     .run = run_delete},
+     .run = run_delete,
+     .result = &deleted_type},
     {.name = NULL},
 };

@@ -9,6 +9,7 @@
 static const struct op_param list_params[] = {
     {.name = "name", .no_option = true, .doc = "only this schedule"},
     {.name = "count",
+     .role = OP_OUTPUT,
      .type = OP_INTEGER,
      .argument = "N",
      .min = 1,

@@ -6,7 +6,7 @@
 #define HOST_OPS_OPERATE_JSON_H
 
 #include "base/buffer.h"
-#include "consumer/operate/operate_dead_letters.h"
+#include "consumer/operate/operate.h"
 #include "rebuild/rebuild_run.h"
 
 /** Appends the result as a JSON object, without a newline. */
@@ -16,15 +16,5 @@ void operate_json_result(struct buffer *out,
 /** Appends the result of rebuild_run as a JSON object, without a newline. */
 void operate_json_rebuild(struct buffer *out, const struct rebuild_order *order,
                           const struct rebuild_report *report);
-
-/** With `whole`, includes the messages themselves. */
-void operate_json_letters(struct buffer *out, const struct letters *letters,
-                          bool whole);
-
-/** Appends the result of operate_retry or, with `deleted`, of
- * operate_delete. */
-void operate_json_change(struct buffer *out,
-                         const struct dead_letters_result *result,
-                         bool deleted);
 
 #endif

@@ -108,6 +108,7 @@ enum status op_run(struct op_call *call, const struct op_context *context,
                    struct diag *diag)
 {
     const struct application *app = context->app;
+    enum status status;
 
     assert(app->script != NULL || (call->op->needs & OP_SCRIPTS) == 0);
     call->context = *context;
@@ -118,16 +119,25 @@ enum status op_run(struct op_call *call, const struct op_context *context,
         .clock = &app->clock,
         .notify = app->settings->notify,
         .stop = context->stop,
+        .selection.dry_run = op_flag(call, "dry_run"),
     };
     if (app->script != NULL)
         add_declarations(call, app->script);
     buffer_clear(&call->json);
-    return call->op->run(call, diag);
+    status = call->op->run(call, diag);
+    if (status == STATUS_OK && call->op->result != NULL)
+        result_write(&(struct result){.out = &call->json,
+                                      .context = call,
+                                      .details = call->details},
+                     call->op->result, call->data);
+    return status;
 }
 
 void op_end(struct op_call *call)
 {
     buffer_free(&call->json);
+    buffer_free(&call->reported);
+    map_free(&call->selected);
     arena_free(&call->adopted);
     arena_free(&call->arena);
 }

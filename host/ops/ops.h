@@ -9,9 +9,22 @@
 #define HOST_OPS_OPS_H
 
 #include "app/application.h"
+#include "base/result.h"
 #include "consumer/operate/operate.h"
 
 enum op_type { OP_TEXT, OP_FLAG, OP_INTEGER, OP_DURATION, OP_UUID };
+
+/** An action that changes rows refuses an option of another action, unless the
+ * option affects only output. */
+enum op_role {
+    OP_OTHER,
+    OP_FILTER,      /* selects rows; an action then needs no --all */
+    OP_FILTER_ONE,  /* names one row, so it cannot accompany --all */
+    OP_FILTER_PART, /* selects rows, but an action still needs --all */
+    OP_PAGE_SIZE,
+    OP_OUTPUT,
+    OP_JSON_OUTPUT, /* has no effect on text */
+};
 
 /** A list of parameters ends with a NULL name. */
 struct op_param {
@@ -21,7 +34,9 @@ struct op_param {
     const char *const *choices;
     int64_t min, max; /* range of an OP_INTEGER */
     int64_t fallback; /* default of an OP_INTEGER or OP_DURATION */
+    size_t member;    /* see OP_INTO in op_subject.h */
     enum op_type type;
+    enum op_role role;
     bool required;
     bool repeated;
     bool one_in_body; /* repeated, but OpenAPI describes a single value */
@@ -31,8 +46,8 @@ struct op_param {
 #define OP_PARAM_LIMIT                                                         \
     {                                                                          \
         .name = "limit", .type = OP_INTEGER, .argument = "N", .min = 1,        \
-        .max = INT32_MAX, .fallback = 100,                                     \
-        .doc = "list at most N (default 100)"                                  \
+        .max = INT32_MAX, .fallback = 100, .role = OP_PAGE_SIZE,               \
+        .doc = "at most N rows (default for a list: 100)"                      \
     }
 #define OP_PARAM_PAYLOADS                                                      \
     {                                                                          \
@@ -54,6 +69,7 @@ enum op_need {
 };
 
 struct op_call;
+struct op_subject; /* ops/op_subject.h */
 
 struct op {
     const char *name; /* "dead-letters.retry" */
@@ -66,8 +82,12 @@ struct op {
     /** Checks combinations of arguments without a database; may be NULL.
      * Messages name arguments as options ("--all"). */
     enum status (*check)(struct op_call *call, struct diag *diag);
-    /** Writes call->json, and sets call->data for text output. */
+    /** Sets call->data. Without a `result`, it also writes call->json. */
     enum status (*run)(struct op_call *call, struct diag *diag);
+    /** Describes call->data, for the JSON and for OpenAPI. Its context is the
+     * call. NULL: the shape is in admin/result_shapes.c. */
+    const struct result_type *result;
+    const struct op_subject *subject; /* may be NULL */
 };
 
 /** The environment of an operation. All pointers are borrowed. */
@@ -92,7 +112,13 @@ struct op_call {
     /* set by op_run */
     struct op_context context;
     struct operate_env env;
+    /* set by op_select */
+    struct map selected;
+    struct buffer reported; /* the rows of a dry run, or their ids */
+    const struct result_type *reported_type; /* NULL: ids */
     /* set by the operation */
+    bool details;       /* the result includes payloads */
+    int64_t now;        /* the clock of the result's times; 0: the process's */
     struct buffer json; /* the result, without a newline */
     const void *data;   /* its type is stated in the operation's op_*.h */
     bool missing;       /* the requested item does not exist */

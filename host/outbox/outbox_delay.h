@@ -6,6 +6,7 @@
 #ifndef HOST_OUTBOX_OUTBOX_DELAY_H
 #define HOST_OUTBOX_OUTBOX_DELAY_H
 
+#include "db/selection.h"
 #include "outbox/outbox.h"
 #include "outbox/outbox_list.h"
 
@@ -33,6 +34,7 @@ enum status outbox_delay_release(const struct outbox *outbox, int64_t now,
  * number to *deleted. After CONFLICT, call it again. */
 enum status outbox_delay_delete(const struct outbox *outbox,
                                 const struct outbox_filter *filter,
+                                const struct row_selection *selection,
                                 int64_t *deleted, struct diag *diag) MUST_CHECK;
 
 #endif

@@ -9,17 +9,41 @@ struct reading {
     size_t limit;
 };
 
-static const char *text_at(const struct reading *reading, struct db_rows *row,
+static const char *text_at(struct arena *arena, struct db_rows *row,
                            size_t column)
 {
     return db_is_null(row, column)
                ? NULL
-               : arena_string(reading->arena, db_get_text(row, column));
+               : arena_string(arena, db_get_text(row, column));
 }
 
 static int64_t time_at(struct db_rows *row, size_t column)
 {
     return db_is_null(row, column) ? 0 : db_get_timestamp(row, column);
+}
+
+struct outbox_row outbox_list_row(struct db_rows *row, struct arena *arena)
+{
+    return (struct outbox_row){
+        .id = text_at(arena, row, 0),
+        .route = text_at(arena, row, 1),
+        .event_id = text_at(arena, row, 2),
+        .type = text_at(arena, row, 3),
+        .tenant_id = text_at(arena, row, 4),
+        .execution_id = text_at(arena, row, 5),
+        .correlation_id = text_at(arena, row, 6),
+        .causation_id = text_at(arena, row, 7),
+        .ordering_key = text_at(arena, row, 8),
+        .metadata = text_at(arena, row, 9),
+        .payload = text_at(arena, row, 10),
+        .status = text_at(arena, row, 11),
+        .attempts = db_get_int64(row, 12),
+        .last_error = text_at(arena, row, 13),
+        .occurred_at = time_at(row, 14),
+        .created_at = time_at(row, 15),
+        .available_at = time_at(row, 16),
+        .published_at = time_at(row, 17),
+    };
 }
 
 static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
@@ -34,26 +58,7 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     }
     rows->items = arena_grow(reading->arena, rows->items, rows->count,
                              sizeof(*rows->items));
-    rows->items[rows->count++] = (struct outbox_row){
-        .id = text_at(reading, row, 0),
-        .route = text_at(reading, row, 1),
-        .event_id = text_at(reading, row, 2),
-        .type = text_at(reading, row, 3),
-        .tenant_id = text_at(reading, row, 4),
-        .execution_id = text_at(reading, row, 5),
-        .correlation_id = text_at(reading, row, 6),
-        .causation_id = text_at(reading, row, 7),
-        .ordering_key = text_at(reading, row, 8),
-        .metadata = text_at(reading, row, 9),
-        .payload = text_at(reading, row, 10),
-        .status = text_at(reading, row, 11),
-        .attempts = db_get_int64(row, 12),
-        .last_error = text_at(reading, row, 13),
-        .occurred_at = time_at(row, 14),
-        .created_at = time_at(row, 15),
-        .available_at = time_at(row, 16),
-        .published_at = time_at(row, 17),
-    };
+    rows->items[rows->count++] = outbox_list_row(row, reading->arena);
     return STATUS_OK;
 }
 

@@ -60,6 +60,9 @@ struct outbox_rows {
     bool more; /* more rows follow */
 };
 
+/** Copies a row with the columns of outbox_list.sql into `arena`. */
+struct outbox_row outbox_list_row(struct db_rows *row, struct arena *arena);
+
 /** Reads the first `limit` rows in the order of staging, into `arena`. */
 enum status outbox_list(struct db *db, const struct catalog *catalog,
                         const struct outbox_filter *filter, size_t limit,

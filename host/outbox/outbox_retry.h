@@ -11,13 +11,14 @@
 /**
  * Makes the parked messages pending and due now, with their attempts reset. It
  * uses transactions of OPERATION_ROWS rows (consumer/operate/operation_walk.h),
- * and ignores the filter's `status`.
+ * and the filter's `status` must be "parked". A dry run reports each message as
+ * a struct outbox_row.
  */
 enum status outbox_retry(const struct operate_env *env,
                          const struct outbox_filter *filter, int64_t *changed,
                          struct diag *diag) MUST_CHECK;
 
-/** Deletes messages in batches, like outbox_retry; by default the parked ones.
+/** Deletes the messages with the filter's `status`, like outbox_retry.
  * Rows of another program's outbox stay in its table and are never sent. */
 enum status outbox_delete(const struct operate_env *env,
                           const struct outbox_filter *filter, int64_t *changed,

@@ -42,7 +42,7 @@ dialect.each(function(database)
       assert.error_matches(function() rig.host:call(case[1], case[2]) end, message, 1, true)
     end
     assert.error_matches(function() rig.host:resume("totals", { past = true, accept = true }) end, "combined")
-    assert.error_matches(function() rig.host:call("dead-letters.delete", { all = true, limit = 1 }) end, "'limit'")
+    assert.error_matches(function() rig.host:call("dead-letters.delete", { all = true, cursor = "" }) end, "'cursor'")
     assert.error_matches(function() rig.host:call "nothing" end, "no operation 'nothing'")
   end)
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { placed, reload, shop } from "./shop.js";
-import { browser, confirm, follow, press, region, scenario, see } from "./support.js";
+import { browser, confirm, follow, press, region, scenario, see, until } from "./support.js";
 
 await scenario("a list has pages, and only the selected rows are changed", async (t) => {
   const { page } = t, host = await shop(t), list = region(page, "Messages");
@@ -22,6 +22,28 @@ await scenario("a list has pages, and only the selected rows are changed", async
   await page.getByLabel("until").fill("soon");
   await press(page, "Filter");
   await see(page, "RFC 3339");
+});
+
+await scenario("a deletion spares older rows that start to match while its dialog is open", async (t) => {
+  const { page } = t, host = await shop(t);
+  const post = (route, body) => fetch(`${host.url}/v1/${route}`,
+    { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) });
+  const failed = async () => (await host.get("jobs?status=failed")).jobs.map(({ listener }) => listener);
+  host.edit("return {\n", `local function refuse(name) return moontide.listener(name) { delivery = "deferred",
+    on = { Due = function() error(moontide.permanent "no") end } } end
+    return { moontide.event_type "Due" { store = "typed", fields = {} }, refuse "early", refuse "late",`);
+  await reload(page, host);
+  await post("jobs/pause", { listener: "late" });
+  await post("emit", { type: "Due", payload: {} });
+  await until(async () => (await failed()).length === 1);
+  await host.open("jobs", { status: "failed" });
+  await press(page, "Delete failed");
+  await see(page.getByRole("dialog"), "1 job matches");
+  await post("jobs/resume", { listener: "late" });
+  await until(async () => (await failed()).length === 2);
+  await press(page.getByRole("dialog"), "Delete failed");
+  await see(page, "Delete failed: 1 changed");
+  assert.deepEqual(await failed(), ["late"]);
 });
 
 await scenario("unusual ids and every topic can be opened", async (t) => {

@@ -19,12 +19,9 @@ static void read_cursor(const char *text)
 
     op_begin(&call, &list);
     if (op_set(&call, "cursor", text_of(text), &diag) == STATUS_OK &&
-        op_cursor_read(&call, "st", parts, &diag) == STATUS_OK) {
-        buffer_append_string(&call.json, "{}");
-        op_cursor_write(&call, parts, 2);
-        if (strstr(call.json.data, text) == NULL)
-            abort();
-    }
+        op_cursor_read(&call, "st", parts, &diag) == STATUS_OK &&
+        strstr(op_cursor_text(&call, parts, 2), text) == NULL)
+        abort();
     op_end(&call);
 }
 

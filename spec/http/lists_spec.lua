@@ -1,5 +1,6 @@
 -- The operator lists: cursors, and searches by text and time.
 local dialect = require "spec.support.dialect"
+local http = require "spec.support.http"
 local process = require "spec.support.process"
 local troubled = require "spec.support.troubled"
 
@@ -63,6 +64,26 @@ dialect.each(function(database)
         assert.same(after_cursor, ids(get("cursor=" .. first), {}))
       end)
     end
+
+    for _, list in ipairs(LISTS) do
+      it("is changed only in the rows that a dry run has named: " .. list.path, function()
+        local path = list.path .. "/delete?" .. (list.deletion or ""):sub(2)
+        local function delete(body) return api:post(path, body).json end
+        local ids = delete({ all = true, dry_run = true, ids_only = true }).ids
+        assert.equal(4, #ids)
+        assert.equal(200, api:post(path, '{"ids": []}').code)
+        delete { ids = { ids[2], ids[4], "unknown" } }
+        assert.same({ ids[1], ids[3] }, delete({ all = true, dry_run = true, ids_only = true }).ids)
+      end)
+    end
+
+    it("finds events by text that their JSON has escaped", function()
+      assert.equal(200, api:post("/v1/events", [[{"aggregate_type": "patient", "aggregate_id": "1", "type": "Seen",
+        "payload": {"name":"Ren\u00e9e \"R\" a\/b"}}]]).code)
+      local function found(text) return #api:get("/v1/events/search?text=" .. http.escape(text)).json.events end
+      process.wait_until(function() return found "Seen" == 1 end, 30, "the event")
+      assert.same({ 1, 1, 1, 0 }, { found "Renée", found '"R" a/b', found "u00e9", found "Renee" })
+    end)
 
     it("pages from staged to delayed outbox messages", function()
       for i = 1, 3 do assert.equal(200, api:post("/v1/emit", { type = "Later", payload = 4 - i }).code) end

@@ -198,6 +198,27 @@ dialect.each(function(database)
     assert.same({ 1111, 1100 }, { rig.count "ledger", rig.count "MOONTIDE_JOBS" })
   end)
 
+  it("replays only the events without a job with --missing, unless their jobs may have expired", function()
+    start 'typed("Said", true)'
+    rig.say "a b"
+    rig.declare 'typed("Said", true), listen("a", {})'
+    rig.say "c"
+    rig:run()
+    local function replay(args)
+      args.listener, args.missing = "a", true
+      return rig.host:call("jobs.replay", args)
+    end
+    assert.same({ 2, 1 }, { #replay { dry_run = true }.rows, rig.count "MOONTIDE_JOBS" })
+    assert.same({ changed = 2 }, replay {})
+    rig:run()
+    assert.same({ 0, 3 }, { replay {}.changed, rig.count "ledger" })
+    rig:reopen { jobs = { keep = "1d" } }
+    after "2d"
+    assert.equal(0, rig.count "MOONTIDE_JOBS")
+    assert.error_matches(function() replay {} end, "older than jobs.keep")
+    assert.same({ 0, 3 }, { replay { since = "1d" }.changed, replay { ["until"] = "1d" }.changed })
+  end)
+
   it("expires jobs and recorded events separately, and keeps those with work left", function()
     start(('typed("Said", true), typed "Brief", listen("a", {}, %s), listen("b", { type = "Brief" })'):format(PICKY))
     local function counts() return { rig.count "MOONTIDE_JOBS", rig.count "typed_said", rig.count "typed_brief" } end

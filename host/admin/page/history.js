@@ -16,7 +16,6 @@ let after;
 let offset = 0; // How far the host's clock is ahead of the browser's.
 
 export const hostNow = () => Date.now() + offset;
-export const hostTime = () => new Date(hostNow()).toISOString();
 
 /** Fetches the samples that the host has taken since the last call. */
 export async function follow() {

@@ -1,10 +1,9 @@
 // Lists with pages, selectable rows and bulk actions.
 import { confirm, inform, send } from "./actions.js";
-import { access, ifInvalid, messageOf } from "./api.js";
+import { access, ifInvalid, messageOf, post } from "./api.js";
 import { byId, h, render } from "./dom.js";
 import { typedFilter } from "./filters.js";
 import { count, plural, words } from "./format.js";
-import { hostTime } from "./history.js";
 import { buttons, facts, href, link, muted, notice, panel, table } from "./widgets.js";
 
 /**
@@ -26,6 +25,8 @@ import { buttons, facts, href, link, muted, notice, panel, table } from "./widge
  * @property {string} [status] the only status that operations on all matches change; "" for any. Absent: no such operations
  */
 
+/** Keeps a request below the server's limit of 64 KiB. */
+const IDS_BYTES = 48000;
 const PAGE_SIZES = [50, 200, 1000];
 /** The keys of the selected rows. @type {Set<string>} */
 const selected = new Set();
@@ -56,6 +57,23 @@ function describe(filter) {
     : h("p", {}, "No filter is set.");
 }
 
+/** Splits ids into the lists of several requests. @param {string[]} ids */
+function portions(ids) {
+  /** @type {string[][]} */
+  const lists = [];
+  let bytes = Infinity;
+  for (const id of ids) {
+    const size = new TextEncoder().encode(JSON.stringify(id)).length + 1;
+    if (bytes + size > IDS_BYTES) {
+      lists.push([]);
+      bytes = 0;
+    }
+    lists[lists.length - 1].push(id);
+    bytes += size;
+  }
+  return lists;
+}
+
 /**
  * Counts the matches, asks if necessary, and changes them. The form's values count, even if they were not applied.
  * @template Row
@@ -68,9 +86,9 @@ async function changeAll(list, { route, warning }, label, query, visible) {
   const filter = { ...list.filter(typed), ...list.status && { status: list.status } };
   const edited = JSON.stringify(list.filter(typed)) !== JSON.stringify(list.filter(query));
   if (list.status && (list.filter(typed).status ?? list.status) !== list.status) return;
-  // Rows that arrive while the dialog is open were not counted, so they must not be deleted.
-  const args = { ...filter, ...warning && "until" in filter && { until: filter.until ?? hostTime() } };
-  const { total = 0 } = await list.read({ ...args, limit: 1 });
+  // Rows that start to match while the dialog is open were not counted, so the requests name the counted rows.
+  const counted = await post(route, { ...filter, all: true, dry_run: true, ids_only: true });
+  const ids = /** @type {string[]} */ (counted.ids), total = ids.length;
   if (!total) {
     await inform(label, [h("p", {}, `No ${list.noun} matches.`), describe(filter)]);
     return;
@@ -78,7 +96,7 @@ async function changeAll(list, { route, warning }, label, query, visible) {
   const question = [h("p", {}, h("strong", {}, plural(total, list.noun)), total === 1 ? " matches. " : " match. ", warning),
     describe(filter)];
   if ((warning || edited || total > visible) && !await confirm(label, question, !!warning)) return;
-  await send(label, route, [{ ...args, all: true }]);
+  await send(label, route, portions(ids).map((part) => ({ ...filter, ids: part })));
   if (edited) location.hash = href(list.screen, typed);
 }
 

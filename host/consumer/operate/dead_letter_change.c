@@ -35,6 +35,8 @@ enum status dead_letters_retry(const struct operate_env *env,
 {
     int64_t affected;
 
+    if (env->selection.dry_run)
+        return STATUS_OK;
     return change_rows(env->db, catalog_sql(env->catalog, SQL_LETTERS_RETRY),
                        letters, arena, &affected, diag);
 }
@@ -144,8 +146,9 @@ enum status dead_letters_skip(const struct operate_env *env,
     if (letters->count == 0)
         return STATUS_OK;
     status = check_skippable(env, letters->items, diag);
-    if (status == STATUS_OK)
-        status = record_skips(env, letters, every_key, arena, diag);
+    if (status != STATUS_OK || env->selection.dry_run)
+        return status;
+    status = record_skips(env, letters, every_key, arena, diag);
     if (status == STATUS_OK)
         status = change_rows(env->db,
                              catalog_sql(env->catalog, SQL_UNDELIVERED_DELETE),

@@ -14,6 +14,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "consumer/store/registry.h"
+#include "db/selection.h"
 #include "schema/names.h"
 
 #include <signal.h>
@@ -39,6 +40,8 @@ struct operate_env {
     const struct fingerprint *const *fingerprints;
     /** Whether each consumer undoes states, and so must skip no message. */
     const bool *applies_all;
+    /** Applies to actions on dead letters, deadlines, sagas and the outbox. */
+    struct row_selection selection;
 };
 
 /** The changes made by an action. Free it with operate_result_free. */

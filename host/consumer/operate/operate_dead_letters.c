@@ -142,10 +142,14 @@ static bool is_due(const struct letter *letter)
 }
 
 /* Counts a dead letter. Returns false if it needs no change. */
-static bool take(struct page *page, const struct letter *letter)
+static bool take(struct page *page, const struct row_selection *selection,
+                 const struct letter *letter)
 {
+    const struct text id = text_of(letter->rows[0].id);
     bool deletes = page->change->deletes;
 
+    if (!selection_includes(selection, id))
+        return false;
     if (!deletes && !dead_letter_failed(letter)) {
         page->counted.waiting++;
         return false;
@@ -155,7 +159,7 @@ static bool take(struct page *page, const struct letter *letter)
         return false;
     }
     page->counted.changed++;
-    return true;
+    return selection_takes(selection, id, letter);
 }
 
 static enum status read_page(struct operation *op, struct page *page,
@@ -169,11 +173,12 @@ static enum status read_page(struct operation *op, struct page *page,
     if (status == STATUS_OK)
         status = dead_letter_span_read(
             env->db, env->catalog, &page->change->filter, &page->span,
-            DEAD_LETTER_BARE, &op->arena, letters, diag);
+            env->selection.dry_run ? DEAD_LETTER_TYPE : DEAD_LETTER_BARE,
+            &op->arena, letters, diag);
     if (status != STATUS_OK)
         return status;
     for (size_t i = 0; i < letters->count; i++)
-        if (take(page, &letters->items[i]))
+        if (take(page, &env->selection, &letters->items[i]))
             letters->items[kept++] = letters->items[i];
     letters->count = kept;
     return STATUS_OK;
@@ -200,7 +205,10 @@ static enum status change_page(struct operation *op, void *arg,
     const struct operate_env *env = op->env;
     struct letters letters;
     int64_t rows;
-    enum status status = operation_lock(op, page->wanted.consumer_id, diag);
+    enum status status = env->selection.dry_run
+                             ? STATUS_OK
+                             : operation_lock(op, page->wanted.consumer_id,
+                                              diag);
 
     page->span = page->wanted;
     page->counted = (struct dead_letters_consumer){.id = page->consumer->id};
@@ -250,8 +258,9 @@ static enum status change_part(const struct operate_env *env,
         if (page.wanted.through > change->filter.position)
             page.wanted.through = change->filter.position;
     }
-    while (status == STATUS_OK && page.wanted.after < page.wanted.through) {
-        status = operation_run(env, NULL, false, change_page, &page, diag);
+    while (status == STATUS_OK && page.wanted.after < page.wanted.through &&
+           !selection_is_done(&env->selection, change->result->changed)) {
+        status = operation_page(env, change_page, &page, diag);
         if (status == STATUS_OK)
             add_page(change->result, consumer, &page);
         page.wanted.after = page.span.through;
@@ -287,7 +296,7 @@ static enum status run_change(const struct operate_env *env,
         drop_untouched(result);
         return STATUS_OK;
     }
-    (void)operation_report_done(result->changed,
+    (void)operation_report_done(env->selection.dry_run ? 0 : result->changed,
                                 change->deletes ? "messages were deleted"
                                                 : "messages were retried",
                                 diag);

@@ -4,7 +4,7 @@
  * OPERATION_ROWS rows that lock the consumer's checkpoints. After a failure,
  * earlier transactions stay committed and a repeat does the rest. Repeating a
  * finished change does nothing. Messages added during a change are not
- * affected.
+ * affected. A dry run reports each dead letter as a struct letter.
  */
 #ifndef HOST_CONSUMER_OPERATE_OPERATE_DEAD_LETTERS_H
 #define HOST_CONSUMER_OPERATE_OPERATE_DEAD_LETTERS_H

@@ -1,20 +1,10 @@
 #include "consumer/operate/operate_deadlines.h"
 
-#include "base/json_member.h"
 #include "consumer/operate/operation.h"
 #include "consumer/operate/operation_walk.h"
 #include "sql_statements.h"
 
-#include <inttypes.h>
-
 enum { FILTER_PARAMS = 6 + SEARCH_PARAMS };
-
-bool deadline_filter_narrows(const struct deadline_filter *f)
-{
-    return f->id != NULL || f->type != NULL || f->saga_id != NULL ||
-           f->name != NULL || f->status != NULL || f->due_before != 0 ||
-           search_narrows(&f->search);
-}
 
 static void bind(const struct deadline_filter *f,
                  struct db_value params[FILTER_PARAMS + 1])
@@ -58,37 +48,28 @@ struct listing {
     size_t limit;
 };
 
-static struct text take(struct listing *l, struct db_rows *row, size_t column)
+static struct text take(struct arena *arena, struct db_rows *row, size_t column)
 {
     return db_is_null(row, column)
                ? TEXT_NONE
-               : arena_copy(l->arena, db_get_text(row, column));
+               : arena_copy(arena, db_get_text(row, column));
 }
 
-/* Reads one row. Only the ids and the status are validated, so that rows edited
- * by hand are listed too. */
-static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
+/* Only the ids and the status are validated, so that rows edited by hand are
+ * listed too. */
+static enum status read_row(struct db_rows *row, struct arena *arena,
+                            struct deadline_listed *item, struct diag *diag)
 {
-    struct listing *l = arg;
-    struct deadline_list *list = l->list;
-    struct deadline_listed *item;
-    struct deadline *d;
+    struct deadline *d = &item->deadline;
     struct text status;
 
-    list->more = list->count == l->limit;
-    if (list->more)
-        return STATUS_OK;
-    list->items = arena_grow(l->arena, list->items, list->count, sizeof(*item));
-    item = &list->items[list->count++];
-    item->trace = NULL;
-    d = &item->deadline;
     if (!uuid_parse(db_get_text(row, 0), &d->id) ||
         !uuid_parse(db_get_text(row, 1), &d->instance))
         return diag_set(diag, STATUS_PERMANENT,
                         "the id of a saga deadline is not a UUID");
-    item->type = take(l, row, 2);
-    d->saga_id = take(l, row, 3);
-    d->name = take(l, row, 4);
+    item->type = take(arena, row, 2);
+    d->saga_id = take(arena, row, 3);
+    d->name = take(arena, row, 4);
     d->partition = (int)db_get_int64(row, 5);
     d->due_at = db_get_timestamp(row, 6);
     status = db_get_text(row, 7);
@@ -99,10 +80,23 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
                         TEXT_ARGS(status));
     d->attempts = (int)db_get_int64(row, 8);
     d->next_at = db_is_null(row, 9) ? 0 : db_get_timestamp(row, 9);
-    d->reason = take(l, row, 10);
-    d->payload = take(l, row, 11);
-    d->message.metadata = take(l, row, 12);
+    d->reason = take(arena, row, 10);
+    d->payload = take(arena, row, 11);
+    d->message.metadata = take(arena, row, 12);
     return STATUS_OK;
+}
+
+static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct listing *l = arg;
+    struct deadline_list *list = l->list;
+
+    list->more = list->count == l->limit;
+    if (list->more)
+        return STATUS_OK;
+    list->items = arena_grow(l->arena, list->items, list->count,
+                             sizeof(*list->items));
+    return read_row(row, l->arena, &list->items[list->count++], diag);
 }
 
 static enum status read_list(struct operation *op, void *arg, struct diag *diag)
@@ -140,6 +134,13 @@ enum status operate_deadlines_list(const struct operate_env *env,
 
 /* --- change --------------------------------------------------------------- */
 
+static enum status read_changed(struct db_rows *row, struct arena *arena,
+                                void **item, struct diag *diag)
+{
+    *item = arena_alloc_zero(arena, sizeof(struct deadline_listed));
+    return read_row(row, arena, *item, diag);
+}
+
 static enum status change(const struct operate_env *env,
                           const struct deadline_filter *filter,
                           enum deadline_order order, int64_t *changed,
@@ -153,7 +154,8 @@ static enum status change(const struct operate_env *env,
     struct db_value find[FILTER_PARAMS + 2], values[FILTER_PARAMS + 1];
     const struct operation_walk walk = {
         .last = SQL_DEADLINES_LAST,
-        .page_end = SQL_DEADLINES_PAGE_END,
+        .page = SQL_DEADLINES_PAGE,
+        .read = read_changed,
         .find = find,
         .nfind = FILTER_PARAMS + 2,
         .change = statements[order],
@@ -215,45 +217,4 @@ enum status operate_deadlines_change(const struct operate_env *env,
     status = change(env, filter, order, &changed->changed, diag);
     return status == STATUS_OK ? operation_check(env, count_left, &left, diag)
                                : status;
-}
-
-/* --- JSON ----------------------------------------------------------------- */
-
-static void write_item(struct buffer *out, const struct deadline_listed *item,
-                       bool whole)
-{
-    const struct deadline *d = &item->deadline;
-    bool first = true;
-
-    buffer_append_char(out, '{');
-    json_member_id(out, &first, "id", &d->id);
-    json_member_text(out, &first, "saga_type", item->type);
-    json_member_text(out, &first, "saga_id", d->saga_id);
-    json_member_text(out, &first, "name", d->name);
-    json_member_time_or_null(out, &first, "due_at", d->due_at);
-    json_member_text(out, &first, "status",
-                     text_of(deadline_status_word(item->status)));
-    json_member_int64(out, &first, "attempts", d->attempts);
-    json_member_time_or_null(out, &first, "next_retry_at", d->next_at);
-    json_member_text(out, &first, "failure_reason", d->reason);
-    json_member_int64(out, &first, "partition", d->partition);
-    if (whole) {
-        json_member_string(out, &first, "stack_trace", item->trace);
-        json_member_id(out, &first, "instance_id", &d->instance);
-        json_member_document(out, &first, "payload", d->payload);
-        json_member_document(out, &first, "metadata", d->message.metadata);
-    }
-    buffer_append_char(out, '}');
-}
-
-void operate_deadlines_json(struct buffer *out,
-                            const struct deadline_list *list, bool whole)
-{
-    buffer_append_string(out, "{\"deadlines\":[");
-    for (size_t i = 0; i < list->count; i++) {
-        if (i > 0)
-            buffer_append_string(out, ",\n");
-        write_item(out, &list->items[i], whole);
-    }
-    buffer_printf(out, "],\"total\":%" PRId64 "}", list->total);
 }

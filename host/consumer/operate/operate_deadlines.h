@@ -2,7 +2,7 @@
  * Operate deadlines -- lets an operator list and change saga deadlines, with or
  * without a running host. The owner of a saga's partition fires a deadline that
  * was made due at its next poll. The statements deadlines_last and
- * deadlines_page_end depend on the values of enum deadline_order.
+ * deadlines_page depend on the values of enum deadline_order.
  */
 #ifndef HOST_CONSUMER_OPERATE_OPERATE_DEADLINES_H
 #define HOST_CONSUMER_OPERATE_OPERATE_DEADLINES_H
@@ -25,9 +25,6 @@ struct deadline_filter {
     int64_t after_due;
     const char *after_id;
 };
-
-/** Whether the filter has any condition. */
-bool deadline_filter_narrows(const struct deadline_filter *filter);
 
 /** A listed deadline. Its slices live in the caller's arena. */
 struct deadline_listed {
@@ -70,16 +67,12 @@ struct deadline_changed {
     int64_t of_host; /* DELETE: internal deadlines that were kept */
 };
 
-/** Changes the deadlines in transactions of OPERATION_ROWS rows. */
+/** Changes the deadlines in transactions of OPERATION_ROWS rows. A dry run
+ * reports each as a struct deadline_listed. */
 enum status operate_deadlines_change(const struct operate_env *env,
                                      const struct deadline_filter *filter,
                                      enum deadline_order order,
                                      struct deadline_changed *changed,
                                      struct diag *diag) MUST_CHECK;
-
-/** Appends {"deadlines": [...], "total": n}. `whole` adds payload, metadata
- * and stack trace. */
-void operate_deadlines_json(struct buffer *out,
-                            const struct deadline_list *list, bool whole);
 
 #endif

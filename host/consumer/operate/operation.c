@@ -265,6 +265,16 @@ enum status operation_check(const struct operate_env *env, operation_fn fn,
     return status;
 }
 
+enum status operation_page(const struct operate_env *env, operation_fn fn,
+                           void *arg, struct diag *diag)
+{
+    if (!env->selection.dry_run)
+        return operation_run(env, NULL, false, fn, arg, diag);
+    if (env->stop != NULL && *env->stop)
+        return diag_set(diag, STATUS_STOPPED, "stopped by a signal");
+    return operation_check(env, fn, arg, diag);
+}
+
 enum status operation_report_done(int64_t count, const char *done,
                                   struct diag *diag)
 {

@@ -47,6 +47,11 @@ enum status operation_run(const struct operate_env *env, const char *consumer,
 enum status operation_check(const struct operate_env *env, operation_fn fn,
                             void *arg, struct diag *diag) MUST_CHECK;
 
+/** Runs one page of a bulk action: operation_run without a consumer, or
+ * operation_check in a dry run. */
+enum status operation_page(const struct operate_env *env, operation_fn fn,
+                           void *arg, struct diag *diag) MUST_CHECK;
+
 /** Adds the work that earlier transactions committed to the error in `diag`, as
  * in "1000 messages were retried". Returns the error's status. */
 enum status operation_report_done(int64_t count, const char *done,

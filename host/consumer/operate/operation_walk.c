@@ -14,6 +14,10 @@ struct page {
     char after[UUID_TEXT_LEN + 1];
     char last[UUID_TEXT_LEN + 1];    /* last id of the walk */
     char through[UUID_TEXT_LEN + 1]; /* last id of this page */
+    struct operation *op;
+    int64_t rows;     /* rows read */
+    struct text *ids; /* the selected ones */
+    size_t nids;
     int64_t changed;
 };
 
@@ -31,39 +35,57 @@ static enum status take_id(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Leaves `id` unchanged if there is no row. */
-static enum status read_id(const struct operate_env *env,
-                           enum sql_statement which,
-                           const struct db_value *params, size_t nparams,
-                           char id[UUID_TEXT_LEN + 1], struct diag *diag)
-{
-    return db_rows_each(env->db, catalog_sql(env->catalog, which), params,
-                        nparams, take_id, id, diag);
-}
-
 static enum status find_last(struct operation *op, void *arg, struct diag *diag)
 {
     struct page *page = arg;
     const struct operation_walk *walk = page->walk;
 
     memcpy(page->last, ID_NONE, sizeof(page->last));
-    return read_id(op->env, walk->last, walk->find, walk->nfind, page->last,
-                   diag);
+    return db_rows_each(op->env->db, catalog_sql(op->env->catalog, walk->last),
+                        walk->find, walk->nfind, take_id, page->last, diag);
 }
 
-static enum status find_end(struct operation *op, struct page *page,
-                            struct diag *diag)
+static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct page *page = arg;
+    const struct row_selection *selection = &page->op->env->selection;
+    struct arena *arena = &page->op->arena;
+    void *item = NULL;
+    enum status status = take_id(page->through, row, diag);
+
+    page->rows++;
+    if (status == STATUS_OK && selection->dry_run)
+        status = page->walk->read(row, arena, &item, diag);
+    if (status == STATUS_OK &&
+        selection_takes(selection, text_of(page->through), item)) {
+        page->ids = arena_grow(arena, page->ids, page->nids,
+                               sizeof(*page->ids));
+        page->ids[page->nids++] = arena_copy(arena, text_of(page->through));
+    }
+    return status;
+}
+
+static enum status read_page(struct operation *op, struct page *page,
+                             struct diag *diag)
 {
     const struct operation_walk *walk = page->walk;
     struct db_value params[OPERATION_WALK_PARAMS + 3];
+    enum status status;
 
     memcpy(params, walk->find, walk->nfind * sizeof(*params));
     params[walk->nfind] = db_string(page->after);
     params[walk->nfind + 1] = db_string(page->last);
-    params[walk->nfind + 2] = db_integer(OPERATION_ROWS - 1);
-    memcpy(page->through, page->last, sizeof(page->through));
-    return read_id(op->env, walk->page_end, params, walk->nfind + 3,
-                   page->through, diag);
+    params[walk->nfind + 2] = db_integer(OPERATION_ROWS);
+    page->op = op;
+    page->rows = 0;
+    page->ids = NULL;
+    page->nids = 0;
+    status = db_rows_each(op->env->db,
+                          catalog_sql(op->env->catalog, walk->page), params,
+                          walk->nfind + 3, take_row, page, diag);
+    if (page->rows < OPERATION_ROWS)
+        memcpy(page->through, page->last, sizeof(page->through));
+    return status;
 }
 
 static enum status change_page(struct operation *op, void *arg,
@@ -71,16 +93,20 @@ static enum status change_page(struct operation *op, void *arg,
 {
     struct page *page = arg;
     const struct operation_walk *walk = page->walk;
-    struct db_value params[OPERATION_WALK_PARAMS + 2];
-    enum status status = find_end(op, page, diag);
+    const bool all = op->env->selection.ids == NULL;
+    struct db_value params[OPERATION_WALK_PARAMS + 4];
+    enum status status = read_page(op, page, diag);
 
-    if (status != STATUS_OK)
+    page->changed = (int64_t)page->nids;
+    if (status != STATUS_OK || page->nids == 0 || op->env->selection.dry_run)
         return status;
     memcpy(params, walk->values, walk->nvalues * sizeof(*params));
     params[walk->nvalues] = db_string(page->after);
     params[walk->nvalues + 1] = db_string(page->through);
+    params[walk->nvalues + 2] = db_boolean(all);
+    params[walk->nvalues + 3] = db_texts(page->ids, all ? 0 : page->nids);
     return db_execute(op->env->db, catalog_sql(op->env->catalog, walk->change),
-                      params, walk->nvalues + 2, &page->changed, diag);
+                      params, walk->nvalues + 4, &page->changed, diag);
 }
 
 enum status operation_walk_run(const struct operate_env *env,
@@ -94,10 +120,12 @@ enum status operation_walk_run(const struct operate_env *env,
            walk->nvalues <= OPERATION_WALK_PARAMS);
     *changed = 0;
     status = operation_check(env, find_last, &page, diag);
-    while (status == STATUS_OK && strcmp(page.after, page.last) < 0) {
-        status = operation_run(env, NULL, false, change_page, &page, diag);
+    while (status == STATUS_OK && strcmp(page.after, page.last) < 0 &&
+           !selection_is_done(&env->selection, *changed)) {
+        status = operation_page(env, change_page, &page, diag);
         if (status != STATUS_OK)
-            return operation_report_done(*changed, walk->done, diag);
+            return operation_report_done(env->selection.dry_run ? 0 : *changed,
+                                         walk->done, diag);
         *changed += page.changed;
         memcpy(page.after, page.through, sizeof(page.after));
     }

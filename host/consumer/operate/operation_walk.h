@@ -13,17 +13,19 @@
 struct operation_walk {
     /**
      * These two statements select the rows, with the parameters in `find`.
-     * `last` returns the highest matching id. `page_end` takes three more
-     * parameters: the id to start after, the highest id, and the page size
-     * minus one. It returns the page's last id, or no row if the page is not
-     * full.
+     * `last` returns the highest matching id. `page` takes three more
+     * parameters: the id to start after, the highest id, and the page size. It
+     * returns rows in id order, with the id in the first column.
      */
     enum sql_statement last;
-    enum sql_statement page_end;
+    enum sql_statement page;
     const struct db_value *find;
     size_t nfind;
-    /** Changes one page. It takes `values`, then the first id (exclusive) and
-     * the last id (inclusive). */
+    /** Reads a row of `page` into `arena`, for the report of a dry run. */
+    enum status (*read)(struct db_rows *row, struct arena *arena, void **item,
+                        struct diag *diag);
+    /** Changes one page. It takes `values`, the first id (exclusive), the last
+     * id (inclusive), whether all rows are selected, and the selected ids. */
     enum sql_statement change;
     const struct db_value *values;
     size_t nvalues;

@@ -55,14 +55,6 @@ static bool is_word(const char *word, enum undelivered_status status)
     return strcmp(word, undelivered_status_word(status)) == 0;
 }
 
-bool dead_letter_filter_narrows(const struct dead_letter_filter *f)
-{
-    return f->id != NULL || f->position != 0 || f->type != NULL ||
-           f->key != NULL || f->error != NULL || f->status != NULL ||
-           f->recorded_before != 0 || f->recorded_after != 0 ||
-           search_narrows(&f->search);
-}
-
 bool dead_letter_failed(const struct letter *letter)
 {
     if (is_word(letter->status, UNDELIVERED_WAITING))

@@ -104,9 +104,6 @@ enum status dead_letter_span_read(struct db *db, const struct catalog *catalog,
                                   struct arena *arena, struct letters *letters,
                                   struct diag *diag) MUST_CHECK;
 
-/** Whether the filter has any condition besides the consumer. */
-bool dead_letter_filter_narrows(const struct dead_letter_filter *filter);
-
 /** Appends the dead letter's row ids at ids[count]. Returns the new count. */
 size_t dead_letter_ids(const struct letter *letter, struct text *ids,
                        size_t count);

@@ -203,10 +203,11 @@ static enum status delete_one(const struct operate_env *env,
     if (status == STATUS_OK)
         status = operate_deadlines_count(env, &filter, &deletion->deadlines,
                                          diag);
-    if (status == STATUS_OK)
-        status = saga_delete_rows(env->db, env->catalog, names,
-                                  names_saga_table(names, found.row.saga_type),
-                                  &found.row, 1, arena, diag);
+    if (status != STATUS_OK || env->selection.dry_run)
+        return status;
+    status = saga_delete_rows(env->db, env->catalog, names,
+                              names_saga_table(names, found.row.saga_type),
+                              &found.row, 1, arena, diag);
     return status == STATUS_OK ? db_commit(env->db, NULL, diag) : status;
 }
 
@@ -240,10 +241,9 @@ enum status saga_delete(const struct operate_env *env,
     if (status != STATUS_OK)
         return status;
     status = delete_one(env, names, subject, force, arena, deletion, diag);
-    if (status != STATUS_OK) {
+    if (status != STATUS_OK || env->selection.dry_run)
         db_rollback(env->db);
-        return status;
-    }
-    deletion->outbox = count_staged(env, subject);
-    return STATUS_OK;
+    if (status == STATUS_OK)
+        deletion->outbox = count_staged(env, subject);
+    return status;
 }

@@ -164,50 +164,14 @@ enum status saga_step_operate(const struct operate_env *env,
                                   subject->saga_id, &steps, diag);
     if (status == STATUS_OK)
         status = find_awaited(&steps, subject, step, awaited, diag);
-    if (status == STATUS_OK)
-        status = write_deadline(env, subject, order, awaited->name, diag);
+    if (status != STATUS_OK || env->selection.dry_run) {
+        db_rollback(env->db);
+        return status;
+    }
+    status = write_deadline(env, subject, order, awaited->name, diag);
     if (status == STATUS_OK)
         status = db_commit(env->db, NULL, diag);
     if (status != STATUS_OK)
         db_rollback(env->db);
     return status;
-}
-
-/* --- JSON ----------------------------------------------------------------- */
-
-static void write_row(struct buffer *out, const struct saga_step_row *row)
-{
-    bool first = true;
-
-    buffer_append_char(out, '{');
-    json_member_text(out, &first, "step", row->name);
-    json_member_int64(out, &first, "round", row->round);
-    json_member_text(out, &first, "state",
-                     text_of(saga_step_state_word(row->state)));
-    json_member_id(out, &first, "command_id", &row->command_id);
-    json_member_id(out, &first, "compensation_id",
-                   row->has_compensation_id ? &row->compensation_id : NULL);
-    json_member_int64(out, &first, "sends", row->sends);
-    json_member_int64(out, &first, "compensation_sends",
-                      row->compensation_sends);
-    json_member_text(out, &first, "failure_reason", row->reason);
-    json_member_time_or_null(out, &first, "deadline_at", row->deadline_at);
-    json_member_time_or_null(out, &first, "sent_at", row->sent_at);
-    json_member_time_or_null(out, &first, "answered_at", row->answered_at);
-    json_member_time_or_null(out, &first, "compensation_sent_at",
-                             row->compensation_sent_at);
-    json_member_time_or_null(out, &first, "compensated_at",
-                             row->compensated_at);
-    buffer_append_char(out, '}');
-}
-
-void saga_step_operate_json(struct buffer *out, const struct saga_steps *steps)
-{
-    buffer_append_char(out, '[');
-    for (size_t i = 0; i < steps->nrows; i++) {
-        if (i > 0)
-            buffer_append_string(out, ",\n");
-        write_row(out, &steps->rows[i]);
-    }
-    buffer_append_char(out, ']');
 }

@@ -40,7 +40,4 @@ enum status saga_step_operate(const struct operate_env *env,
                               struct saga_step_row *awaited,
                               struct diag *diag) MUST_CHECK;
 
-/** Appends a JSON list of the rows. */
-void saga_step_operate_json(struct buffer *out, const struct saga_steps *steps);
-
 #endif

@@ -1,6 +1,5 @@
 #include "model/typed/typed_history.h"
 
-#include "base/json_member.h"
 #include "model/typed/typed_schema.h"
 
 enum status typed_history_read(const struct typed_env *env,
@@ -37,26 +36,4 @@ enum status typed_history_read(const struct typed_env *env,
         continues = page.count == TYPED_PAGE_MAX && !history->more;
     }
     return status;
-}
-
-void typed_history_write(const struct typed_history *history,
-                         struct buffer *out)
-{
-    buffer_append_string(out, "{\"events\":[");
-    for (size_t i = 0; i < history->count; i++) {
-        const struct typed_event *event = &history->events[i];
-        const struct message *m = &event->message;
-        bool first = true;
-
-        buffer_append_string(out, i > 0 ? ",{" : "{");
-        json_member_id(out, &first, "id", &m->id);
-        json_member_string(out, &first, "type", event->type->name);
-        json_member_text(out, &first, "key", m->key);
-        json_member_time(out, &first, "occurred_at", m->occurred_at);
-        json_member_document(out, &first, "metadata", m->metadata);
-        json_member_raw(out, &first, "payload", m->payload);
-        json_member_string(out, &first, "payload_error", event->error);
-        buffer_append_char(out, '}');
-    }
-    buffer_printf(out, "],\"more\":%s}", history->more ? "true" : "false");
 }

@@ -19,8 +19,4 @@ enum status typed_history_read(const struct typed_env *env,
                                size_t limit, struct typed_history *history,
                                struct diag *diag) MUST_CHECK;
 
-/** Appends the history as a JSON object. */
-void typed_history_write(const struct typed_history *history,
-                         struct buffer *out);
-
 #endif

@@ -2,6 +2,7 @@
 -- ?1 id  ?2 saga type  ?3 saga id  ?4 name  ?5 status  ?6 due before (each NULL: any)
 -- ?7 text  ?8 due since  ?9 due until (each NULL: any)
 -- ?10 after id  ?11 up to id
+-- ?12 whether all of them are selected  ?13 the selected ids
 DELETE FROM ${saga_deadlines_table}
  WHERE id > ?10::text::uuid AND id <= ?11::text::uuid
    AND (?1::text IS NULL OR id = ?1::text::uuid)
@@ -15,3 +16,4 @@ DELETE FROM ${saga_deadlines_table}
    AND (?8::timestamptz IS NULL OR due_at >= ?8::timestamptz)
    AND (?9::timestamptz IS NULL OR due_at < ?9::timestamptz)
    AND substr(name, 1, 9) <> 'moontide:'
+   AND (?12::boolean OR @in_list(id, ?13, uuid))

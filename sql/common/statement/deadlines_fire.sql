@@ -3,6 +3,7 @@
 -- ?1 id  ?2 saga type  ?3 saga id  ?4 name  ?5 status  ?6 due before (each NULL: any)
 -- ?7 text  ?8 due since  ?9 due until (each NULL: any)
 -- ?10 now  ?11 after id  ?12 up to id
+-- ?13 whether all of them are selected  ?14 the selected ids
 UPDATE ${saga_deadlines_table}
    SET due_at = ?10::timestamptz, next_retry_at = ?10::timestamptz
  WHERE id > ?11::text::uuid AND id <= ?12::text::uuid
@@ -18,3 +19,4 @@ UPDATE ${saga_deadlines_table}
    AND (?9::timestamptz IS NULL OR due_at < ?9::timestamptz)
    AND status <> 'DEAD_LETTER'
    AND (due_at > ?10::timestamptz OR next_retry_at > ?10::timestamptz)
+   AND (?13::boolean OR @in_list(id, ?14, uuid))

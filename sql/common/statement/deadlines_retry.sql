@@ -2,6 +2,7 @@
 -- ?1 id  ?2 saga type  ?3 saga id  ?4 name  ?5 status  ?6 due before (each NULL: any)
 -- ?7 text  ?8 due since  ?9 due until (each NULL: any)
 -- ?10 now  ?11 after id  ?12 up to id
+-- ?13 whether all of them are selected  ?14 the selected ids
 UPDATE ${saga_deadlines_table}
    SET status = 'PENDING', attempts = 0, failure_reason = NULL,
        next_retry_at = ?10::timestamptz
@@ -17,3 +18,4 @@ UPDATE ${saga_deadlines_table}
    AND (?8::timestamptz IS NULL OR due_at >= ?8::timestamptz)
    AND (?9::timestamptz IS NULL OR due_at < ?9::timestamptz)
    AND status IN ('FAILED', 'DEAD_LETTER')
+   AND (?13::boolean OR @in_list(id, ?14, uuid))

@@ -1,6 +1,7 @@
 -- ?1 route, or NULL  ?2 type, or NULL  ?3 id of the row or of the event, or NULL
 -- ?4 key  ?5 text  ?6 staged since  ?7 staged until (each NULL: any)
 -- ?8 status  ?9 after id  ?10 up to id
+-- ?11 whether all of them are selected  ?12 the selected ids
 DELETE FROM ${outbox_table}
  WHERE id > ?9::text::uuid AND id <= ?10::text::uuid AND status = ?8::text
    AND (?1::text IS NULL OR outbox_route = ?1::text)
@@ -11,3 +12,4 @@ DELETE FROM ${outbox_table}
         OR @contains(ordering_key, ?5) OR @contains(event_type, ?5) OR @contains(last_error, ?5))
    AND (?6::timestamptz IS NULL OR created_at >= ?6::timestamptz)
    AND (?7::timestamptz IS NULL OR created_at < ?7::timestamptz)
+   AND (?11::boolean OR @in_list(id, ?12, uuid))

@@ -2,6 +2,7 @@
 -- ?1 route, or NULL  ?2 type, or NULL  ?3 id of the row or of the event, or NULL
 -- ?4 key  ?5 text  ?6 staged since  ?7 staged until (each NULL: any)
 -- ?8 now  ?9 after id  ?10 up to id
+-- ?11 whether all of them are selected  ?12 the selected ids
 UPDATE ${outbox_table}
    SET status = 'pending', attempts = 0, available_at = ?8::timestamptz,
        published_at = NULL, processing_at = NULL,
@@ -15,3 +16,4 @@ UPDATE ${outbox_table}
         OR @contains(ordering_key, ?5) OR @contains(event_type, ?5) OR @contains(last_error, ?5))
    AND (?6::timestamptz IS NULL OR created_at >= ?6::timestamptz)
    AND (?7::timestamptz IS NULL OR created_at < ?7::timestamptz)
+   AND (?11::boolean OR @in_list(id, ?12, uuid))

@@ -1,10 +1,13 @@
--- The last id of a page of the matching messages. No row if the page is not
--- full.
+-- A page of the messages that an operator's action would change, with the
+-- columns of outbox_list.sql.
 -- ?1 route, or NULL  ?2 type, or NULL  ?3 id of the row or of the event, or NULL
 -- ?4 key  ?5 text  ?6 staged since  ?7 staged until (each NULL: any)
 -- ?8 status
--- ?9 after id  ?10 up to id  ?11 page size minus one
-SELECT id::text
+-- ?9 after id  ?10 up to id  ?11 page size
+SELECT id::text, outbox_route, event_id::text, event_type, tenant_id::text, execution_id::text,
+       correlation_id::text, causation_id::text, ordering_key, metadata,
+       NULL, status, attempts, last_error,
+       occurred_at, created_at, available_at, published_at
   FROM ${outbox_table} AS o
  WHERE id > ?9::text::uuid AND id <= ?10::text::uuid AND status = ?8::text
    AND (?1::text IS NULL OR outbox_route = ?1::text)
@@ -16,4 +19,4 @@ SELECT id::text
    AND (?6::timestamptz IS NULL OR created_at >= ?6::timestamptz)
    AND (?7::timestamptz IS NULL OR created_at < ?7::timestamptz)
  ORDER BY o.id
- LIMIT 1 OFFSET ?11::bigint
+ LIMIT ?11::bigint

@@ -1,10 +1,11 @@
--- The last id of a page of the deadlines that an operator's action would
--- change. No row if the page is not full.
+-- A page of the deadlines that an operator's action would change, with the
+-- columns of deadlines_list.sql.
 -- ?1 id  ?2 saga type  ?3 saga id  ?4 name  ?5 status  ?6 due before (each NULL: any)
 -- ?7 text  ?8 due since  ?9 due until (each NULL: any)
 -- ?10 the action: 0 fire, 1 retry, 2 delete  ?11 now  ?12 after id  ?13 up to id
--- ?14 page size minus one
-SELECT id::text
+-- ?14 page size
+SELECT id::text, instance_id::text, saga_type, saga_id, name, partition_no, due_at,
+       status, attempts, next_retry_at, failure_reason, NULL, NULL
   FROM ${saga_deadlines_table} AS d
  WHERE id > ?12::text::uuid AND id <= ?13::text::uuid
    AND (?1::text IS NULL OR id = ?1::text::uuid)
@@ -23,4 +24,4 @@ SELECT id::text
        WHEN 1 THEN status IN ('FAILED', 'DEAD_LETTER')
        ELSE substr(name, 1, 9) <> 'moontide:' END
  ORDER BY d.id
- LIMIT 1 OFFSET ?14::bigint
+ LIMIT ?14::bigint

@@ -1,0 +1,74 @@
+/*
+ * Result -- describes the members of a JSON object once. A type's function
+ * lists them with the calls below. With a value, it writes the JSON. With a
+ * zeroed value, it writes the shape for OpenAPI (admin/shape.h).
+ *
+ * A key can end with "?" if the member may be absent, then with "|null". An
+ * empty value (NULL, TEXT_NONE or the time 0) is written as null if the key
+ * allows that, and otherwise omitted if the key has "?".
+ */
+#ifndef HOST_BASE_RESULT_H
+#define HOST_BASE_RESULT_H
+
+#include "base/buffer.h"
+#include "base/uuid.h"
+
+#include <stdint.h>
+
+struct result;
+
+struct result_type {
+    const char *name; /* of the OpenAPI schema; NULL: the shape is inline */
+    size_t size;
+    void (*members)(struct result *r, const void *value);
+    const void *arg; /* for a `members` that several types share */
+    bool own_line;   /* in a list, each item starts a line */
+};
+
+#define RESULT(name_, type, members_)                                          \
+    {                                                                          \
+        .name = (name_), .size = sizeof(type), .members = (members_)           \
+    }
+
+struct result {
+    struct buffer *out;
+    const void *context; /* for `members`; NULL for a shape */
+    bool details;        /* whether result_details is true */
+    /** Set to write a shape. It is called for each named type, whose shape is
+     * then only its name. */
+    void (*named)(void *arg, const char *name, const char *shape);
+    void *arg;
+    /* set by result_write */
+    const struct result_type *type;
+    bool first;
+};
+
+/** Appends the object, or its shape, to r->out. */
+void result_write(const struct result *r, const struct result_type *type,
+                  const void *value);
+
+/** Guards members with "?". Both are always true for a shape. */
+bool result_if(const struct result *r, bool present);
+bool result_details(const struct result *r);
+
+/** Invalid UTF-8, which another program may have stored, becomes '?'. */
+void result_text(struct result *r, const char *key, struct text value);
+void result_string(struct result *r, const char *key, const char *value);
+void result_integer(struct result *r, const char *key, int64_t value);
+void result_bool(struct result *r, const char *key, bool value);
+void result_time(struct result *r, const char *key, int64_t time_us);
+void result_id(struct result *r, const char *key, const struct uuid *id);
+/** JSON as it is stored. Invalid JSON is written as a string. */
+void result_document(struct result *r, const char *key, struct text json);
+void result_object(struct result *r, const char *key,
+                   const struct result_type *type, const void *value);
+void result_list(struct result *r, const char *key,
+                 const struct result_type *type, const void *items,
+                 size_t count);
+
+/** Starts any other member. If the result is true, the caller appends the
+ * value to r->out. `shape` is a word such as "integer", or JSON. */
+bool result_member(struct result *r, const char *key, const char *shape,
+                   bool empty);
+
+#endif
