@@ -13,6 +13,7 @@ FRAGMENT = re.compile(LITERAL + r"|@(\w+)(?:\(([^()]*)\))?")
 CAST = re.compile(LITERAL + r"|(::\w+(?:\[\])?)")
 DEFINITION = re.compile(r"(parent|casts|inherit_schema|@\w+)(?:\((.*?)\))? *= *(.*)")
 FILE_NAMES = {"statement": r"(?!(count|none)$)[a-z][a-z0-9_]*", "schema": r"\d\d-[a-z][a-z0-9-]*"}
+FILE_NAMES["touch"] = FILE_NAMES["statement"]
 
 
 class SqlError(Exception):
@@ -80,6 +81,9 @@ class Sources:
     def __init__(self, root: Path) -> None:
         self.statements = self.read(root, "statement")
         self.scripts = self.read(root, "schema")
+        self.touches = self.read(root, "touch")
+        if orphans := self.touches.keys() - self.statements.keys():
+            raise SqlError(f"touch/{min(orphans)}.sql: there is no statement of this name")
         folders = {path.parent.name for path in root.glob("*/dialect.txt")}
         folders = folders.union(*self.statements.values(), *self.scripts.values())
         self.dialects = [Dialect(root, name) for name in sorted(folders - {COMMON})]
@@ -106,10 +110,15 @@ class Sources:
                 return None
             if folder in texts:
                 try:
-                    return dialect.expand(texts[folder])
+                    return dialect.expand(texts[folder]) + self.touch(dialect, name)
                 except SqlError as error:
                     raise SqlError(f"{path}: {error}") from error
         raise SqlError(f"sql/{dialect.name}/statement/{name}.sql: missing, and not in sql/common")
+
+    def touch(self, dialect: Dialect, name: str) -> str:
+        """Returns the comment from which host/db/mysql/mysql_galera.c reads a touch."""
+        text = re.sub(r"--.*", "", self.touches.get(name, {}).get(dialect.name, ""))
+        return f"/*touch {' '.join(dialect.expand(text).split())}*/" if text else ""
 
     def script(self, dialect: Dialect, name: str) -> str:
         texts = self.scripts[name]

@@ -60,6 +60,9 @@ struct db_driver {
     enum status (*reconnect)(struct db_session *session, struct diag *diag);
     /** See db_server_id. Optional: NULL if the database is a file. */
     uint64_t (*server_id)(const struct db_session *session);
+    /** The name of the server's engine, if its locks or its order of commits
+     * may differ from the dialect's; otherwise NULL. Optional. */
+    const char *(*unproven)(const struct db_session *session);
     enum status (*check_writable)(struct db_session *session,
                                   struct diag *diag);
 

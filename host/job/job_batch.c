@@ -1,5 +1,6 @@
 #include "job/job_batch.h"
 
+#include "db/db_cluster.h"
 #include "job/job_failing.h"
 #include "job/job_lock.h"
 #include "job/job_rivals.h"
@@ -323,10 +324,11 @@ static enum status run_halves(const struct pass *p, struct diag *diag)
     return status == STATUS_OK ? run(&half, diag) : status;
 }
 
-static void postpone(const struct pass *p, struct task *task)
+static void postpone(const struct pass *p, struct task *task, bool counts)
 {
     const char *cause = strchr(p->failure.reason, ' ') + 1;
-    int64_t delay = job_lock_postpone(&task->job, cause, p->batch->env->arena);
+    int64_t delay = job_lock_postpone(&task->job, cause, counts,
+                                      p->batch->env->arena);
 
     p->step->decided = true;
     task->state = TASK_LOCKED;
@@ -390,7 +392,7 @@ static enum status run(struct pass *p, struct diag *diag)
     if (p->count > 1)
         return blamed || batch->isolates ? run_halves(p, diag) : STATUS_OK;
     if (status == STATUS_CONFLICT && first->state == TASK_OPEN)
-        postpone(p, first);
+        postpone(p, first, !db_cluster_is_conflict(diag));
     else if (blamed && first->state == TASK_OPEN && !first->journal.suspended)
         fail(p, first);
     return STATUS_OK;

@@ -18,10 +18,10 @@ int job_lock_waits(const struct job *job)
     return waits > 0 && waits <= WAITS_MAX ? (int)waits : 0;
 }
 
-int64_t job_lock_postpone(struct job *job, const char *cause,
+int64_t job_lock_postpone(struct job *job, const char *cause, bool counts,
                           struct arena *arena)
 {
-    int waits = job_lock_waits(job);
+    int waits = counts ? job_lock_waits(job) : 0;
     int64_t delay = WAIT_FIRST_US << waits;
     struct failure failure;
 

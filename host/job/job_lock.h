@@ -12,8 +12,9 @@
 int job_lock_waits(const struct job *job);
 
 /** Counts a wait and returns its duration in microseconds, or 0 if the job has
- * waited so long that its attempt fails. */
-int64_t job_lock_postpone(struct job *job, const char *cause,
+ * waited so long that its attempt fails. Without `counts`, the wait is short
+ * and the count starts again. */
+int64_t job_lock_postpone(struct job *job, const char *cause, bool counts,
                           struct arena *arena);
 
 #endif

@@ -1,6 +1,7 @@
 #include "schema/schema.h"
 
 #include "base/clock.h"
+#include "db/db_cluster.h"
 #include "schema/columns.h"
 #include "schema/fill.h"
 #include "schema/routines.h"
@@ -410,7 +411,8 @@ static enum status check_allowed(struct db *db,
                                  struct diag *diag)
 {
     if (create)
-        return STATUS_OK;
+        return finding->tables == 0 ? db_cluster_check_engine(db, diag)
+                                    : STATUS_OK;
     if (finding->version < SCHEMA_VERSION)
         return is_older(finding, diag);
     if (finding->missing > 0)

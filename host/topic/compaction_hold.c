@@ -52,20 +52,24 @@ enum status compaction_hold_take(struct db *db, const struct names *names,
                                  const char *consumer_id, const char *source,
                                  struct diag *diag)
 {
-    /* Adding zero creates or locks a row without changing its position. */
+    /* Adding to a row creates or locks it. Galera ignores a write that changes
+     * nothing, so the topic's row gets 1, and then -1. */
     static const struct db_column columns[] = {
         {"topic_name", DB_TEXT, DB_KEY},
         {"compacted_through", DB_INT64, DB_ADD}};
     const struct db_table table = {names->table[TABLE_TOPIC_COMPACTION],
                                    columns, 2, DB_HOST};
-    struct db_value rows[] = {db_string(source), db_integer(0), db_null(),
-                              db_integer(0)};
+    struct db_value rows[] = {db_string(source), db_integer(1),
+                              db_null(),         db_integer(0),
+                              db_string(source), db_integer(-1)};
     struct buffer marker = BUFFER_EMPTY;
     enum status status;
 
     buffer_printf(&marker, READER "%s", consumer_id);
     rows[2] = db_string(marker.data);
     status = db_queue_bulk(db, DB_UPSERT, &table, rows, 2, -1, diag);
+    if (status == STATUS_OK)
+        status = db_queue_bulk(db, DB_UPSERT, &table, rows + 4, 1, -1, diag);
     if (status == STATUS_OK)
         status = db_flush(db, NULL, diag);
     buffer_free(&marker);

@@ -15,7 +15,7 @@ from collections.abc import Callable
 
 from campaigns import Host, Readiness, end_well, kill
 from databases import DEADLINE, ROOT, comes_true, wait_until
-from replicas import MariadbPair, Pair, PostgresPair
+from replicas import MariadbPair, Node, Pair, PostgresPair
 from witnesses import Witnesses
 
 WITNESSES = Witnesses("Added")
@@ -35,8 +35,8 @@ Rule = Callable[[str, bool, str], None]
 class Clients:
     """Threads that send commands and events, and retry each with its idempotency key."""
 
-    def __init__(self, port: int, chance: random.Random) -> None:
-        self.port = port
+    def __init__(self, ports: list[int], chance: random.Random) -> None:
+        self.ports = itertools.cycle(ports)
         self.tokens = itertools.count(1)
         self.acknowledged: list[int] = []
         self.refused = 0
@@ -48,7 +48,7 @@ class Clients:
 
     def request(self, path: str, body: object = None, key: str = "") -> int:
         """The status, or 0 without a response."""
-        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=DEADLINE)
+        connection = http.client.HTTPConnection("127.0.0.1", next(self.ports), timeout=DEADLINE)
         try:
             if body is None:
                 connection.request("GET", path)
@@ -84,13 +84,50 @@ class Clients:
             thread.join()
 
 
+def port_in(log: str) -> int:
+    return int(re.findall(r"http://127.0.0.1:(\d+)", log)[0])
+
+
+def judge_data(rule: Rule, server: Node, clients: Clients, may_lose: int) -> None:
+    events = [(key, sequence, json.loads(payload)) for key, sequence, payload in server.query(
+        "SELECT aggregate_id, sequence_no, payload FROM EVENT_STORE WHERE event_type = 'Added'")]
+    tokens = sorted(payload["token"] for _, _, payload in events)
+    lost = set(clients.acknowledged) - set(tokens)
+    detail = f"{len(lost)} of {len(clients.acknowledged)} lost"
+    if may_lose:
+        rule("only writes to the old primary are lost",
+             bool(lost) and lost <= set(clients.acknowledged[:may_lose]), detail)
+    else:
+        rule("no acknowledged write is lost", not lost, detail)
+    rule("no retried write is stored twice", len(tokens) == len(set(tokens)),
+         f"{clients.refused} retries")
+    rule("each command saw exactly the surviving events",
+         all(payload.get("n", sequence) == sequence for _, sequence, payload in events), "")
+    totals: collections.Counter[str] = collections.Counter()
+    for key, _, payload in events:
+        totals[key] += payload["token"]
+    expected = {"SELECT read_model_id, total FROM totals": sorted(totals.items()),
+                "SELECT token, applies FROM ledger": [(token, 1) for token in tokens],
+                "SELECT token FROM effects": [(token,) for token in tokens]}
+
+    def wrong() -> list[str]:
+        return [sql for sql, rows in expected.items() if sorted(server.query(sql)) != rows]
+
+    rule("the tables match the surviving events", comes_true(lambda: not wrong(), DEADLINE),
+         "; ".join(wrong()))
+    WITNESSES.catch_up(server.query)
+    WITNESSES.judge(rule, server.query)
+    failed = server.value("SELECT count(*) FROM CONSUMER_UNDELIVERED_MESSAGES")
+    rule("no message used an attempt", failed == 0, f"{failed} failed")
+
+
 class Campaign:
     def __init__(self, rule: Rule, host: Host, pair: Pair, chance: random.Random) -> None:
         self.rule, self.pair, self.chance = rule, pair, chance
         ready = Readiness()
         self.process = host.start("run", "--listen", "127.0.0.1:0", quiet=False, readiness=ready)
         wait_until(lambda: ready and "http://" in self.log(), "the host starts")
-        self.clients = Clients(int(re.findall(r"http://127.0.0.1:(\d+)", self.log())[0]), chance)
+        self.clients = Clients([port_in(self.log())], chance)
         self.work()
         pair.catch_up()
 
@@ -136,36 +173,7 @@ class Campaign:
 
     def judge(self, may_lose: int) -> None:
         server, rule = self.pair.replica, self.rule
-        events = [(key, sequence, json.loads(payload)) for key, sequence, payload in server.query(
-            "SELECT aggregate_id, sequence_no, payload FROM EVENT_STORE")]
-        tokens = sorted(payload["token"] for _, _, payload in events)
-        lost = set(self.clients.acknowledged) - set(tokens)
-        detail = f"{len(lost)} of {len(self.clients.acknowledged)} lost"
-        if may_lose:
-            rule("only writes to the old primary are lost",
-                 bool(lost) and lost <= set(self.clients.acknowledged[:may_lose]), detail)
-        else:
-            rule("no acknowledged write is lost", not lost, detail)
-        rule("no retried write is stored twice", len(tokens) == len(set(tokens)),
-             f"{self.clients.refused} retries")
-        rule("each command saw exactly the surviving events",
-             all(payload.get("n", sequence) == sequence for _, sequence, payload in events), "")
-        totals: collections.Counter[str] = collections.Counter()
-        for key, _, payload in events:
-            totals[key] += payload["token"]
-        expected = {"SELECT read_model_id, total FROM totals": sorted(totals.items()),
-                    "SELECT token, applies FROM ledger": [(token, 1) for token in tokens],
-                    "SELECT token FROM effects": [(token,) for token in tokens]}
-
-        def wrong() -> list[str]:
-            return [sql for sql, rows in expected.items() if sorted(server.query(sql)) != rows]
-
-        rule("the tables match the surviving events", comes_true(lambda: not wrong(), DEADLINE),
-             "; ".join(wrong()))
-        WITNESSES.catch_up(server.query)
-        WITNESSES.judge(rule, server.query)
-        failed = server.value("SELECT count(*) FROM CONSUMER_UNDELIVERED_MESSAGES")
-        rule("no message used an attempt", failed == 0, f"{failed} failed")
+        judge_data(rule, server, self.clients, may_lose)
         rule("the host is ready again",
              comes_true(lambda: self.clients.request("/readyz") == 200, DEADLINE), "")
         rule("the same host exits with status 0 on request", end_well(self.process) == 0, "")

@@ -15,6 +15,7 @@
   --random SEED --every N     cuts at random, after N pieces on average
   --stall TEXT                passes an answer up to the first occurrence of
                               this text, then suspends itself (SIGSTOP)
+  --version-suffix TEXT       adds this text to the version that the server reports
   --delay MS                  holds each piece back, both ways
   --trace FILE                a JSON line per round trip, statement and cut
 
@@ -40,13 +41,27 @@ PIECE = 1 << 16
 PATIENCE = 30  # seconds to reach the server
 
 # Statements that change nothing in a table.
-READS = re.compile(r"(SELECT|SET|BEGIN|START|DO|RELEASE)\b", re.IGNORECASE)
+READS = re.compile(r"(SELECT|SHOW|SET|BEGIN|START|DO|RELEASE)\b", re.IGNORECASE)
 
 
 def written(statements):
     """What a transaction did but reading, as one text."""
     heads = {re.sub(r"\s+", " ", text)[:60] for text in statements}
     return "; ".join(sorted(head for head in heads if not READS.match(head)))
+
+
+def with_suffix(dialect, piece, suffix):
+    """Extends the version in a server's greeting, or returns None if the piece has none."""
+    if dialect == "mysql":
+        end = piece.index(0, 5)
+        size = int.from_bytes(piece[:3], "little") + len(suffix)
+        return size.to_bytes(3, "little") + piece[3:end] + suffix + piece[end:]
+    name = b"server_version\0"
+    if (at := piece.find(name)) < 0:
+        return None
+    end = piece.index(0, at + len(name))
+    size = struct.pack("!I", 4 + end + 1 - at + len(suffix))
+    return piece[:at - 4] + size + piece[at:end] + suffix + piece[end:]
 
 
 class Cut:
@@ -217,6 +232,7 @@ class Connection:
         self.asking = False   # the client spoke last
         self.awaited = False  # the cut comes with the next answer
         self.after = proxy.pieces()
+        self.suffix = proxy.version_suffix
 
     def run(self):
         try:
@@ -300,6 +316,8 @@ class Connection:
         self.asking = False
         if isinstance(self.protocol, Mysql):
             self.protocol.learn(piece)
+        if self.suffix and (changed := with_suffix(self.proxy.dialect, piece, self.suffix)):
+            piece, self.suffix = changed, None
         if self.proxy.stall and (at := piece.find(self.proxy.stall)) >= 0:
             self.proxy.stall = None
             self.client.sendall(piece[:at])
@@ -333,12 +351,12 @@ class Proxy:
     connection is cut after so many pieces on average, told by `seed`."""
 
     def __init__(self, dialect, server, *, cut=None, delay=0.0, seed=0,
-                 every=0, trace=None, stall=None):
+                 every=0, trace=None, stall=None, version_suffix=None):
         self.dialect, self.server = dialect, server
         self.cut, self.delay, self.every = cut, delay, every
         self.chance = random.Random(seed)
         self.file = trace
-        self.stall = stall
+        self.stall, self.version_suffix = stall, version_suffix
         self.lock = threading.Lock()
         self.connections = set()
         self.count = self.cuts = 0
@@ -423,6 +441,7 @@ def main():
     parser.add_argument("--every", type=int, default=0)
     parser.add_argument("--delay", type=float, default=0, metavar="MS")
     parser.add_argument("--stall", type=str.encode, metavar="TEXT")
+    parser.add_argument("--version-suffix", type=str.encode, metavar="TEXT")
     parser.add_argument("--trace", metavar="FILE")
     options = parser.parse_args()
     host, port = options.server.rsplit(":", 1)
@@ -430,7 +449,8 @@ def main():
     trace = open(options.trace, "w", encoding="utf-8") if options.trace else None
     proxy = Proxy(options.dialect, (host, int(port)), cut=cut,
                   delay=options.delay / 1000, seed=options.random,
-                  every=options.every, trace=trace, stall=options.stall)
+                  every=options.every, trace=trace, stall=options.stall,
+                  version_suffix=options.version_suffix)
     print(proxy.port, flush=True)
     while True:
         if signal.sigwait(TURNS) == signal.SIGUSR1:

@@ -14,10 +14,10 @@ local Proxy = {}
 Proxy.__index = Proxy
 
 local PORTS = { postgres = 5432, mysql = 3306 }
-local OPTIONS = { "cut", "at", "like", "nth", "delay", "stall" }
+local OPTIONS = { "cut", "at", "like", "nth", "delay", "stall", "version-suffix" }
 
 --- start(app, options): in front of the server of the app's database; `cut`,
--- `at`, `like`, `nth`, `delay` and `stall` are the options of the program.
+-- `at`, `like`, `nth`, `delay`, `stall` and `version-suffix` are the options of the program.
 function proxy.start(app, options)
   local front, host, rest = app.db.url:match "^(%w+://[^/?]-)([^@/?]*)([/?].*)$"
   if not host:find ":%d+$" then host = host .. ":" .. PORTS[app.db.name] end

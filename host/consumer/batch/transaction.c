@@ -4,6 +4,7 @@
 #include "consumer/batch/pending_commit.h"
 #include "consumer/batch/units.h"
 #include "consumer/core/observe.h"
+#include "db/db_cluster.h"
 
 #include <assert.h>
 
@@ -144,6 +145,9 @@ static enum status escalate(struct consumer *c, struct transaction *t,
         return STATUS_OK;
     if (is_blocked(c, t, status, diag))
         return STATUS_OK;
+    /* Another node's writes can abort any message any number of times. */
+    if (single && status == STATUS_CONFLICT && db_cluster_is_conflict(diag))
+        return status;
     if (may_pass(c->env->db, status) && pass->refused == NULL) {
         bool enough = one_more_conflict(t->conflicts, single);
 

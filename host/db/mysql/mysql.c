@@ -46,6 +46,11 @@ static uint64_t server_id(const struct db_session *session)
     return session->server_id;
 }
 
+static const char *unproven(const struct db_session *session)
+{
+    return session->unproven;
+}
+
 static enum status reconnect(struct db_session *session, struct diag *diag)
 {
     mysql_connect_close(session);
@@ -103,6 +108,8 @@ static enum status begin(struct db_session *session, bool write,
             session, "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ",
             "START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY", diag);
         session->touched = true;
+    } else if (status == STATUS_OK) {
+        status = mysql_galera_begin(session, diag);
     }
     if (status == STATUS_OK)
         begun(session, write);
@@ -115,6 +122,7 @@ static enum status end_transaction(struct db_session *session, const char *how,
     enum status status = STATUS_OK;
 
     mysql_rows_end_all(session);
+    session->guarded = false;
     if (session->touched)
         status = mysql_statement_run(session, how, diag);
     session->touched = false;
@@ -138,6 +146,15 @@ static enum status run_query_int(struct db_session *session, const char *text,
         *value = mysql_value_int64(rows, 0);
     mysql_rows_close(rows);
     return status;
+}
+
+static bool release_schema_lock(struct db_session *session)
+{
+    char text[128];
+
+    (void)snprintf(text, sizeof(text), "DO RELEASE_LOCK(%s)",
+                   session->server->schema_lock);
+    return mysql_statement_run(session, text, NULL) == STATUS_OK;
 }
 
 /* DDL commits implicitly, so a transaction cannot exclude another host that
@@ -164,6 +181,11 @@ static enum status begin_schema(struct db_session *session, struct diag *diag)
                         "another program is creating tables in this database; "
                         "timed out after %.1f seconds",
                         (double)session->busy_timeout / CLOCK_SECOND);
+    status = mysql_galera_lock_schema(session, diag);
+    if (status != STATUS_OK) {
+        session->broken = session->broken || !release_schema_lock(session);
+        return status;
+    }
     begun(session, true);
     session->schema = true;
     return STATUS_OK;
@@ -171,14 +193,11 @@ static enum status begin_schema(struct db_session *session, struct diag *diag)
 
 static bool end_schema(struct db_session *session)
 {
-    char text[128];
-
     if (!session->schema)
         return true;
     session->schema = false;
-    (void)snprintf(text, sizeof(text), "DO RELEASE_LOCK(%s)",
-                   session->server->schema_lock);
-    return mysql_statement_run(session, text, NULL) == STATUS_OK;
+    mysql_galera_unlock_schema(session);
+    return release_schema_lock(session);
 }
 
 static bool roll_back(struct db_session *session)
@@ -210,6 +229,8 @@ static enum status commit(struct db_session *session, struct diag *diag)
     mysql_rows_end_all(session);
     if (session->writes && session->touched)
         status = mysql_fence_check(session, diag);
+    if (status == STATUS_OK)
+        status = mysql_galera_check_commit(session, diag);
     if (status == STATUS_OK)
         status = end_transaction(session, "COMMIT", diag);
     if (status != STATUS_OK && status != STATUS_CONFLICT) {
@@ -451,6 +472,7 @@ const struct db_driver db_mysql_driver = {
     .disconnect = disconnect,
     .reconnect = reconnect,
     .server_id = server_id,
+    .unproven = unproven,
     .check_writable = check_writable,
     .begin = begin,
     .begin_schema = begin_schema,

@@ -230,6 +230,55 @@ static enum status check_server(struct db_session *session, struct diag *diag)
     return STATUS_OK;
 }
 
+static const char *name_in_version(const char *version)
+{
+    static const char *const names[] = {"TiDB", "Vitess"};
+
+    for (size_t i = 0; i < sizeof(names) / sizeof(*names); i++)
+        if (strstr(version, names[i]) != NULL)
+            return names[i];
+    return NULL;
+}
+
+/* SHOW lists only the variables that this kind of server has. */
+static enum status find_cluster(struct db_session *session, struct diag *diag)
+{
+    bool grouped = false, many_primaries = false;
+    MYSQL_RES *result;
+    MYSQL_ROW row;
+    enum status status = mysql_statement_ask(
+        session,
+        "SHOW GLOBAL VARIABLES WHERE variable_name IN ('wsrep_on',"
+        " 'group_replication_group_name',"
+        " 'group_replication_single_primary_mode')",
+        &result, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    session->galera = false;
+    while ((row = mysql_fetch_row(result)) != NULL) {
+        const char *value = row[1] != NULL ? row[1] : "";
+
+        if (strcmp(row[0], "wsrep_on") == 0)
+            session->galera = strcmp(value, "ON") == 0;
+        else if (strcmp(row[0], "group_replication_group_name") == 0)
+            grouped = *value != '\0';
+        else
+            many_primaries = strcmp(value, "OFF") == 0;
+    }
+    mysql_free_result(result);
+    session->unproven = name_in_version(mysql_get_server_info(session->handle));
+    if (grouped && many_primaries)
+        session->unproven = "Group Replication with several primaries";
+    /* Only MariaDB's statements have touches. */
+    if (session->galera &&
+        strcmp(session->server->dialect.name, "mysql") != 0) {
+        session->unproven = "Galera for MySQL, or Percona XtraDB Cluster";
+        session->galera = false;
+    }
+    return mysql_galera_open(session, diag);
+}
+
 /* Returns the busy timeout rounded up to whole seconds, the server's
  * resolution. Only MariaDB accepts 0. */
 static int64_t lock_seconds(const struct db_session *session)
@@ -389,7 +438,7 @@ enum status mysql_connect_open(struct db_session *session, struct diag *diag)
     session->broken = false;
     session->gone = false;
     session->in_transaction = false;
-    session->schema = false;
+    session->schema = session->guarded = false;
     session->touched = false;
     session->time_limit = 0;
     session->server_wait = DB_WAIT_USUAL;
@@ -398,6 +447,8 @@ enum status mysql_connect_open(struct db_session *session, struct diag *diag)
         status = check_server(session, diag);
     if (status == STATUS_OK)
         status = start_watch(session, clock_monotonic() - began, diag);
+    if (status == STATUS_OK)
+        status = find_cluster(session, diag);
     if (status == STATUS_OK)
         status = run_settings(session, diag);
     if (status == STATUS_OK)

@@ -1,5 +1,7 @@
 #include "db/mysql/mysql_session.h"
 
+#include "db/db_cluster.h"
+
 #include <errmsg.h>
 #include <inttypes.h>
 #include <mysqld_error.h>
@@ -223,7 +225,12 @@ enum status mysql_fault(struct db_session *session, unsigned code,
         return unique(copy, diag);
     case CLASS_CONFLICT:
         session->gone = session->in_transaction;
-        return diag_set(diag, STATUS_CONFLICT, "%s (%u)", copy, code);
+        (void)diag_set(diag, STATUS_CONFLICT, "%s (%u)", copy, code);
+        /* Galera reports its conflicts as deadlocks. */
+        if (session->galera && diag != NULL)
+            text_clean(TEXT_LITERAL(DB_CLUSTER_CONFLICT), diag->constraint,
+                       sizeof(diag->constraint));
+        return STATUS_CONFLICT;
     case CLASS_LOCK_WAIT:
         roll_all_back(session);
         (void)diag_set(diag, STATUS_CONFLICT, "%s (%u)", copy, code);

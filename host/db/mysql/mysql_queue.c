@@ -118,7 +118,10 @@ static void take_answer(struct run *run, const struct sent *sent)
         status = diag_set(run->diag, STATUS_PERMANENT,
                           "a queued statement returned rows");
     } else if (run->status == STATUS_OK) {
-        status = check_rows(run, sent, mysql_statement_matched(run->session));
+        status = mysql_galera_check_answer(run->session, run->diag);
+        if (status == STATUS_OK)
+            status = check_rows(run, sent,
+                                mysql_statement_matched(run->session));
     } else {
         return;
     }

@@ -83,8 +83,12 @@ enum status mysql_rows_query(struct db_session *session,
         session->streaming = result;
     else if (sql->origin == DB_HOST)
         return_insert_id(result);
-    *rows = &result->base;
-    return STATUS_OK;
+    status = mysql_galera_touch(session, sql, params, nparams, diag);
+    if (status == STATUS_OK)
+        *rows = &result->base;
+    else
+        mysql_rows_close(&result->base);
+    return status;
 }
 
 /* Reads and drops the rows that are still on the connection. */

@@ -5,6 +5,7 @@
  *   mysql.c            transactions, the driver's table
  *   mysql_connect.c    a connection and its settings
  *   mysql_fence.c      refuses writes to a read-only server
+ *   mysql_galera.c     what a Galera cluster needs in addition
  *   mysql_fault.c      maps error codes to statuses
  *   mysql_cache.c      prepared statements
  *   mysql_param.c      parameters
@@ -98,6 +99,8 @@ struct db_session {
     int64_t silence;
     const struct catalog_name *host_tables; /* scripts may not write them */
     uint64_t server_id;
+    bool galera;
+    const char *unproven;   /* see struct db_driver */
     uint64_t packet_max;    /* the server's max_allowed_packet */
     bool ignores_read_only; /* the account can write to a read-only server */
     bool counts_changed;    /* a pooler has dropped CLIENT_FOUND_ROWS */
@@ -109,6 +112,7 @@ struct db_session {
     bool touched;        /* a COMMIT or ROLLBACK is needed */
     bool gone;           /* the server has rolled the transaction back */
     bool broken;         /* unusable: reconnect */
+    bool guarded;        /* see mysql_galera_begin */
     size_t unanswered;   /* statements that were sent and not answered */
 
     enum db_wait script_wait; /* see db_lock_wait */
@@ -165,6 +169,37 @@ enum status mysql_fence_check(struct db_session *session,
 /** See db_check_writable. */
 enum status mysql_fence_writable(struct db_session *session,
                                  struct diag *diag) MUST_CHECK;
+
+/* --- mysql_galera.c ------------------------------------------------------- */
+
+/* These functions do nothing unless session->galera is set. */
+
+/** Makes each transaction wait until its node has applied earlier commits. */
+enum status mysql_galera_open(struct db_session *session,
+                              struct diag *diag) MUST_CHECK;
+/** Begins a write transaction, and marks it with a savepoint. */
+enum status mysql_galera_begin(struct db_session *session,
+                               struct diag *diag) MUST_CHECK;
+/** After an OK answer: CONFLICT if the transaction has ended. */
+enum status mysql_galera_check_answer(struct db_session *session,
+                                      struct diag *diag) MUST_CHECK;
+/** Before COMMIT: CONFLICT unless it is still the marked transaction. */
+enum status mysql_galera_check_commit(struct db_session *session,
+                                      struct diag *diag) MUST_CHECK;
+/** After a statement: writes the rows that it has locked; see sql/README.md. */
+enum status mysql_galera_touch(struct db_session *session,
+                               const struct db_sql *sql,
+                               const struct db_value *params, size_t nparams,
+                               struct diag *diag) MUST_CHECK;
+/** Extends the schema lock, which the session holds on its node, to all nodes.
+ * CONFLICT after the busy timeout. */
+enum status mysql_galera_lock_schema(struct db_session *session,
+                                     struct diag *diag) MUST_CHECK;
+/** Call it before each DDL statement, which commits the renewal. */
+enum status mysql_galera_renew_schema(struct db_session *session,
+                                      struct diag *diag) MUST_CHECK;
+/** Call it outside a transaction. After a failure, the lock expires. */
+void mysql_galera_unlock_schema(struct db_session *session);
 
 /* --- mysql_fault.c -------------------------------------------------------- */
 

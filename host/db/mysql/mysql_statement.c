@@ -161,7 +161,9 @@ enum status mysql_statement_execute(struct db_session *session,
         mysql_cache_drop(session, statement);
     else
         mysql_cache_give(session, statement);
-    return status;
+    return status == STATUS_OK
+               ? mysql_galera_touch(session, sql, params, nparams, diag)
+               : status;
 }
 
 /* --- scripts -------------------------------------------------------------- */
@@ -275,6 +277,8 @@ static enum status run_one(struct db_session *session, struct text sql,
     MYSQL_RES *result;
     int failed;
 
+    if (status == STATUS_OK)
+        status = mysql_galera_renew_schema(session, diag);
     if (status != STATUS_OK)
         return status;
     mysql_rows_settle(session);

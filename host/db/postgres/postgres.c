@@ -46,6 +46,16 @@ static uint64_t server_id(const struct db_session *session)
     return hash_fnv1a64(text_of(session->server_identity));
 }
 
+static const char *unproven(const struct db_session *session)
+{
+    const char *version = PQparameterStatus(session->conn, "server_version");
+
+    if (PQparameterStatus(session->conn, "crdb_version") != NULL)
+        return "CockroachDB";
+    return version != NULL && strstr(version, "-YB-") != NULL ? "YugabyteDB"
+                                                              : NULL;
+}
+
 static enum status reconnect(struct db_session *session, struct diag *diag)
 {
     postgres_connect_close(session);
@@ -263,6 +273,7 @@ const struct db_driver db_postgres_driver = {
     .disconnect = disconnect,
     .reconnect = reconnect,
     .server_id = server_id,
+    .unproven = unproven,
     .check_writable = postgres_connect_writable,
     .listener = &postgres_listener,
     .begin = begin,

@@ -1,6 +1,7 @@
 #include "ops/status/status.h"
 
 #include "consumer/store/registry.h"
+#include "db/db_cluster.h"
 #include "ops/status/status_compaction.h"
 #include "ops/status/status_consumer.h"
 #include "ops/status/status_deadlines.h"
@@ -18,6 +19,7 @@
 #include "ops/status/status_shadow.h"
 #include "ops/status/status_table.h"
 #include "ops/status/status_table_source.h"
+#include "ops/status/status_word.h"
 #include "sql_statements.h"
 #include "topic/high_water_mark.h"
 
@@ -93,6 +95,19 @@ static void read_wal_growth(struct status_reading *reading)
     if (sentence.len > 0)
         reading->report->wal_growth = arena_string(&reading->report->arena,
                                                    buffer_text(&sentence));
+    buffer_free(&sentence);
+}
+
+static void check_engine(const struct db *db, struct status_report *report)
+{
+    struct buffer sentence = BUFFER_EMPTY;
+    struct diag diag;
+
+    if (db_cluster_check_engine(db, &diag) == STATUS_OK)
+        return;
+    buffer_append_string(&sentence, diag.message);
+    status_word_keep(&report->arena, &report->problems, &report->nproblems,
+                     &sentence);
     buffer_free(&sentence);
 }
 
@@ -181,6 +196,7 @@ enum status status_read(struct application *app,
         const struct script *script = request->script != NULL ? request->script
                                                               : app->script;
 
+        check_engine(app->db, report);
         status_outbox_add(app, script, report);
         status_jobs_add(app, script, report);
         status_intake_add(app, script, report);
