@@ -32,9 +32,10 @@ enum status request_store_first(const struct typed_env *env,
                                 struct request *first, struct diag *diag)
 {
     struct text *names = arena_alloc(env->arena,
-                                     env->types->count * sizeof(*names) + 1);
-    struct db_value param = db_texts(names, 0);
+                                     (env->types->count + 1) * sizeof(*names));
+    struct db_value param = db_texts(names, 1);
 
+    names[0] = TEXT_LITERAL(REQUEST_CANCEL_TYPE);
     for (size_t i = 0; i < env->types->count; i++)
         if (env->types->items[i].layout != NULL)
             names[param.as.texts.count++] = text_of(env->types->items[i].name);

@@ -7,6 +7,9 @@
 
 #include "model/typed/typed_store.h"
 
+/** The type of a request that cancels jobs, unless the scripts declare it. */
+#define REQUEST_CANCEL_TYPE "moontide.cancel_jobs"
+
 /** The schema script describes each status. */
 enum request_status { REQUEST_PENDING, REQUEST_BLOCKED, REQUEST_FAILED };
 
@@ -30,8 +33,8 @@ struct requests {
     size_t count;
 };
 
-/** Finds the next request for this host: the first blocked one of a declared
- * type, or else the first pending one. Fills only `arrival` and `status`, and
+/** Finds the next request for this host: the first blocked one that it can
+ * handle, or else the first pending one. Fills only `arrival` and `status`, and
  * `arrival` is 0 if there is no such request. */
 enum status request_store_first(const struct typed_env *env,
                                 struct request *first,

@@ -19,6 +19,8 @@ struct schedule_declaration {
     const char *type, *key;
     struct text payload;
     enum schedule_missed missed;
+    bool
+        skips_overlap; /* no event while the previous one has unfinished jobs */
     char digest[DIGEST_LEN + 1]; /* changes with any key of the declaration */
     int next; /* script reference to the function that computes due times */
 };

@@ -4,12 +4,12 @@
 #include "app/typed_events.h"
 #include "base/backoff.h"
 #include "base/json.h"
-#include "command/emit.h"
 #include "consumer/store/failure.h"
 #include "input/event_record.h"
 #include "job/request_store.h"
 #include "model/typed/job_store.h"
 #include "model/typed/typed_emit.h"
+#include "schedule/cancel_request.h"
 #include "schedule/emit_attempts.h"
 
 #define PAGE 500
@@ -106,8 +106,11 @@ static enum status read_event(const struct page *p,
 {
     struct buffer record = BUFFER_EMPTY, scratch = BUFFER_EMPTY;
     struct typed_event typed;
-    enum status status = write_record(request, &record, diag);
+    enum status status;
 
+    if (type == NULL)
+        return cancel_request_read(&p->env, request, event, diag);
+    status = write_record(request, &record, diag);
     if (status == STATUS_OK)
         status = event_record_read(INPUT_EMIT, buffer_text(&record),
                                    p->env.arena, &scratch, event, diag);
@@ -146,11 +149,13 @@ static void sort_page(struct page *p)
         const struct request *request = &p->all.items[i];
         const struct event_type *type = typed_find(p->env.types,
                                                    text_of(request->type));
+        const bool unknown = type == NULL &&
+                             strcmp(request->type, REQUEST_CANCEL_TYPE) != 0;
         struct diag why;
 
-        if (type == NULL && request->status == REQUEST_BLOCKED)
+        if (unknown && request->status == REQUEST_BLOCKED)
             continue;
-        if (type == NULL)
+        if (unknown)
             refuse(
                 p, request, REQUEST_BLOCKED,
                 "the scripts do not declare this type with store = \"typed\"");
@@ -176,11 +181,8 @@ static enum status emit_page(struct page *p, struct diag *diag)
         .payload_limit = p->app->settings->limit_payload,
         .notify = p->app->settings->notify,
     };
-    struct append_result *results = arena_alloc(p->env.arena,
-                                                count * sizeof(*results) + 1);
     enum status status = request_store_write(&p->env, DB_DELETE, &p->accepted,
                                              diag);
-    size_t bad;
 
     if (status == STATUS_OK)
         status = request_store_write(&p->env, DB_UPDATE, &p->refused, diag);
@@ -188,8 +190,8 @@ static enum status emit_page(struct page *p, struct diag *diag)
     if (status == STATUS_OK)
         status = db_flush(p->env.db, NULL, diag);
     if (status == STATUS_OK && count > 0)
-        status = emit_write(p->app, &options, p->events, count, results, &bad,
-                            diag);
+        status = cancel_request_emit(p->app, &p->env, &options, p->events,
+                                     count, diag);
     return status;
 }
 

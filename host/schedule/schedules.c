@@ -11,6 +11,7 @@
 #include "model/typed/job_store.h"
 #include "model/typed/typed_emit.h"
 #include "schedule/emit_attempts.h"
+#include "sql_statements.h"
 
 #define BATCH      100 /* events per transaction with missed = "all" */
 #define FORMER_MAX 32  /* earlier digests that a row remembers */
@@ -80,6 +81,11 @@ enum status schedules_check(struct application *app,
         if (former != NULL && schedules_find(script, former) != NULL)
             status = diag_set(diag, STATUS_CONFIG,
                               "renamed_from: \"%s\" is still declared", former);
+        else if (s->skips_overlap && type == NULL)
+            status = diag_set(diag, STATUS_CONFIG,
+                              "overlap = \"skip\" waits for jobs, so declare "
+                              "%s with store = \"typed\"",
+                              s->type);
         else
             status = capture_check(&event, limit, diag);
         if (status == STATUS_OK && type != NULL)
@@ -389,6 +395,38 @@ static bool is_missed(const struct change *c, int64_t due)
     return late > LATE_US || late > (c->row->next_at - due) / 2;
 }
 
+/* Whether the event of the last run has a job that is neither done nor failed.
+ * Its id derives from the name that the schedule had then. */
+static enum status overlaps(struct change *c, bool *unfinished,
+                            struct diag *diag)
+{
+    const char *names[] = {c->schedule->name, c->row->former_name};
+    struct schedule_declaration named = *c->schedule;
+    struct jobs jobs = {.count = 0};
+    struct text ids[2] = {TEXT_NONE, TEXT_NONE};
+    struct db_value list = db_texts(ids, names[1] != NULL ? 2 : 1);
+    enum status status;
+
+    for (size_t i = 0; i < list.as.texts.count; i++) {
+        struct uuid id;
+
+        named.name = names[i];
+        id = make_event(&named, c->row->last_at, false, &c->arena).id;
+        ids[i] = typed_store_id(&c->arena, &id);
+    }
+    status = job_store_read(&c->env, SQL_JOB_BY_EVENTS, &list, 1, &jobs, diag);
+    for (size_t i = 0; i < jobs.count; i++)
+        *unfinished |= jobs.items[i].status != JOB_DONE &&
+                       jobs.items[i].status != JOB_FAILED;
+    if (*unfinished)
+        log_write(&c->app->log, LOG_WARN,
+                  &(struct log_about){.alike = names[0]},
+                  "schedule '%s' skips a run, because the previous one has "
+                  "unfinished jobs",
+                  names[0]);
+    return status;
+}
+
 static enum status fire(struct change *c, struct diag *diag)
 {
     const struct schedule_declaration *s = c->schedule;
@@ -404,14 +442,17 @@ static enum status fire(struct change *c, struct diag *diag)
     struct schedule_row *row = c->row;
     enum status status = STATUS_OK;
     size_t count = 0, bad;
+    bool skips = false;
 
     if (s->missed != SCHEDULE_ALL)
         status = find_latest(c, &row->next_at, diag);
+    if (status == STATUS_OK && s->skips_overlap)
+        status = overlaps(c, &skips, diag);
     while (status == STATUS_OK && row->next_at <= c->now && count < BATCH) {
         int64_t due = row->next_at;
 
         status = next_after(c, due, &row->next_at, diag);
-        if (s->missed == SCHEDULE_SKIP && is_missed(c, due))
+        if (skips || (s->missed == SCHEDULE_SKIP && is_missed(c, due)))
             continue;
         events[count++] = make_event(s, due, false, &c->arena);
         row->last_at = due;

@@ -8,6 +8,7 @@ local take = require "moontide.declare_take"
 local fail = take.fail
 
 local MISSED = { "once", "all", "skip" }
+local OVERLAP = { "allow", "skip" }
 
 ---@param d table
 ---@param spec table
@@ -44,7 +45,7 @@ end
 ---@param d table
 ---@param spec table
 return function(d, spec)
-  take.only(d, spec, { "cron", "emit", "every", "key", "missed", "payload", "renamed_from", "zone" })
+  take.only(d, spec, { "cron", "emit", "every", "key", "missed", "overlap", "payload", "renamed_from", "zone" })
   if (spec.cron == nil) == (spec.every == nil) then
     fail(d, 'set either cron, such as "0 3 * * *", or every, such as "5m"')
   elseif not take.is_text(spec.emit, take.TYPE_MAX) then
@@ -55,6 +56,10 @@ return function(d, spec)
     fail(d, "renamed_from is %s; it must be the schedule's previous name", take.describe(spec.renamed_from))
   elseif spec.missed ~= nil and not take.contains(MISSED, spec.missed) then
     fail(d, "missed is %s%s", take.describe(spec.missed), take.hint(spec.missed, MISSED))
+  elseif spec.overlap ~= nil and not take.contains(OVERLAP, spec.overlap) then
+    fail(d, "overlap is %s%s", take.describe(spec.overlap), take.hint(spec.overlap, OVERLAP))
+  elseif spec.overlap == "skip" and spec.missed == "all" then
+    fail(d, 'overlap = "skip" drops runs, and missed = "all" keeps them; to keep them apart, use an ordered listener')
   elseif spec.payload ~= nil and type(spec.payload) ~= "table" then
     fail(d, "payload is %s; it must be a table, and handlers get the due time as event.occurred_at",
       take.describe(spec.payload))
@@ -62,6 +67,6 @@ return function(d, spec)
   local good, payload = pcall(native.json_encode, spec.payload or native.object())
   if not good then fail(d, "payload: %s", tostring(payload)) end
   d.emit, d.event_key, d.payload, d.missed = spec.emit, spec.key or d.name, payload, spec.missed or "once"
-  d.former_name = spec.renamed_from
+  d.former_name, d.overlap = spec.renamed_from, spec.overlap or "allow"
   if spec.cron ~= nil then take_cron(d, spec) else take_every(d, spec) end
 end

@@ -47,6 +47,30 @@ dialect.each(function(database)
     assert.equal("y", rig.noted "a")
   end)
 
+  it("cancels the jobs of earlier requests, but not those of later ones", function()
+    rig = jobs.rig(database, 'typed "Said", listen("a", {})')
+    local function later(n, unique) return call(n, ('{"after": "1h", "unique": "%s"}'):format(unique)) end
+    local function cancel(payload) return call(payload, nil, "moontide.cancel_jobs") end
+    execute(later("stored", "u"), later("other", "v"))
+    rig:run()
+    execute("BEGIN;", cancel '{"unique": "v"}', "ROLLBACK;")
+    execute(cancel '{"unique": "u"}', later("requested", "u"), cancel '{"unique": "u"}', later("last", "u"),
+      cancel '{"unique": "unused"}')
+    rig:run()
+    assert.same({ "other scheduled 0, last scheduled 0", 0 }, { rig.jobs(), rig.count "MOONTIDE_JOB_REQUESTS" })
+
+    execute(cancel '{"unique": "v"}', "UPDATE MOONTIDE_JOB_REQUESTS SET status = 'blocked';", -- as 0.3.0 does
+      cancel '{"unique": "u", "listener": "a"}')
+    rig.host:run { failures = true }
+    local letters = rig.host:job_requests { status = "failed" }
+    assert.matches("older than 0.4.0", letters[1].last_error)
+    assert.matches("the payload must be", letters[2].last_error)
+    assert.equal("other scheduled 0, last scheduled 0", rig.jobs())
+    rig.host:call("job-requests.retry", { id = letters[1].id })
+    rig:run()
+    assert.equal("last scheduled 0", rig.jobs())
+  end)
+
   it("counts max_age from the request or its due time, however late a host reads it", function()
     rig = jobs.rig(database, 'typed "Said", listen("a", { max_age = "1h" })')
     execute(call "plain", call("after", '{"after": "1h"}'), call("past", '{"at": "2001-01-01T00:00:00Z"}'),

@@ -32,6 +32,18 @@ dialect.each(function(database)
 
   after_each(function() rig:close() end)
 
+  it("skips runs while the previous one is unfinished, but not after it has failed", function()
+    start('typed "Said", listen("a", {}, function() error(moontide.permanent "no") end), '
+      .. schedule("slow", 'every = "5m", overlap = "skip"'))
+    rig.host:call("jobs.pause", { listener = "a" })
+    for _ = 1, 3 do after "5m" end
+    assert.equal("00:05", fired "slow")
+    rig.host:call("jobs.resume", { listener = "a" })
+    rig:run()
+    for _ = 1, 2 do after "5m" end
+    assert.equal("00:05 00:20 00:25", fired "slow")
+  end)
+
   it("emits one event per due time, and treats missed times as declared", function()
     start(with(schedule("once", 'every = "5m"'), schedule("all", 'cron = "*/5 * * * *", missed = "all"'),
       schedule("skip", 'every = 300, missed = "skip"')))

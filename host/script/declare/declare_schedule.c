@@ -16,6 +16,7 @@ static struct schedule_declaration take_schedule(const struct declare_build *b)
         .key = declare_text(b, "event_key").data,
         .payload = declare_text(b, "payload"),
         .missed = SCHEDULE_ONCE,
+        .skips_overlap = strcmp(declare_text(b, "overlap").data, "skip") == 0,
         .next = declare_function(b, "next"),
     };
     struct digest digest;
@@ -31,6 +32,8 @@ static struct schedule_declaration take_schedule(const struct declare_build *b)
     digest_text(&digest, text_of(schedule.key));
     digest_text(&digest, schedule.payload);
     digest_text(&digest, text_of(missed));
+    if (schedule.skips_overlap) /* other schedules keep their stored digests */
+        digest_text(&digest, TEXT_LITERAL("overlap"));
     digest_end(&digest, schedule.digest);
     return schedule;
 }

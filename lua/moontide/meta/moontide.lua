@@ -498,6 +498,7 @@ function moontide.inbox(name) end
 ---@field payload? table
 ---@field key? string default: the schedule's name
 ---@field missed? "once"|"all"|"skip" the events for due times that passed while no host fired them
+---@field overlap? "allow"|"skip" whether a due time has an event while the previous event has unfinished jobs
 ---@field renamed_from? string the previous name, whose due times and pause this schedule takes over
 
 --- Emits one event for each due time, over all hosts.
