@@ -53,16 +53,18 @@ static enum status add_tag(struct dead_letter_events *e,
 {
     enum status status = db_savepoint(index->db, diag);
 
-    /* The connection is read-only, so this fails unless the index is complete.
-     */
-    if (status == STATUS_OK &&
-        tag_index_complete(index, &tag, 1, diag) != STATUS_OK)
+    if (status != STATUS_OK)
+        return status;
+    /* On a read-only connection, this fails unless the index is complete. */
+    if (tag_index_complete(index, &tag, 1, diag) == STATUS_OK) {
+        status = db_release(index->db, diag);
+    } else {
         op_note(e->notes,
                 "events with the tag " TEXT_FORMAT " may be missing; run "
                 "`moontide tags index`, and export again",
                 TEXT_ARGS(tag.name));
-    if (status == STATUS_OK)
         status = db_rollback_to(index->db, diag);
+    }
     for (size_t i = 0; status == STATUS_OK && i < e->nvalues; i++) {
         struct message *events = NULL;
         size_t count = 0;
