@@ -1,6 +1,7 @@
 /*
  * OpenAPI -- the document that describes the routes and the application's
- * commands, projections and event types.
+ * commands, projections and event types. This module lists them as JSON, from
+ * which lua/moontide/openapi.lua builds the document.
  */
 #ifndef HOST_ADMIN_OPENAPI_H
 #define HOST_ADMIN_OPENAPI_H
@@ -11,7 +12,9 @@
 extern const struct admin_route admin_openapi_routes[];
 
 /** Appends the document. It needs no database. */
-void admin_openapi_write(const struct admin_routes *routes,
-                         const struct application *app, struct buffer *out);
+enum status admin_openapi_write(const struct admin_routes *routes,
+                                const struct application *app,
+                                struct buffer *out,
+                                struct diag *diag) MUST_CHECK;
 
 #endif

@@ -9,6 +9,13 @@
 #define SHAPE(name, ...) {name, #__VA_ARGS__}
 
 const struct admin_shape admin_named_shapes[] = {
+    /* The members after `detail` belong to a rejected command. */
+    SHAPE("Problem", {
+        "type": "ProblemType", "title": "string", "status": "integer",
+        "detail": "string", "reason?": "string", "details?": "any",
+        "outcome?": "=rejected", "command_id?": "string",
+        "repeated?": "boolean", "loaded?": "integer",
+        "snapshot?": "integer|null"}),
     SHAPE("Event", {
         "position": "integer", "id": "string", "type": "string",
         "revision": "integer", "key": "string|null", "partition": "integer",

@@ -22,8 +22,7 @@ struct admin_route {
     bool takes_ticket; /* see admin/ticket.h */
     bool is_static;    /* a public file, which needs no Origin check */
     /** The route's name, description and parameters. If NULL, the query is
-     * ignored and the route is left out of OpenAPI. The shape of the result is
-     * in admin/result_shapes.c. */
+     * ignored and the route is left out of OpenAPI. */
     const struct op *op;
     /** JSON Schema of a body that the route reads itself. If NULL, the body of
      * a POST is an object of arguments. */

@@ -9,14 +9,13 @@
  *   ["Job"]                an array
  *   {"a": ..., "b?": ...}  an object, in which b may be absent
  *   {"*": ...}             an object with any keys
+ *
+ * lua/moontide/openapi_schema.lua converts it.
  */
 #ifndef HOST_ADMIN_SHAPE_H
 #define HOST_ADMIN_SHAPE_H
 
-#include "base/buffer.h"
-
-/** Turns its arguments into a string, so that JSON needs no escaped quotes. */
-#define ADMIN_JSON(...) #__VA_ARGS__
+#include <stddef.h>
 
 #define ADMIN_SCHEMAS "#/components/schemas/"
 
@@ -28,8 +27,5 @@ struct admin_shape {
 
 /** These two lists are in result_shapes.c. Results are named by operation. */
 extern const struct admin_shape admin_named_shapes[], admin_result_shapes[];
-
-/** Appends the JSON Schema of a valid shape. */
-void admin_shape_write(struct buffer *out, const char *shape);
 
 #endif

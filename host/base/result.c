@@ -101,6 +101,31 @@ void result_string(struct result *r, const char *key, const char *value)
     result_text(r, key, text_of(value));
 }
 
+void result_texts(struct result *r, const char *key, const struct text *items,
+                  size_t count)
+{
+    if (!result_member(r, key, "[\"string\"]", false))
+        return;
+    buffer_append_char(r->out, '[');
+    for (size_t i = 0; i < count; i++) {
+        buffer_append_string(r->out, i > 0 ? "," : "");
+        write_text(r->out, items[i]);
+    }
+    buffer_append_char(r->out, ']');
+}
+
+void result_strings(struct result *r, const char *key, const char *const *items)
+{
+    if (!result_member(r, key, "[\"string\"]", items == NULL))
+        return;
+    buffer_append_char(r->out, '[');
+    for (size_t i = 0; items != NULL && items[i] != NULL; i++) {
+        buffer_append_string(r->out, i > 0 ? "," : "");
+        write_text(r->out, text_of(items[i]));
+    }
+    buffer_append_char(r->out, ']');
+}
+
 void result_integer(struct result *r, const char *key, int64_t value)
 {
     if (result_member(r, key, "integer", false))

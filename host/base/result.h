@@ -30,6 +30,10 @@ struct result_type {
         .name = (name_), .size = sizeof(type), .members = (members_)           \
     }
 
+/** An unnamed type, within a function. */
+#define RESULT_OF(type, members_)                                              \
+    (&(const struct result_type)RESULT(NULL, type, members_))
+
 struct result {
     struct buffer *out;
     const void *context; /* for `members`; NULL for a shape */
@@ -58,6 +62,11 @@ void result_integer(struct result *r, const char *key, int64_t value);
 void result_bool(struct result *r, const char *key, bool value);
 void result_time(struct result *r, const char *key, int64_t time_us);
 void result_id(struct result *r, const char *key, const struct uuid *id);
+void result_texts(struct result *r, const char *key, const struct text *items,
+                  size_t count);
+/** `items` ends with NULL, or is NULL. */
+void result_strings(struct result *r, const char *key,
+                    const char *const *items);
 /** JSON as it is stored. Invalid JSON is written as a string. */
 void result_document(struct result *r, const char *key, struct text json);
 void result_object(struct result *r, const char *key,

@@ -1,47 +1,16 @@
 #include "cli/lua_runtime.h"
 
 #include "kit/core_module.h"
-#include "script/vm/guarded.h"
-#include "script/vm/lua_call.h"
-#include "script/vm/lua_files.h"
-
-#include <lauxlib.h>
-#include <lualib.h>
-
-/* Compiles a module only when it is required, so that a start is quick. */
-static int load_module(lua_State *L)
-{
-    const struct lua_file
-        *file = &lua_files[lua_tointeger(L, lua_upvalueindex(1))];
-
-    if (luaL_loadbuffer(L, file->data, file->len, file->chunk) != 0)
-        return lua_error(L);
-    lua_insert(L, 1);
-    lua_call(L, lua_gettop(L) - 1, LUA_MULTRET);
-    return lua_gettop(L);
-}
-
-static void preload_modules(lua_State *L)
-{
-    lua_getglobal(L, "package");
-    lua_getfield(L, -1, "preload");
-    for (size_t i = 0; i < lua_files_count; i++) {
-        lua_pushinteger(L, (lua_Integer)i);
-        lua_pushcclosure(L, load_module, 1);
-        lua_setfield(L, -2, lua_files[i].module);
-    }
-    lua_pushcfunction(L, luaopen_moontide_core);
-    lua_setfield(L, -2, "moontide.core");
-    lua_pop(L, 2);
-}
+#include "script/vm/tool.h"
 
 static int runtime_body(lua_State *L)
 {
     const struct lua_runtime *runtime = lua_touserdata(L, 1);
 
-    luaL_openlibs(L);
-    guarded_replace_tostring(L);
-    preload_modules(L);
+    lua_getglobal(L, "package");
+    lua_getfield(L, -1, "preload");
+    lua_pushcfunction(L, luaopen_moontide_core);
+    lua_setfield(L, -2, "moontide.core");
     lua_pushcfunction(L, runtime->body);
     lua_pushlightuserdata(L, runtime->arg);
     lua_call(L, 1, 0);
@@ -73,12 +42,5 @@ void lua_runtime_search(lua_State *L, const char *folder)
 enum status lua_runtime_run(const struct lua_runtime *runtime,
                             struct diag *diag)
 {
-    lua_State *L = luaL_newstate();
-    enum status status;
-
-    if (L == NULL)
-        return diag_set(diag, STATUS_FAILED, "no memory for a Lua state");
-    status = lua_call_foreign(L, runtime_body, (void *)runtime, diag);
-    lua_close(L);
-    return status;
+    return tool_run(runtime_body, (void *)runtime, diag);
 }

@@ -1,6 +1,6 @@
 /*
  * Lua runtime -- a plain LuaJIT state with the host's modules, for `moontide
- * test`, `lua`, `console` and text output. The whole standard library is
+ * test`, `lua` and `console`. The whole standard library is
  * available. Application scripts still run in their own sandboxed states.
  */
 #ifndef HOST_CLI_LUA_RUNTIME_H

@@ -54,45 +54,6 @@ static enum status make_parents(char *path, size_t from, struct diag *diag)
     return status;
 }
 
-/* Finds PREFIX/share/moontide/meta of an installed program; false if absent. */
-static bool find_annotations(char folder[PATH_MAX])
-{
-    static const char tail[] = "/share/moontide/meta";
-    char program[PATH_MAX];
-    ssize_t len = readlink("/proc/self/exe", program, sizeof(program) - 1);
-
-    if (len <= 0)
-        return false;
-    program[len] = '\0';
-    for (int i = 0; i < 2; i++) { /* PREFIX/bin/moontide */
-        char *slash = strrchr(program, '/');
-
-        if (slash == NULL)
-            return false;
-        *slash = '\0';
-    }
-    len = snprintf(folder, PATH_MAX, "%s%s", program, tail);
-    return len < PATH_MAX && access(folder, R_OK | X_OK) == 0;
-}
-
-/* Appends the text with the folder of annotations filled in. */
-static void fill_text(const char *text, struct buffer *out)
-{
-    const char *mark = strstr(text, TEMPLATE_ANNOTATIONS);
-    char folder[PATH_MAX];
-
-    if (mark == NULL) {
-        buffer_append_string(out, text);
-        return;
-    }
-    buffer_append(out, text, (size_t)(mark - text));
-    if (find_annotations(folder)) {
-        json_write_string(out, text_of(folder));
-        buffer_append_string(out, ", ");
-    }
-    buffer_append_string(out, mark + strlen(TEMPLATE_ANNOTATIONS));
-}
-
 static enum status write_file(const char *path, const char *text,
                               struct diag *diag)
 {
@@ -109,18 +70,6 @@ static enum status write_file(const char *path, const char *text,
         return diag_set(diag, STATUS_FAILED, "cannot write %s: %s", path,
                         strerror(errno));
     return STATUS_OK;
-}
-
-static enum status write_filled(const char *path, const char *text,
-                                struct diag *diag)
-{
-    struct buffer filled = BUFFER_EMPTY;
-    enum status status;
-
-    fill_text(text, &filled);
-    status = write_file(path, filled.data, diag);
-    buffer_free(&filled);
-    return status;
 }
 
 static enum status write_files(const char *folder,
@@ -140,11 +89,8 @@ static enum status write_files(const char *folder,
                             "long",
                             folder);
         status = make_parents(path, strlen(folder) + 1, diag);
-        /* Only hidden files get the placeholder filled in. Other files may
-         * quote a store's event types, which must stay unchanged. */
         if (status == STATUS_OK)
-            status = file->path[0] == '.' ? write_filled(path, file->text, diag)
-                                          : write_file(path, file->text, diag);
+            status = write_file(path, file->text, diag);
     }
     return status;
 }
@@ -184,7 +130,9 @@ static void print_text(struct cli *cli, const char *folder,
 }
 
 /* Adds the template's hidden files, which configure editors and tools. */
-static void add_tool_files(struct new_plan *plan, struct arena *arena)
+static void add_tool_files(struct new_plan *plan,
+                           const struct template_file *template,
+                           struct arena *arena)
 {
     struct template_file *files = NULL;
     size_t count = 0;
@@ -193,7 +141,7 @@ static void add_tool_files(struct new_plan *plan, struct arena *arena)
         files = arena_grow(arena, files, count, sizeof(*files));
         files[count] = plan->files[count];
     }
-    for (const struct template_file *file = template_files;; file++) {
+    for (const struct template_file *file = template;; file++) {
         if (file->path != NULL && file->path[0] != '.')
             continue;
         files = arena_grow(arena, files, count, sizeof(*files));
@@ -208,10 +156,13 @@ static enum status make_plan(struct cli *cli, struct arena *arena,
                              struct new_plan *plan, struct diag *diag)
 {
     const char *url = cli_value(cli, "from"), *table = cli_value(cli, "table");
-    enum status status;
+    const struct template_file *template;
+    enum status status = template_files(arena, &template, diag);
 
+    if (status != STATUS_OK)
+        return status;
     *plan = (struct new_plan){
-        .files = template_files,
+        .files = template,
         .summary = "",
         .warnings = "",
         .next = "  moontide test\n"
@@ -225,7 +176,7 @@ static enum status make_plan(struct cli *cli, struct arena *arena,
                    : diag_set(diag, STATUS_USAGE, "--table requires --from");
     status = new_from_plan(url, table, arena, plan, diag);
     if (status == STATUS_OK)
-        add_tool_files(plan, arena);
+        add_tool_files(plan, template, arena);
     return status;
 }
 

@@ -12,10 +12,10 @@ enum status cli_openapi(struct cli *cli, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     admin_routes_build(&routes);
-    admin_openapi_write(&routes, &app, &out);
-    fwrite(out.data, 1, out.len, cli->out);
+    status = admin_openapi_write(&routes, &app, &out, diag);
+    fwrite(buffer_text(&out).data, 1, out.len, cli->out);
     buffer_free(&out);
     arena_free(&routes.arena);
     application_close(&app);
-    return STATUS_OK;
+    return status;
 }

@@ -1,8 +1,7 @@
 #include "cli/printer.h"
 
-#include "base/json.h"
-#include "cli/lua_runtime.h"
 #include "cli/output.h"
+#include "script/vm/tool.h"
 
 #include <lauxlib.h>
 #include <sodium.h>
@@ -37,54 +36,6 @@ static int push_text(lua_State *L, struct text text)
     return 1;
 }
 
-/* The table at index 1 has the keys of the members that stay JSON text. Nulls
- * become nil, and integers that a double would round become strings. */
-static void push_value(lua_State *L, struct buffer *scratch,
-                       struct json_value value)
-{
-    struct json_members members = json_members_of(value);
-    struct text key;
-    int64_t number;
-
-    luaL_checkstack(L, 4, NULL);
-    if (value.kind == JSON_OBJECT) {
-        lua_newtable(L);
-        while (json_members_next(&members, scratch, &key, &value)) {
-            bool is_document;
-
-            push_text(L, key);
-            lua_pushvalue(L, -1);
-            lua_rawget(L, 1);
-            is_document = lua_toboolean(L, -1) != 0 && value.kind != JSON_NULL;
-            lua_pop(L, 1);
-            if (is_document)
-                push_text(L, value.raw);
-            else
-                push_value(L, scratch, value);
-            lua_rawset(L, -3);
-        }
-    } else if (value.kind == JSON_ARRAY) {
-        lua_newtable(L);
-        for (int i = 1; json_items_next(&members, &value); i++) {
-            push_value(L, scratch, value);
-            lua_rawseti(L, -2, i);
-        }
-    } else if (value.kind == JSON_STRING) {
-        buffer_clear(scratch);
-        json_decode_string(value, scratch);
-        push_text(L, buffer_text(scratch));
-    } else if (value.kind == JSON_NULL) {
-        lua_pushnil(L);
-    } else if (value.kind != JSON_NUMBER) {
-        lua_pushboolean(L, value.kind == JSON_TRUE);
-    } else if (json_decode_int64(value, &number) &&
-               number <= INT64_C(1) << 53 && number >= -(INT64_C(1) << 53)) {
-        lua_pushnumber(L, (double)number);
-    } else {
-        push_text(L, value.raw);
-    }
-}
-
 /* lua/moontide/print.lua describes the following functions. */
 
 static int native_result(lua_State *L)
@@ -92,8 +43,7 @@ static int native_result(lua_State *L)
     struct printer *printer = printer_of(L);
 
     luaL_checktype(L, 1, LUA_TTABLE);
-    push_value(L, &printer->text,
-               json_first(buffer_text(&printer->call->json)));
+    tool_push_json(L, buffer_text(&printer->call->json), 1, &printer->text);
     return 1;
 }
 
@@ -192,9 +142,7 @@ static int print_body(lua_State *L)
     };
     struct printer *printer = lua_touserdata(L, 1);
 
-    lua_getglobal(L, "require");
-    lua_pushliteral(L, "moontide.print");
-    lua_call(L, 1, 1);
+    tool_require(L, "moontide.print");
     lua_getfield(L, -1, "run");
     lua_newtable(L);
     lua_pushlightuserdata(L, printer);
@@ -209,8 +157,7 @@ enum status printer_print(struct cli *cli, const struct op_call *call,
                           struct diag *diag)
 {
     struct printer printer = {.cli = cli, .call = call};
-    enum status status = lua_runtime_run(
-        &(struct lua_runtime){print_body, &printer}, diag);
+    enum status status = tool_run(print_body, &printer, diag);
 
     output_table_free(&printer.table);
     buffer_free(&printer.text);

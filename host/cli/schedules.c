@@ -1,6 +1,5 @@
 #include "cli/schedules.h"
 
-#include "base/json_member.h"
 #include "cli/operator.h"
 #include "cli/output.h"
 #include "ops/op_schedules.h"
@@ -64,34 +63,6 @@ void schedules_print_status(FILE *out, bool color,
                 " blocked, %" PRId64 " failed\n",
                 count[REQUEST_PENDING], count[REQUEST_BLOCKED],
                 count[REQUEST_FAILED]);
-}
-
-void schedules_describe(const struct script *script, bool json,
-                        struct buffer *out)
-{
-    const struct schedule_declarations *list = script_schedules(script);
-
-    for (size_t i = 0; i < list->count; i++) {
-        const struct schedule_declaration *s = &list->items[i];
-        bool first = true;
-
-        if (json) {
-            buffer_append_string(out, i > 0 ? ",{" : "{");
-            json_member_string(out, &first, "name", s->name);
-            json_member_string(out, &first, "file", s->file);
-            json_member_int64(out, &first, "line", s->line);
-            json_member_string(out, &first, "timing", s->timing);
-            json_member_string(out, &first, "emit", s->type);
-            buffer_append_char(out, '}');
-            continue;
-        }
-        buffer_append_string(out, "  schedule ");
-        output_safe(out, text_of(s->name));
-        buffer_printf(out, " (%s:%d)\n    %s emits ", s->file, s->line,
-                      s->timing);
-        output_safe(out, text_of(s->type));
-        buffer_append_char(out, '\n');
-    }
 }
 
 static void print_list(struct cli *cli,

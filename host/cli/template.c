@@ -1,188 +1,80 @@
 #include "cli/template.h"
 
-#include "db/url.h"
+#include "base/json.h"
+#include "script/vm/tool.h"
 
-#include <stddef.h>
+#include <limits.h>
+#include <stdio.h>
+#include <unistd.h>
 
-/* Each line of a file stays on one source line, however long. */
-/* clang-format off */
-const struct template_file template_files[] = {
-    {"moontide.conf.lua",
-     "-- Application settings. `moontide check` prints every setting, including the\n"
-     "-- defaults. DATABASE_URL and --database override the database below.\n"
-     "return {\n"
-     "  database = \"" DB_URL_DEFAULT "\",\n"
-     "  scripts = \"handlers\",\n"
-     "  outbox = { relay = true, keep = \"7d\" },\n"
-     "  test = { scratch = true }, -- specs never write to the file in DATABASE_URL\n"
-     "}\n"},
-    {"handlers/orders.lua",
-     "-- One read model per order: its customer, its total, and whether it is\n"
-     "-- paid. Change the state in place, or return moontide.delete to remove it.\n"
-     "local moontide = require \"moontide\"\n"
-     "local t = moontide.types\n"
-     "\n"
-     "return moontide.projection \"orders\" {\n"
-     "  aggregates = { \"shop.order\" },\n"
-     "\n"
-     "  -- Columns of the query table `orders`; the state may hold more.\n"
-     "  fields = {\n"
-     "    customer = t.text { optional = true },\n"
-     "    cents = t.integer(),\n"
-     "    paid = t.boolean(),\n"
-     "  },\n"
-     "\n"
-     "  initial = function() return { cents = 0, paid = false, items = moontide.array() } end,\n"
-     "\n"
-     "  on = {\n"
-     "    [\"order.Placed\"] = function(order, event)\n"
-     "      order.customer = event.payload.customer\n"
-     "    end,\n"
-     "    [\"order.ItemAdded\"] = function(order, event)\n"
-     "      order.items[#order.items + 1] = event.payload.item\n"
-     "      order.cents = order.cents + event.payload.cents\n"
-     "    end,\n"
-     "    [\"order.Paid\"] = function(order)\n"
-     "      order.paid = true\n"
-     "    end,\n"
-     "    [\"order.Cancelled\"] = function()\n"
-     "      return moontide.delete\n"
-     "    end,\n"
-     "  },\n"
-     "}\n"},
-    {"handlers/events.lua",
-     "-- Payloads are checked when they are appended. Without `max`, one overlong name\n"
-     "-- would be stored, and would halt the projection that keeps it in a column.\n"
-     "local moontide = require \"moontide\"\n"
-     "local t = moontide.types\n"
-     "\n"
-     "return moontide.event_type \"order.Placed\" {\n"
-     "  fields = { customer = t.text { max = 255, optional = true } },\n"
-     "  extra_fields = true,\n"
-     "}\n"},
-    {"spec/orders_spec.lua",
-     "local moontide = require \"moontide\"\n"
-     "local testing = require \"moontide.testing\"\n"
-     "\n"
-     "local function placed(customer) return moontide.event(\"order.Placed\", { customer = customer }) end\n"
-     "local function added(item, cents) return moontide.event(\"order.ItemAdded\", { item = item, cents = cents }) end\n"
-     "local function paid() return moontide.event(\"order.Paid\", {}) end\n"
-     "local function cancelled() return moontide.event(\"order.Cancelled\", {}) end\n"
-     "\n"
-     "describe(\"orders\", function()\n"
-     "  local host\n"
-     "\n"
-     "  before_each(function()\n"
-     "    host = testing.host { database = testing.database() }\n"
-     "  end)\n"
-     "\n"
-     "  after_each(function()\n"
-     "    host:close()\n"
-     "  end)\n"
-     "\n"
-     "  it(\"add up the ordered items\", function()\n"
-     "    host:append(\"shop.order\", \"O-1\", { placed \"Ada\", added(\"tea\", 450), added(\"cup\", 900) })\n"
-     "    host:run()\n"
-     "\n"
-     "    local order = host:read(\"orders\", \"O-1\")\n"
-     "    assert.equal(\"Ada\", order.customer)\n"
-     "    assert.equal(1350, order.cents)\n"
-     "    assert.is_false(order.paid)\n"
-     "  end)\n"
-     "\n"
-     "  it(\"are paid once the payment arrives\", function()\n"
-     "    host:append(\"shop.order\", \"O-1\", { placed \"Ada\", added(\"tea\", 450), paid() })\n"
-     "    host:run()\n"
-     "\n"
-     "    assert.is_true(host:read(\"orders\", \"O-1\").paid)\n"
-     "  end)\n"
-     "\n"
-     "  it(\"are deleted once they are cancelled\", function()\n"
-     "    host:append(\"shop.order\", \"O-1\", { placed \"Ada\", cancelled() })\n"
-     "    host:run()\n"
-     "\n"
-     "    assert.is_nil(host:read(\"orders\", \"O-1\"))\n"
-     "  end)\n"
-     "\n"
-     "  it(\"are retried after a failure without blocking other orders\", function()\n"
-     "    host:append(\"shop.order\", \"O-1\", { placed \"Ada\", paid() })\n"
-     "    host:append(\"shop.order\", \"O-2\", { placed \"Bo\" })\n"
-     "    host:fail(\"orders\", \"order.Paid\", 2)\n"
-     "    host:run()\n"
-     "    assert.retried(host, \"orders\", { key = \"O-1\", failures = 1 })\n"
-     "    assert.equal(\"Bo\", host:read(\"orders\", \"O-2\").customer)\n"
-     "\n"
-     "    for _ = 1, 2 do\n"
-     "      host:advance_to_retry()\n"
-     "      host:run()\n"
-     "    end\n"
-     "    assert.is_true(host:read(\"orders\", \"O-1\").paid)\n"
-     "  end)\n"
-     "\n"
-     "  it(\"are unaffected by rebuilds, redelivery and the order of keys\", function()\n"
-     "    local events = testing.stream(\"shop.order\", \"O-1\", { placed \"Ada\", added(\"tea\", 450), paid() })\n"
-     "    for _, event in ipairs(testing.stream(\"shop.order\", \"O-2\", { placed \"Bo\", added(\"cup\", 900) })) do\n"
-     "      events[#events + 1] = event\n"
-     "    end\n"
-     "\n"
-     "    local orders = testing.prove(require \"handlers.orders\", events)\n"
-     "    assert.equal(450, orders[\"O-1\"].cents)\n"
-     "  end)\n"
-     "end)\n"},
-    {"events.ndjson",
-     "{\"aggregate_type\":\"shop.order\",\"aggregate_id\":\"O-1\",\"type\":\"order.Placed\",\"payload\":{\"customer\":\"Ada\"}}\n"
-     "{\"aggregate_type\":\"shop.order\",\"aggregate_id\":\"O-1\",\"type\":\"order.ItemAdded\",\"payload\":{\"item\":\"tea\",\"cents\":450}}\n"
-     "{\"aggregate_type\":\"shop.order\",\"aggregate_id\":\"O-2\",\"type\":\"order.Placed\",\"payload\":{\"customer\":\"Grace\"}}\n"
-     "{\"aggregate_type\":\"shop.order\",\"aggregate_id\":\"O-2\",\"type\":\"order.ItemAdded\",\"payload\":{\"item\":\"cup\",\"cents\":900}}\n"
-     "{\"aggregate_type\":\"shop.order\",\"aggregate_id\":\"O-1\",\"type\":\"order.Paid\",\"payload\":{}}\n"
-     "{\"aggregate_type\":\"shop.order\",\"aggregate_id\":\"O-3\",\"type\":\"order.Placed\",\"payload\":{\"customer\":\"Alan\"}}\n"
-     "{\"aggregate_type\":\"shop.order\",\"aggregate_id\":\"O-3\",\"type\":\"order.Cancelled\",\"payload\":{}}\n"},
-    {"README.md",
-     "# A small Moontide application\n"
-     "\n"
-     "    moontide test                           # run the specs in spec/\n"
-     "    moontide check                          # check configuration and scripts\n"
-     "    moontide append events.ndjson           # append seven events for three orders\n"
-     "    moontide run --until-idle               # apply them\n"
-     "    moontide read orders                    # show the read models\n"
-     "    moontide status                         # show progress and problems\n"
-     "\n"
-     "Next steps:\n"
-     "\n"
-     "* `handlers/orders.lua` declares the projection. Change it, or put a second\n"
-     "  file beside it: each file returns a declaration, or a list of them.\n"
-     "* `moontide run` applies new events until it receives SIGTERM.\n"
-     "* `moontide read orders --where paid=true --order cents:desc` filters and sorts.\n"
-     "* `moontide console` is a Lua prompt with this application loaded.\n"
-     "* `moontide.conf.lua` chooses the database.\n"},
-    {".luarc.json",
-     "{\n"
-     "  \"runtime.version\": \"LuaJIT\",\n"
-     "  \"workspace.library\": [" TEMPLATE_ANNOTATIONS "\"${3rd}/busted/library\", \"${3rd}/luassert/library\"],\n"
-     "  \"diagnostics.globals\": [\"env\", \"file\"]\n"
-     "}\n"},
-    {".luacheckrc",
-     "std = \"luajit\"\n"
-     "max_line_length = 120\n"
-     "files[\"spec\"] = { std = \"+busted\" }\n"
-     "files[\"moontide.conf.lua\"] = { globals = { \"env\", \"file\" } }\n"},
-    {".busted",
-     "-- Plain `busted` may run any Lua version, so it hands over to `moontide test`.\n"
-     "if not package.preload[\"moontide.core\"] then\n"
-     "  local command = \"moontide test\"\n"
-     "  for _, word in ipairs(arg) do\n"
-     "    command = command .. \" '\" .. word:gsub(\"'\", [['\\'']]) .. \"'\"\n"
-     "  end\n"
-     "  local result = os.execute(command)\n"
-     "  os.exit((result == true or result == 0) and 0 or 1)\n"
-     "end\n"
-     "\n"
-     "return { default = { ROOT = { \"spec\" } } }\n"},
-    {".gitignore",
-     "*.db\n"
-     "*.db-wal\n"
-     "*.db-shm\n"
-     "lcov.info\n"},
-    {NULL, NULL},
+struct reading {
+    struct arena *arena;
+    struct buffer annotations;
+    struct template_file *files;
 };
-/* clang-format on */
+
+/* Finds PREFIX/share/moontide/meta of an installed program; false if absent. */
+static bool find_annotations(char folder[PATH_MAX])
+{
+    static const char tail[] = "/share/moontide/meta";
+    char program[PATH_MAX];
+    ssize_t len = readlink("/proc/self/exe", program, sizeof(program) - 1);
+
+    if (len <= 0)
+        return false;
+    program[len] = '\0';
+    for (int i = 0; i < 2; i++) { /* PREFIX/bin/moontide */
+        char *slash = strrchr(program, '/');
+
+        if (slash == NULL)
+            return false;
+        *slash = '\0';
+    }
+    len = snprintf(folder, PATH_MAX, "%s%s", program, tail);
+    return len < PATH_MAX && access(folder, R_OK | X_OK) == 0;
+}
+
+static const char *take(lua_State *L, struct arena *arena, const char *key)
+{
+    const char *copy;
+
+    lua_getfield(L, -1, key);
+    copy = arena_string(arena, text_of(lua_tostring(L, -1)));
+    lua_pop(L, 1);
+    return copy;
+}
+
+static int read_files(lua_State *L)
+{
+    struct reading *r = lua_touserdata(L, 1);
+    size_t count;
+
+    tool_require(L, "moontide.template");
+    lua_pushstring(L, r->annotations.data);
+    lua_call(L, 1, 1);
+    count = lua_objlen(L, -1);
+    r->files = arena_alloc_zero(r->arena, (count + 1) * sizeof(*r->files));
+    for (size_t i = 0; i < count; i++) {
+        lua_rawgeti(L, -1, (int)i + 1);
+        r->files[i].path = take(L, r->arena, "path");
+        r->files[i].text = take(L, r->arena, "text");
+        lua_pop(L, 1);
+    }
+    return 0;
+}
+
+enum status template_files(struct arena *arena,
+                           const struct template_file **files,
+                           struct diag *diag)
+{
+    struct reading reading = {.arena = arena};
+    char folder[PATH_MAX];
+    enum status status;
+
+    if (find_annotations(folder))
+        json_write_string(&reading.annotations, text_of(folder));
+    status = tool_run(read_files, &reading, diag);
+    buffer_free(&reading.annotations);
+    *files = reading.files;
+    return status;
+}

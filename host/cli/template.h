@@ -4,18 +4,18 @@
 #ifndef HOST_CLI_TEMPLATE_H
 #define HOST_CLI_TEMPLATE_H
 
-/**
- * Placeholder for the folder of editor annotations. It becomes a JSON string
- * and a comma, or nothing if the folder is unknown.
- */
-#define TEMPLATE_ANNOTATIONS "@ANNOTATIONS@"
+#include "base/arena.h"
+#include "base/status.h"
 
 struct template_file {
     const char *path; /* relative, folders separated by / */
     const char *text;
 };
 
-/** Ends with a NULL path. */
-extern const struct template_file template_files[];
+/** Reads lua/moontide/template.lua into `arena`. The files end with a NULL
+ * path. */
+enum status template_files(struct arena *arena,
+                           const struct template_file **files,
+                           struct diag *diag) MUST_CHECK;
 
 #endif

@@ -120,8 +120,7 @@ const char *settings_refuse_workers(const struct settings *settings,
 
 void settings_free(struct settings *settings);
 
-/** Appends "key = value (origin)" lines, secrets masked. */
-void settings_print(const struct settings *settings, bool json,
-                    struct buffer *out);
+/** Appends a JSON object with each `value` and its `origin`, secrets masked. */
+void settings_print(const struct settings *settings, struct buffer *out);
 
 #endif

@@ -2,7 +2,7 @@
 -- module print_SUBJECT. Not part of the interface for scripts or specs.
 
 ---@class moontide.print.Native
----@field result fun(documents: table<string, boolean>): any the decoded result; the named members stay JSON text
+---@field result fun(documents: table<string, boolean>): any the result, as host/script/vm/tool.h decodes it
 ---@field argument fun(name: string): string? an argument of the operation
 ---@field write fun(text: string, to_errors?: boolean)
 ---@field table fun(cells: string[], ...: string) prints the cells under the headings

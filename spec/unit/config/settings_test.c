@@ -329,16 +329,13 @@ static void values_are_printed_with_origin_and_without_password(void **state)
     write_file("moontide.conf.lua", "return { batch = 7, grants = { 'os' } }");
     setenv("DATABASE_URL", "postgresql://me:secret@h/db?password=secret", 1);
     load(&settings);
-    settings_print(&settings, false, &out);
-    assert_non_null(strstr(out.data, "batch = 7 (moontide.conf.lua)\n"));
-    assert_non_null(strstr(out.data, "partitions = 16 (default)\n"));
-    assert_non_null(
-        strstr(out.data, "grants = {\"os\"} (moontide.conf.lua)\n"));
+    settings_print(&settings, &out);
+    assert_non_null(strstr(
+        out.data, "\"partitions\":{\"value\":16,\"origin\":\"default\"}"));
+    assert_non_null(strstr(out.data, "\"grants\":{\"value\":[\"os\"],"));
     assert_non_null(strstr(out.data, "postgresql://me:***@h/db?password=***"));
-    assert_non_null(strstr(out.data, "(DATABASE_URL)"));
+    assert_non_null(strstr(out.data, "\"origin\":\"DATABASE_URL\""));
     assert_null(strstr(out.data, "secret"));
-    buffer_clear(&out);
-    settings_print(&settings, true, &out);
     assert_non_null(strstr(
         out.data, "\"batch\":{\"value\":7,\"origin\":\"moontide.conf.lua\"}"));
     buffer_free(&out);
