@@ -11,6 +11,7 @@
 
 #define DEADLINES_SHOWN    1000
 #define ASSOCIATIONS_SHOWN 1000
+#define TRY_FOR_US         (10 * CLOCK_SECOND)
 
 #define TYPE OP_PARAM_REQUIRED("type", "the saga type")
 #define ID   OP_PARAM_REQUIRED("id", "the id of the saga")
@@ -322,7 +323,7 @@ static enum status run_show(struct op_call *call, struct diag *diag)
 }
 
 /* Only sagas.confirm has a step. */
-static enum status run_step(struct op_call *call, struct diag *diag)
+static enum status step_once(struct op_call *call, struct diag *diag)
 {
     const struct saga_step_subject subject = subject_of(call);
     const char *step = op_text(call, "step");
@@ -333,7 +334,7 @@ static enum status run_step(struct op_call *call, struct diag *diag)
                              op_data(call, sizeof(struct saga_step_row)), diag);
 }
 
-static enum status run_delete(struct op_call *call, struct diag *diag)
+static enum status delete_once(struct op_call *call, struct diag *diag)
 {
     struct deleted *deleted = op_data(call, sizeof(*deleted));
     enum status status;
@@ -344,6 +345,31 @@ static enum status run_delete(struct op_call *call, struct diag *diag)
                          diag);
     call->missing = status == STATUS_FAILED;
     return status;
+}
+
+/* A running host can deadlock with these transactions. They are not repeated
+ * after a lost connection, because they may have committed. */
+static enum status repeat(enum status (*once)(struct op_call *, struct diag *),
+                          struct op_call *call, struct diag *diag)
+{
+    const int64_t end = clock_monotonic() + TRY_FOR_US;
+    enum status status;
+
+    do
+        status = once(call, diag);
+    while (status == STATUS_CONFLICT && !db_is_lock_timeout(diag) &&
+           clock_monotonic() < end);
+    return status;
+}
+
+static enum status run_step(struct op_call *call, struct diag *diag)
+{
+    return repeat(step_once, call, diag);
+}
+
+static enum status run_delete(struct op_call *call, struct diag *diag)
+{
+    return repeat(delete_once, call, diag);
 }
 
 const struct op op_sagas[] = {
