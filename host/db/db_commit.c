@@ -112,7 +112,7 @@ static void wait_for_answer(struct db *db)
     if (failed < pending_commit->ntags)
         pending_commit->failed_tag = pending_commit->tags[failed];
     if (pending_commit->status == STATUS_LOST ||
-        !db->driver->rollback(db->session))
+        !db->driver->rollback(db->session, NULL))
         db_core_lost(db, &pending_commit->diag);
     doom_follower(db);
 }

@@ -64,8 +64,12 @@ void db_rollback(struct db *db)
 {
     if (!db->in_transaction)
         return;
-    if (!db->lost && !db->driver->rollback(db->session))
-        db_core_lost(db, db->doomed ? &db->failure : NULL);
+    if (!db->lost) {
+        struct diag why = {0};
+
+        if (!db->driver->rollback(db->session, &why))
+            db_core_lost(db, db->doomed ? &db->failure : &why);
+    }
     db_core_ended(db);
 }
 

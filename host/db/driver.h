@@ -91,8 +91,8 @@ struct db_driver {
                                  const struct db_sql *sql,
                                  const struct db_value *params, size_t nparams);
     /** Rolls back. Returns false if the session is unusable and must be
-     * reconnected. */
-    bool (*rollback)(struct db_session *session);
+     * reconnected; `why`, which may be NULL, then has the reason if known. */
+    bool (*rollback)(struct db_session *session, struct diag *why);
     /** These functions name the savepoint after `depth`, which starts at 1. */
     enum status (*savepoint)(struct db_session *session, int depth,
                              struct diag *diag);

@@ -39,7 +39,7 @@ static struct connection **link_of(const struct db_session *session)
 
 static void cut(struct connection *c)
 {
-    (void)real->rollback(c->session);
+    (void)real->rollback(c->session, NULL);
     c->in_transaction = c->writes = false;
     c->lost = true;
 }
@@ -313,12 +313,12 @@ static enum status reconnect(struct db_session *session, struct diag *diag)
     return status;
 }
 
-static bool rollback(struct db_session *session)
+static bool rollback(struct db_session *session, struct diag *why)
 {
     struct connection *c = *link_of(session);
 
     c->in_transaction = c->writes = false;
-    return real->rollback(session) && !c->lost;
+    return real->rollback(session, why) && !c->lost;
 }
 
 static uint64_t server_id(const struct db_session *session)

@@ -40,7 +40,7 @@ enum status reuse_connect(const struct db_options *options,
 void reuse_disconnect(struct db_session *session)
 {
     real->deadline(session, 0);
-    if (kept.count < IDLE_MAX && real->rollback(session))
+    if (kept.count < IDLE_MAX && real->rollback(session, NULL))
         kept.idle[kept.count++] = session;
     else
         real->disconnect(session);

@@ -200,14 +200,14 @@ static bool end_schema(struct db_session *session)
     return release_schema_lock(session);
 }
 
-static bool roll_back(struct db_session *session)
+static bool roll_back(struct db_session *session, struct diag *why)
 {
     enum status status = STATUS_LOST;
 
     session->in_transaction = false;
     session->gone = false;
     if (!session->broken)
-        status = end_transaction(session, "ROLLBACK", NULL);
+        status = end_transaction(session, "ROLLBACK", why);
     if (session->broken || status != STATUS_OK || !end_schema(session))
         session->broken = true;
     session->schema = false;
@@ -221,7 +221,7 @@ static enum status commit(struct db_session *session, struct diag *diag)
     enum status status = STATUS_OK;
 
     if (session->gone) {
-        (void)roll_back(session);
+        (void)roll_back(session, NULL);
         return diag_set(diag, STATUS_CONFLICT,
                         "the server rolled the transaction back early; nothing "
                         "was committed");

@@ -122,7 +122,7 @@ static void forget_transaction(struct db_session *session)
     postgres_ahead_withdraw(session);
 }
 
-static bool roll_back(struct db_session *session)
+static bool roll_back(struct db_session *session, struct diag *why)
 {
     enum status status;
 
@@ -134,11 +134,11 @@ static bool roll_back(struct db_session *session)
         return false;
     if (PQtransactionStatus(session->conn) == PQTRANS_IDLE)
         return true;
-    status = postgres_pipe_start(session, NULL);
+    status = postgres_pipe_start(session, why);
     if (status == STATUS_OK)
-        status = postgres_pipe_text(session, PG_SENT_SETTING, "ROLLBACK", NULL);
+        status = postgres_pipe_text(session, PG_SENT_SETTING, "ROLLBACK", why);
     if (status == STATUS_OK)
-        status = postgres_pipe_finish(session, NULL, NULL, NULL);
+        status = postgres_pipe_finish(session, NULL, NULL, why);
     return status == STATUS_OK;
 }
 

@@ -136,8 +136,9 @@ static enum status rolled_back(struct diag *diag)
         "SQLite rolled the transaction back early; nothing was committed");
 }
 
-static bool roll_back(struct db_session *session)
+static bool roll_back(struct db_session *session, struct diag *why)
 {
+    (void)why;
     sqlite_rows_end_all(session);
     session->in_transaction = false;
     /* SQLite has already ended the transaction after some errors. */
@@ -185,13 +186,13 @@ static enum status reconnect(struct db_session *session, struct diag *diag)
     enum status status;
 
     if (was_open && session->memory) {
-        if (roll_back(session))
+        if (roll_back(session, NULL))
             return STATUS_OK;
         return diag_set(diag, STATUS_PERMANENT,
                         "the database in memory cannot be rolled back");
     }
     if (was_open) {
-        (void)roll_back(session);
+        (void)roll_back(session, NULL);
         status = sqlite_identity_settle(&session->identity, session->handle,
                                         diag);
         if (status != STATUS_OK)
@@ -224,7 +225,7 @@ static enum status begin(struct db_session *session, bool write,
             status = sqlite_statement_run(
                 session, "SELECT 1 FROM sqlite_schema LIMIT 1", diag);
         if (status != STATUS_OK)
-            (void)roll_back(session);
+            (void)roll_back(session, NULL);
     }
     session->in_transaction = status == STATUS_OK;
     session->writes = write;
