@@ -51,5 +51,13 @@ dialect.only("postgres", function(database)
       assert.equal(0, host:wait(30).code, host:err())
       assert.same({}, ledger.faults(app))
     end)
+
+    it("is reported with its reason when the unanswered statement is a rollback", function()
+      local stalling = proxy.start(app, { stall = "ROLLBACK" })
+      local host = app:start("run", "--until-idle", "--database", stalling.url .. "&connect_timeout=2")
+      await.logged(host, "the connection to the database is lost")
+      stalling.process:signal "CONT"
+      assert.matches("is lost: the database does not answer", host:err(), 1, true)
+    end)
   end)
 end)
