@@ -14,7 +14,7 @@
 
 /* clang-format off */
 /** Members of a text parameter that op_filters_read copies into a filter. */
-#define OP_INTO(filter, member_) .member = offsetof(filter, member_) + 1
+#define OP_INTO(filter, member_) .member = (offsetof(filter, member_) + 1)
 #define OP_PARAM_DRY_RUN                                                       \
     {.name = "dry_run", .type = OP_FLAG,                                       \
      .doc = "print what the action would change, and change nothing"}
