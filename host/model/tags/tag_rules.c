@@ -408,8 +408,9 @@ enum status tag_rules_change(const struct tag_index *index, enum tag_change how,
     enum status status = plan(&c, diag);
 
     if (status == STATUS_OK && how != TAGS_PRUNE)
-        status = tag_trigger_survey(index, TAG_TRIGGER_ADVANCE, &c.triggers,
-                                    diag);
+        status = tag_trigger_survey(
+            index, how == TAGS_ADD ? TAG_TRIGGER_SEAL : TAG_TRIGGER_ADVANCE,
+            &c.triggers, diag);
     if (status == STATUS_OK && (c.written.count > 0 || needs_repair(&c)))
         status = commit(&c, diag);
     *changed = c.written.count;

@@ -100,7 +100,8 @@ static enum status survey_table(struct surveying *s, size_t table,
     s->versions += trigger.version;
     if (state == TAG_TRIGGER_SOUND)
         return s->action != TAG_TRIGGER_READ &&
-                       (seal.version == 0 || seal.position < s->mark)
+                       (seal.version == 0 || (s->action != TAG_TRIGGER_SEAL &&
+                                              seal.position < s->mark))
                    ? write_seal(s, trigger.table, trigger.version, diag)
                    : STATUS_OK;
     note(s, trigger.table, state, &seal);

@@ -28,6 +28,7 @@ struct tag_trigger_survey {
 
 enum tag_trigger_action {
     TAG_TRIGGER_READ,
+    TAG_TRIGGER_SEAL,    /* also seals the sound triggers that have no seal */
     TAG_TRIGGER_ADVANCE, /* also moves the seals of sound triggers forward */
     /* Also replaces bad triggers and seals them. The caller has excluded
      * appends, and restarts the index at `sound_to` in the same transaction. */
