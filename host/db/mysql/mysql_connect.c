@@ -448,9 +448,9 @@ enum status mysql_connect_open(struct db_session *session, struct diag *diag)
     if (status == STATUS_OK)
         status = start_watch(session, clock_monotonic() - began, diag);
     if (status == STATUS_OK)
-        status = find_cluster(session, diag);
-    if (status == STATUS_OK)
         status = run_settings(session, diag);
+    if (status == STATUS_OK) /* the server's default limits would refuse it */
+        status = find_cluster(session, diag);
     if (status == STATUS_OK)
         status = check_settings(session, diag);
     if (status == STATUS_OK && !session->read_only)
