@@ -9,51 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define DECIMAL_LENGTH 80 /* sign, point and 65 digits, with room to spare */
-
 /* --- textual types -------------------------------------------------------- */
-
-/* Writes [-]digits[.digits] with exactly `scale` decimal places. Returns false
- * if `text` is not such a number or does not fit. */
-static bool normalise_decimal(struct text text, int precision, int scale,
-                              char out[DECIMAL_LENGTH])
-{
-    const char *at = text.data, *end = at + text.len;
-    const char *whole, *fraction = "";
-    int nwhole, nfraction = 0;
-    bool zero = true;
-
-    if (at < end && (*at == '-' || *at == '+'))
-        at++;
-    while (end - at > 1 && at[0] == '0' && at[1] >= '0' && at[1] <= '9')
-        at++;
-    whole = at;
-    while (at < end && *at >= '0' && *at <= '9')
-        at++;
-    nwhole = (int)(at - whole);
-    if (at < end && *at == '.') {
-        fraction = ++at;
-        while (at < end && *at >= '0' && *at <= '9')
-            at++;
-        nfraction = (int)(at - fraction);
-        if (nfraction == 0)
-            return false;
-    }
-    while (nfraction > 0 && nfraction > scale && fraction[nfraction - 1] == '0')
-        nfraction--;
-    if (at != end || nwhole == 0 || nfraction > scale ||
-        nwhole - (*whole == '0') > precision - scale)
-        return false;
-    for (at = whole; at < end; at++)
-        zero = zero && (*at == '0' || *at == '.');
-    snprintf(out, DECIMAL_LENGTH, "%s%.*s%s%.*s%0*d",
-             *text.data == '-' && !zero ? "-" : "", nwhole, whole,
-             scale > 0 ? "." : "", nfraction, fraction,
-             scale > nfraction ? scale - nfraction : 0, 0);
-    if (scale == nfraction) /* "%0*d" wrote a digit too many */
-        out[strlen(out) - 1] = '\0';
-    return true;
-}
 
 /* Padded base64 of RFC 4648. Unused bits before the padding may be set, which
  * libsodium rejects, so the padding is decoded as zero digits and dropped. */
@@ -107,20 +63,6 @@ const char *field_value_words(const struct declaration_field *field,
     return copy;
 }
 
-/* Turns 12:00:00.500 into 12:00:00.5, so that equal times have equal text. */
-static struct text trim_time(struct text text)
-{
-    if (text.len > 15) /* databases would round digits after the sixth */
-        text.len = 15;
-    if (text.len > 8) {
-        while (text.data[text.len - 1] == '0')
-            text.len--;
-        if (text.data[text.len - 1] == '.')
-            text.len--;
-    }
-    return text;
-}
-
 static bool is_date(struct text text)
 {
     char instant[CLOCK_TEXT_SIZE] = "YYYY-MM-DDT00:00:00Z";
@@ -132,24 +74,27 @@ static bool is_date(struct text text)
     return clock_parse(text_of(instant), &us, NULL) == STATUS_OK;
 }
 
-static bool is_time(struct text text)
+enum canonical_kind field_value_kind(const struct declaration_field *field)
 {
-    char instant[48] = "2000-01-01T";
-    int64_t us;
-
-    if (text.len < 8 || text.len > 18)
-        return false;
-    memcpy(instant + 11, text.data, text.len);
-    instant[11 + text.len] = 'Z';
-    instant[12 + text.len] = '\0';
-    return clock_parse(text_of(instant), &us, NULL) == STATUS_OK;
+    switch (field->type) {
+    case FIELD_TIMESTAMP:
+        return CANONICAL_TIMESTAMP;
+    case FIELD_TIME:
+        return CANONICAL_TIME;
+    case FIELD_UUID:
+        return CANONICAL_UUID;
+    case FIELD_DECIMAL:
+        return CANONICAL_DECIMAL;
+    default:
+        return CANONICAL_NONE;
+    }
 }
 
 bool field_value_from_text(const struct declaration_field *field,
                            struct text text, struct arena *arena,
                            struct db_value *value, const char **wants)
 {
-    char decimal[DECIMAL_LENGTH];
+    char canonical[CANONICAL_SIZE];
     struct text bytes;
     struct uuid uuid;
     int64_t us;
@@ -166,9 +111,9 @@ bool field_value_from_text(const struct declaration_field *field,
         break;
     case FIELD_DECIMAL:
         *wants = "a decimal as a string";
-        if (!normalise_decimal(text, field->precision, field->scale, decimal))
+        if (!canonical_decimal(text, field->precision, field->scale, canonical))
             return false;
-        *value = db_decimal(arena_copy(arena, text_of(decimal)));
+        *value = db_decimal(arena_copy(arena, text_of(canonical)));
         return true;
     case FIELD_DATE:
         *wants = "a date YYYY-MM-DD";
@@ -177,9 +122,9 @@ bool field_value_from_text(const struct declaration_field *field,
         break;
     case FIELD_TIME:
         *wants = "a time HH:MM:SS";
-        if (!is_time(text))
+        if (!canonical_text(CANONICAL_TIME, text, canonical))
             return false;
-        text = trim_time(text);
+        text = text_of(canonical);
         break;
     case FIELD_TIMESTAMP:
         *wants = "an RFC 3339 time";

@@ -7,6 +7,7 @@
 #define HOST_MODEL_FIELD_VALUE_H
 
 #include "base/arena.h"
+#include "base/canonical.h"
 #include "db/value.h"
 #include "model/declaration.h"
 
@@ -32,5 +33,8 @@ enum status field_value_parse(const struct declaration_field *field,
                               struct text text, struct arena *arena,
                               struct db_value *value,
                               struct diag *diag) MUST_CHECK;
+
+/** Returns the kind of canonical text that the field's values have. */
+enum canonical_kind field_value_kind(const struct declaration_field *field);
 
 #endif
