@@ -14,7 +14,7 @@ static enum status run_file(struct db *db, const struct declaration *d,
     sql_redirect_init(&redirect, db_dialect(db), d->tables_sql, d->suffix);
     status = sql_redirect_ddl(&redirect, d->tables_sql, &ddl, diag);
     if (status == STATUS_OK)
-        status = db_script(db, buffer_text(&ddl), DB_HOST, diag);
+        status = db_script(db, buffer_text(&ddl), DB_SCRIPT, diag);
     buffer_free(&ddl);
     sql_redirect_free(&redirect);
     return status == STATUS_OK ? status : diag_wrap(diag, "%s", d->tables_file);

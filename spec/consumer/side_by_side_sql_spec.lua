@@ -89,6 +89,14 @@ dialect.each(function(database)
     end)
     after_each(function() rig:close() end)
 
+    it("keeps keys apart that differ only in case", function()
+      put("a", 5)
+      write { options = AUTO }
+      rig:reload()
+      rig:run()
+      assert.same({ A = 40, B = 20, a = 50 }, totals())
+    end)
+
     it("switches all tables with their indexes and views, and rolls back", function()
       execute "CREATE INDEX mine ON sums (sums)"
       execute "CREATE VIEW largest AS SELECT max(s.sums) AS value FROM sums AS s JOIN entries AS e ON e.name = s.name"
