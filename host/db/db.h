@@ -69,6 +69,9 @@ struct db_sql {
     /** The result may be large, so the driver holds one row at a time. No other
      * statement may run until the result is closed. */
     bool large;
+    /** The statement cannot run in a transaction, such as CREATE INDEX
+     * CONCURRENTLY. Only for db_execute, while no transaction is open. */
+    bool alone;
 };
 
 struct db_sql db_sql_make(struct text text, enum db_origin origin);

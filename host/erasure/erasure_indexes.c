@@ -139,8 +139,9 @@ static enum status create(struct review *r, const struct index *index,
     status = generate(r, index, true, &ddl, diag);
     /* db_script would open a transaction, which blocks writers. */
     for (size_t i = 0; status == STATUS_OK && i < ddl.count; i++) {
-        const struct db_sql sql = db_sql_make(text_of(ddl.lines[i]), DB_HOST);
+        struct db_sql sql = db_sql_make(text_of(ddl.lines[i]), DB_HOST);
 
+        sql.alone = true;
         status = db_execute(r->db, &sql, NULL, 0, NULL, diag);
     }
     arena_free(&ddl.arena);

@@ -61,6 +61,12 @@ end)
 dialect.only("postgres", function(database)
   after_each(function() app:close() end)
 
+  it("creates the indexes with the setting that a pooler requires", function()
+    start(database, true)
+    app:configure "prepare = false"
+    assert.matches(BOTH, app:ok("schema", "upgrade"):lower())
+  end)
+
   it("replaces the invalid index that an interrupted erasure has left #slow", function()
     start(database, true)
     app:ok("forget", "C-1")

@@ -117,6 +117,10 @@ bool postgres_error_is(const PGresult *result, const char *sqlstate);
  * yet. */
 enum status postgres_pipe_start(struct db_session *session,
                                 struct diag *diag) MUST_CHECK;
+/** Starts a pipeline without the settings that a pooler requires, which would
+ * put the next statement in a transaction. */
+enum status postgres_pipe_open(struct db_session *session,
+                               struct diag *diag) MUST_CHECK;
 /** Like postgres_pipe_start, but first sends the announced queries as a
  * separate part, which is answered before the rest. */
 enum status postgres_pipe_start_ahead(struct db_session *session,

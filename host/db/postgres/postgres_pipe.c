@@ -130,7 +130,7 @@ static enum status send_steps(struct db_session *session, struct diag *diag)
     return status;
 }
 
-static enum status open_pipe(struct db_session *session, struct diag *diag)
+enum status postgres_pipe_open(struct db_session *session, struct diag *diag)
 {
     if (session->streaming) /* the caller abandoned the stream */
         postgres_stream_drain(session);
@@ -165,7 +165,7 @@ static enum status send_first(struct db_session *session, bool idle,
 
 enum status postgres_pipe_start(struct db_session *session, struct diag *diag)
 {
-    enum status status = open_pipe(session, diag);
+    enum status status = postgres_pipe_open(session, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -176,7 +176,7 @@ enum status postgres_pipe_start(struct db_session *session, struct diag *diag)
 enum status postgres_pipe_start_ahead(struct db_session *session,
                                       struct diag *diag)
 {
-    enum status status = open_pipe(session, diag);
+    enum status status = postgres_pipe_open(session, diag);
 
     if (status == STATUS_OK)
         status = postgres_ahead_send(session, diag);

@@ -156,7 +156,8 @@ static enum status run_one(struct db_session *session, const struct db_sql *sql,
                            const struct db_value *params, size_t nparams,
                            PGresult **result, struct diag *diag)
 {
-    enum status status = postgres_pipe_start(session, diag);
+    enum status status = sql->alone ? postgres_pipe_open(session, diag)
+                                    : postgres_pipe_start(session, diag);
 
     *result = NULL;
     if (status == STATUS_OK)
