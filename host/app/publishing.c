@@ -132,9 +132,6 @@ enum status publishing_prepare(struct application *app,
         status = optional_tables_require(app, tables, diag);
     if (status == STATUS_OK && stamps)
         status = rights_check(app->db, &rights, 1, diag);
-    if (status == STATUS_OK && publishers->count > 0)
-        status = optional_tables_try(app, TABLE_BIT(TABLE_OUTBOX_DELAYS),
-                                     &app->outbox.has_delays, diag);
     return status;
 }
 

@@ -258,6 +258,10 @@ enum status typed_events_prepare(struct application *app,
         status = optional_tables_require(app, TABLES, diag);
     if (status == STATUS_OK && review.types > 0)
         status = prepare_details(app, types, diag);
+    /* Subcommands run synchronous listeners too, and those may publish. */
+    if (status == STATUS_OK && script_publishers(script)->count > 0)
+        status = optional_tables_try(app, TABLE_BIT(TABLE_OUTBOX_DELAYS),
+                                     &app->outbox.has_delays, diag);
     if (status == STATUS_OK)
         status = each_stored(&review, accept_type, diag);
     if (status == STATUS_OK && review.types > 0)

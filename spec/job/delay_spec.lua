@@ -174,6 +174,14 @@ dialect.each(function(database)
     assert.matches("a delayed message requires the table", rig.app:ok "jobs")
   end)
 
+  it("lets a synchronous listener publish a delayed message in a subcommand", function()
+    start [[moontide.publisher "p" { to = "stdout:" }, listen("a", { delivery = "sync" }, function(_, ctx)
+      ctx:publish("p", "T", {}, { after = "3d" })
+    end)]]
+    rig.app:ok("emit", { stdin = '{"type":"Said","payload":{"n":"x"}}' })
+    assert.equal(1, rig.count "MOONTIDE_OUTBOX_DELAYS")
+  end)
+
   it("stages a delayed message once, when it is due, and lets its key continue until then", function()
     start([[moontide.publisher "p" { to = "stdout:" }, listen("a", {}, function(event, ctx, n)
       ctx:publish("p", "T", { n = n }, { id = event.key, ordering_key = "k", after = tonumber(n:match "%d+") })
