@@ -12,6 +12,7 @@ static const struct routine ROUTINES[] = {
     {"append", SQL_SCHEMA_ROUTINE_STATE},
     {"emit", SQL_SCHEMA_EMIT_STATE},
     {"enqueue", SQL_SCHEMA_ENQUEUE_STATE},
+    {"tags", SQL_SCHEMA_TAGS_STATE},
 };
 
 #define ROUTINE_COUNT (sizeof(ROUTINES) / sizeof(ROUTINES[0]))

@@ -142,3 +142,29 @@ dialect.servers(function(database)
     assert.equal("1|1", app.db:value "SELECT payload, val FROM EVENT_STORE, EVENT_STORE_GLOBAL_POSITION")
   end)
 end)
+
+dialect.only("postgres", function(database)
+  it("every routine works again after its schema is renamed", function()
+    local alone = setmetatable({ create = function(_, folder) return database:create_alone(folder) end },
+      { __index = database })
+    local app = application.new { database = alone, handlers = { ["a.lua"] = [[
+      local moontide = require "moontide"
+      return { moontide.event_type "e" { tags = { "n" } },
+        moontide.event_type "T" { store = "typed", fields = {} } }]] } }
+    finally(function() app:close() end)
+    local name = app.db:value "SELECT current_database()"
+    local function use(ddl, schema)
+      app.db:client(("%s %s; ALTER DATABASE %s SET search_path = %s;"):format(ddl, schema, name, schema))
+    end
+    use("CREATE SCHEMA", "shop")
+    app:ok("run", "--until-idle")
+    for i, words in ipairs { { "run", "--until-idle" }, { "schema", "upgrade" } } do
+      use(i == 1 and "ALTER SCHEMA shop RENAME TO" or 'ALTER SCHEMA "Sales, 1" RENAME TO', ('"Sales, %d"'):format(i))
+      app:ok(unpack(words))
+      app.db:client(CALL.postgres:format '{"n": "x"}'
+        .. "SELECT moontide_emit('k', '{}', 'e'), moontide_enqueue('T', '{}');"
+        .. "SELECT moontide_event_tags_watch('event_store', wanted) FROM (VALUES (false), (true)) AS v (wanted);")
+      assert.not_matches("installed", app:ok("schema", "upgrade"))
+    end
+  end)
+end)

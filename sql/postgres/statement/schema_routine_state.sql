@@ -3,6 +3,7 @@
 -- not for: sqlite
 SELECT (coalesce(substring(p.prosrc FROM 'moontide routine version ([0-9]+)'),
                  '1')::bigint >= 5
+        AND NOT @lost_schema(p)
         AND to_regprocedure('moontide_time(text)') IS NOT NULL)::int::bigint
   FROM pg_catalog.pg_proc AS p
  WHERE p.oid = to_regprocedure(
