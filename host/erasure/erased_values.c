@@ -193,6 +193,55 @@ struct text erased_values_redact(const struct erased_values *values,
     return (struct text){out, len};
 }
 
+bool erased_values_is(const struct erased_values *values,
+                      struct json_value value)
+{
+    if (value.kind == JSON_STRING)
+        value.raw = (struct text){value.raw.data + 1, value.raw.len - 2};
+    return (value.kind == JSON_STRING || value.kind == JSON_NUMBER) &&
+           map_get(&values->known, value.raw) != MAP_ABSENT;
+}
+
+struct redacting {
+    const struct erased_values *values;
+    struct json_splice splice;
+};
+
+static void redact_leaf(void *arg, struct json_value leaf)
+{
+    struct redacting *r = arg;
+    struct buffer text = BUFFER_EMPTY, json = BUFFER_EMPTY;
+
+    if (leaf.kind == JSON_NUMBER && erased_values_is(r->values, leaf))
+        json_splice_add(&r->splice, leaf.raw, TEXT_LITERAL("null"));
+    if (leaf.kind != JSON_STRING)
+        return;
+    json_decode_string(leaf, &text);
+    if (erased_values_any(r->values, buffer_text(&text))) {
+        json_write_string(&json,
+                          erased_values_redact(r->values, buffer_text(&text)));
+        json_splice_add(&r->splice, leaf.raw,
+                        arena_copy(r->splice.arena, buffer_text(&json)));
+    }
+    buffer_free(&text);
+    buffer_free(&json);
+}
+
+struct text erased_values_redact_json(const struct erased_values *values,
+                                      struct text json)
+{
+    struct redacting r = {values, {.arena = values->arena}};
+
+    if (values->count > 0 && json.len > 0)
+        json_splice_leaves(json_first(json), redact_leaf, &r);
+    return json_splice_apply(&r.splice, json);
+}
+
+bool erased_values_in_json(const struct erased_values *values, struct text json)
+{
+    return erased_values_redact_json(values, json).data != json.data;
+}
+
 struct text erased_values_plain(struct text text)
 {
     struct text best = TEXT_LITERAL("");

@@ -43,6 +43,18 @@ bool erased_values_any(const struct erased_values *values, struct text text);
 struct text erased_values_redact(const struct erased_values *values,
                                  struct text text);
 
+/** Whether a scalar of checked JSON holds a value. Member names do not count.
+ */
+bool erased_values_in_json(const struct erased_values *values,
+                           struct text json);
+/** Redacts the scalars of checked JSON. A number that is a value becomes null.
+ */
+struct text erased_values_redact_json(const struct erased_values *values,
+                                      struct text json);
+/** Whether a scalar is exactly one of the values. */
+bool erased_values_is(const struct erased_values *values,
+                      struct json_value value);
+
 /** The longest part of a text that no JSON writer escapes; it may be empty. */
 struct text erased_values_plain(struct text text);
 

@@ -1,16 +1,12 @@
 #include "erasure/erasure_copies.h"
 
-#include "base/digest.h"
 #include "erasure/erasure_origins.h"
+#include "erasure/erasure_recall.h"
 #include "schema/rights.h"
 #include "sql_statements.h"
 
-#include <stdlib.h>
-
-#define COLUMNS_MAX  4
-#define LINKS_MAX    3
-#define DIGEST_CHARS 6    /* enough to recognize a value within one row */
-#define RECALLED_MAX 1000 /* rows per table */
+#define COLUMNS_MAX 4
+#define LINKS_MAX   3
 
 #define ERASED_REJECTION "{\"rejected\":{\"reason\":\"(erased)\"}}"
 
@@ -242,56 +238,21 @@ static enum status each_table(const struct erasure_origins *origins,
 
 /* --- recalling values ----------------------------------------------------- */
 
-static void digest_of(const struct erasure_work *work, struct text value,
-                      char out[DIGEST_LEN + 1])
+static const char *words_of(const struct search *s, const struct copy *copy)
 {
-    struct digest digest;
+    struct buffer words = BUFFER_EMPTY;
+    const char *kept;
 
-    digest_begin(&digest);
-    digest_text(&digest, uuid_bytes(&work->subject->id));
-    digest_text(&digest, value);
-    digest_end(&digest, out);
-    out[DIGEST_CHARS] = '\0';
-}
-
-static void remember(struct search *s, const struct copy *copy,
-                     struct text text)
-{
-    const struct erased_values *values = s->work->values;
-
-    for (size_t i = 0; i < values->count; i++) {
-        char digest[DIGEST_LEN + 1];
-
-        if (!erased_values_holds(values, i, text))
-            continue;
-        digest_of(s->work, values->items[i], digest);
-        buffer_printf(&s->work->copies, "%s %s %zu %s\n", s->place->word,
-                      copy->id.data, values->items[i].len, digest);
-    }
-}
-
-static void recall_value(struct erasure_work *work, const char *line,
-                         struct text text)
-{
-    char *wanted, digest[DIGEST_LEN + 1];
-    const size_t len = strtoul(line, &wanted, 10);
-
-    for (size_t at = 0;
-         *wanted == ' ' && len <= text.len && at <= text.len - len; at++) {
-        const struct text value = {text.data + at, len};
-
-        digest_of(work, value, digest);
-        if (strncmp(digest, wanted + 1, DIGEST_CHARS) == 0 &&
-            text_utf8_valid(value))
-            erased_values_add_spelling(work->values, value);
-    }
+    buffer_printf(&words, "%s %s", s->place->word, copy->id.data);
+    kept = arena_string(&s->work->arena, buffer_text(&words));
+    buffer_free(&words);
+    return kept;
 }
 
 static enum status recall_table(struct search *s, struct diag *diag)
 {
     struct erasure_work *work = s->work;
     const char *lines = work->request.copies.data, *line;
-    struct buffer words = BUFFER_EMPTY;
     struct text *ids = NULL;
     size_t count = 0;
     enum status status;
@@ -302,15 +263,10 @@ static enum status recall_table(struct search *s, struct diag *diag)
     }
     s->recalls = true;
     status = read_rows(s, db_texts(ids, 0), db_texts(ids, count), diag);
-    for (size_t r = 0; r < s->count; r++) {
-        buffer_clear(&words);
-        buffer_printf(&words, "%s %s", s->place->word, s->rows[r].id.data);
-        lines = work->request.copies.data;
-        while ((line = erasure_work_next_line(&lines, words.data)) != NULL)
-            for (size_t i = 0; i < COLUMNS_MAX; i++)
-                recall_value(work, line, s->rows[r].columns[i]);
-    }
-    buffer_free(&words);
+    for (size_t r = 0; r < s->count; r++)
+        for (size_t i = 0; i < COLUMNS_MAX; i++)
+            erasure_recall_find(work, words_of(s, &s->rows[r]),
+                                s->rows[r].columns[i]);
     return status;
 }
 
@@ -398,8 +354,8 @@ static enum status redact_row(struct search *s, const struct copy *copy,
             continue;
         }
         entry.reason = reason;
-        if (s->remembered < RECALLED_MAX)
-            remember(s, copy, text);
+        if (s->remembered < ERASURE_RECALL_ROWS)
+            erasure_recall_keep(work, words_of(s, copy), text);
     }
     erasure_work_erased(work, place->word, s->table, entry.name, written);
     if (entry.reason != NULL) {

@@ -1,10 +1,6 @@
 /*
  * Erasure copies -- searches the host's working tables for erased values. It
  * redacts the rows that no work depends on any more, and reports the others.
- *
- * After an erasure, the values exist only in the reported rows. The request
- * therefore keeps a line "PLACE ROW-ID LENGTH DIGEST" for each such value, by
- * which the next run finds the value in that row again.
  */
 #ifndef HOST_ERASURE_ERASURE_COPIES_H
 #define HOST_ERASURE_ERASURE_COPIES_H

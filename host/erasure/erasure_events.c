@@ -41,12 +41,22 @@ static enum status read_known(struct candidates *c, struct diag *diag)
                               c->ids, c->count, c->known, diag);
 }
 
-static void add_link(struct erasure_work *work, struct text link)
+static bool add_link(struct erasure_work *work, struct text link)
 {
-    bool added;
+    bool added = false;
 
     if (link.data != NULL)
         (void)map_put(&work->links, link, 0, &added);
+    return added;
+}
+
+static void add_key(struct erasure_work *work, struct text key)
+{
+    if (!add_link(work, key))
+        return;
+    work->keys = arena_grow(&work->arena, work->keys, work->nkeys,
+                            sizeof(*work->keys));
+    work->keys[work->nkeys++] = key;
 }
 
 static bool is_echo(const struct erasure_work *work,
@@ -99,8 +109,8 @@ static enum status take(struct candidates *c, size_t index,
     work->event_ids = arena_grow(&work->arena, work->event_ids,
                                  work->nevent_ids, sizeof(*work->event_ids));
     work->event_ids[work->nevent_ids++] = c->ids[index];
-    add_link(work, c->ids[index]);
-    add_link(work, event->key);
+    (void)add_link(work, c->ids[index]);
+    add_key(work, event->key);
     if (c->known[index] || !erasure_work_differs(change))
         return STATUS_OK;
     return record(work, &event->id, diag);
@@ -422,6 +432,7 @@ enum status erasure_events_rewrite(struct erasure_work *work, struct diag *diag)
     const struct event_types *types = script_event_types(work->app->script);
     enum status status = STATUS_OK;
 
+    add_key(work, work->subject->value);
     list_types(work, types);
     if (work->ntypes > 0)
         status = rewrite_store(work, diag);

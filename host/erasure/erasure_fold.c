@@ -24,12 +24,13 @@ struct folding {
     struct application *app;
     struct handler handler;
     struct handler_sql *sql;
-    struct text *keys;    /* of the models */
-    struct track *tracks; /* SIDES per model; the index is the slot */
-    bool *skipped;        /* by model: a message failed on both sides */
-    bool paired;          /* both sides run, and every state is encoded */
+    struct text *keys;            /* of the models */
+    struct track *tracks;         /* SIDES per model; the index is the slot */
+    bool *skipped;                /* by model: a message failed on both sides */
+    struct erasure_merge *merges; /* by model */
+    bool paired;                  /* every state is encoded */
     bool ahead; /* tries the messages after the checkpoints, without effect */
-    struct map states; /* digest of key and state -> index of a record */
+    struct map states; /* digest of key and state -> its first record */
     int64_t *same;     /* by record: the next record with that digest */
     struct arena scratch;
     struct buffer json;
@@ -146,14 +147,15 @@ static void index_records(struct folding *f)
     struct arena *arena = &f->fold->work->arena;
 
     f->same = arena_alloc(arena, records->count * sizeof(*f->same) + 1);
-    for (size_t i = 0; i < records->count; i++) {
+    f->fold->others = arena_alloc_zero(arena, records->count + 1);
+    for (size_t i = records->count; i-- > 0;) {
         const struct message *m = &records->changes[i].before;
         struct text name = digest_of(m->key, m->payload,
                                      arena_alloc(arena, DIGEST_LEN + 1));
         bool added;
-        int64_t earlier = map_put(&f->states, name, (int64_t)i, &added);
+        int64_t later = map_put(&f->states, name, (int64_t)i, &added);
 
-        f->same[i] = added ? MAP_ABSENT : earlier;
+        f->same[i] = added ? MAP_ABSENT : later;
         map_set(&f->states, name, (int64_t)i);
     }
 }
@@ -166,12 +168,25 @@ static struct text last_state(const struct folding *f, size_t model)
                          : TEXT_LITERAL("{}");
 }
 
-/* Gives the erased state to the records that hold the state of either side. */
-static void pair_records(struct folding *f, size_t model)
+static struct text state_of(const struct folding *f, size_t slot)
+{
+    const struct track *track = &f->tracks[slot];
+
+    return track->present && track->json.len > 0 ? buffer_text(&track->json)
+                                                 : TEXT_NONE;
+}
+
+/* Gives the erased state to the first unpaired record that holds the state of
+ * either side. A later record with that state may be another person's. */
+static void pair_record(struct folding *f, size_t model, bool others)
 {
     struct erasure_change *records = f->fold->records.changes;
+    const struct text original = state_of(f, SIDES * model + ORIGINAL);
+    const struct text erased = state_of(f, SIDES * model + ERASED);
 
-    for (size_t side = ERASED; f->states.count > 0 && side < SIDES; side++) {
+    if (f->states.count > 0 && original.data != NULL && erased.data != NULL)
+        erasure_merge_learn(&f->merges[model], original, erased);
+    for (size_t side = SIDES; f->states.count > 0 && side-- > 0;) {
         char name[DIGEST_LEN + 1];
         int64_t at = map_get(
             &f->states,
@@ -179,10 +194,14 @@ static void pair_records(struct folding *f, size_t model)
                       buffer_text(&f->tracks[SIDES * model + side].json),
                       name));
 
-        for (; at != MAP_ABSENT && records[at].guessed; at = f->same[at]) {
-            records[at].after.payload = last_state(f, model);
-            records[at].guessed = false;
-        }
+        while (at != MAP_ABSENT && !records[at].guessed)
+            at = f->same[at];
+        if (at == MAP_ABSENT)
+            continue;
+        records[at].after.payload = last_state(f, model);
+        records[at].guessed = false;
+        f->fold->others[at] = others;
+        return;
     }
 }
 
@@ -203,11 +222,31 @@ static struct message original_of(const struct folding *f,
     return original;
 }
 
+/* Notes what the row has received besides the subject's erased values. Returns
+ * whether the message is none of the subject's. */
+static bool note_message(struct folding *f, size_t model,
+                         const struct message *message)
+{
+    struct erasure_work *work = f->fold->work;
+    struct erasure_merge *merge = &f->merges[model];
+    const bool others = erasure_work_at(
+                            erasure_work_topic(work, f->declaration->source),
+                            message->position) == NULL;
+
+    merge->sole &= !others || text_equal(message->key, work->subject->value);
+    for (size_t i = 0; i < work->values->count; i++)
+        if (erased_values_holds(work->values, i, message->payload) ||
+            erased_values_holds(work->values, i, message->metadata))
+            erased_values_add_spelling(&merge->shared, work->values->items[i]);
+    return others;
+}
+
 static enum status apply_sides(struct folding *f, size_t model,
                                const struct message *message, struct diag *diag)
 {
     struct message original = original_of(f, message), previous;
     struct failure ignored;
+    const bool others = note_message(f, model, message);
     enum status before = STATUS_OK;
     enum status status = apply(f, SIDES * model + ERASED, message, &f->failure,
                                diag);
@@ -216,10 +255,12 @@ static enum status apply_sides(struct folding *f, size_t model,
         previous = original_of(f, message->previous);
         original.previous = &previous;
     }
-    if (f->paired && (status == STATUS_OK || status == STATUS_FAILED))
+    if (status == STATUS_OK || status == STATUS_FAILED)
         before = apply(f, SIDES * model + ORIGINAL, &original, &ignored, diag);
     if (before != STATUS_OK && before != STATUS_FAILED)
         return before;
+    if (!f->paired && (status == STATUS_FAILED || before == STATUS_FAILED))
+        return STATUS_FAILED; /* only a paired run can continue */
     if (status == STATUS_FAILED && before == STATUS_OK)
         return diag_set(diag, status,
                         "its handler fails on the replacements, at position "
@@ -227,8 +268,8 @@ static enum status apply_sides(struct folding *f, size_t model,
                         message->position, f->declaration->source,
                         f->failure.reason);
     f->skipped[model] |= status == STATUS_FAILED;
-    if (f->paired && !f->ahead)
-        pair_records(f, model);
+    if (f->paired && !f->ahead && status == STATUS_OK)
+        pair_record(f, model, others);
     return status == STATUS_FAILED ? STATUS_OK : status;
 }
 
@@ -358,55 +399,150 @@ static enum status cannot_store(const struct folding *f, struct diag *diag)
         f->failure.reason);
 }
 
+/* Copies the states of both sides to the model's merge. */
+static enum status take_states(struct folding *f, size_t index,
+                               struct diag *diag)
+{
+    struct erasure_merge *merge = &f->merges[index];
+    const size_t slot = SIDES * index;
+    struct failure ignored;
+
+    if (!can_store(f, slot + ERASED, &f->failure))
+        return cannot_store(f, diag);
+    if (!can_store(f, slot + ORIGINAL, &ignored) && !f->paired)
+        return STATUS_FAILED;
+    merge->erased = arena_copy(merge->arena, state_of(f, slot + ERASED));
+    merge->original = arena_copy(merge->arena, state_of(f, slot + ORIGINAL));
+    return STATUS_OK;
+}
+
 static enum status conclude(struct folding *f, size_t index, struct diag *diag)
 {
-    struct erasure_model *model = &f->fold->models[index];
-    struct arena *arena = &f->fold->work->arena;
-    const size_t slot = SIDES * index + ERASED;
+    const enum status status = take_states(f, index, diag);
 
-    model->fields = new_fields(f, arena);
-    if (f->tracks[slot].present &&
-        !encode(f, slot, model->fields, arena, &f->failure))
-        return cannot_store(f, diag);
+    f->fold->models[index].last = last_state(f, index);
     /* The row proves that the projection skipped the failing messages too. */
-    if (f->skipped[index] && !is_stored(f, slot) &&
+    if (status == STATUS_OK && f->skipped[index] &&
+        !f->fold->models[index].foreign &&
+        !is_stored(f, SIDES * index + ERASED) &&
         !is_stored(f, SIDES * index + ORIGINAL))
         return diag_set(diag, STATUS_FAILED,
                         "its handlers fail on a message that was applied "
                         "earlier; see `moontide diff %s`",
                         f->declaration->name);
-    model->last = last_state(f, index);
-    model->state = f->tracks[slot].present ? model->last : TEXT_NONE;
-    return STATUS_OK;
+    return status;
 }
 
 /* Compaction may have deleted the messages that created a row, if the messages
- * that supersede them are still ahead. The row then takes its state from those,
- * instead of getting a tombstone. Compaction waits for a reader that retracts.
- */
-static void keep_compacted(struct folding *f, size_t index)
+ * that supersede them are still ahead. The row is then an earlier state of
+ * those. Compaction waits for a reader that retracts. */
+static bool is_compacted(const struct folding *f, size_t index)
 {
     const struct declaration *d = f->fold->declaration;
-    struct erasure_model *model = &f->fold->models[index];
-    const size_t slot = SIDES * index + ERASED;
-    struct failure ignored;
     bool compacts = false;
 
     for (size_t s = 0; s < d->nsources && !d->retracts; s++)
         compacts |= read_model_topic_projection(d->sources[s]) != NULL;
-    if (compacts && model->stored.data != NULL && model->state.data == NULL &&
-        f->tracks[slot].present &&
-        encode(f, slot, model->fields, &f->fold->work->arena, &ignored))
-        model->state = model->last = last_state(f, index);
+    return compacts && f->merges[index].original.data == NULL &&
+           f->tracks[SIDES * index + ERASED].present;
+}
+
+/* Computes the columns of a merged state. */
+static enum status take_fields(struct folding *f, size_t index,
+                               struct diag *diag)
+{
+    struct erasure_model *model = &f->fold->models[index];
+    struct arena *arena = &f->fold->work->arena;
+    const size_t slot = SIDES * index + ERASED;
+
+    f->tracks[slot].filled = false;
+    buffer_clear(&f->tracks[slot].json);
+    buffer_append_text(&f->tracks[slot].json, model->state);
+    model->fields = new_fields(f, arena);
+    if (!encode(f, slot, model->fields, arena, &f->failure))
+        return cannot_store(f, diag);
+    model->state = last_state(f, index);
+    return STATUS_OK;
+}
+
+static enum status merge_row(struct folding *f, size_t index, struct diag *diag)
+{
+    const struct erased_values *values = f->fold->work->values;
+    struct erasure_model *model = &f->fold->models[index];
+    struct erasure_merge *merge = &f->merges[index];
+    const bool compacted = model->stored.data != NULL && is_compacted(f, index);
+    enum status status = compacted ? take_states(f, index, diag) : STATUS_OK;
+    struct erasure_merged merged;
+
+    for (size_t i = 0; i < values->count; i++)
+        if (map_get(&merge->shared.known, values->items[i]) == MAP_ABSENT)
+            erased_values_add_spelling(model->foreign ? &merge->shared
+                                                      : &merge->own,
+                                       values->items[i]);
+    if (status != STATUS_OK || model->stored.data == NULL)
+        return status;
+    merged = erasure_merge_state(merge, model->stored, compacted);
+    if (merged.conflict != NULL)
+        return diag_set(diag, STATUS_FAILED,
+                        "the member '%s' of a row depends on an erased value, "
+                        "and the current code computes it differently; rebuild "
+                        "the projection first",
+                        merged.conflict);
+    model->state = merged.state;
+    if (model->state.data != NULL && !text_equal(model->state, model->stored))
+        status = take_fields(f, index, diag);
+    model->unsure = merged.doubtful ||
+                    (merge->blind && !model->foreign &&
+                     !text_equal(model->state, merge->erased));
+    if (model->state.data != NULL)
+        model->last = model->state;
+    return status;
+}
+
+/* Readers retract the last record of a key, so it must match the row. */
+static void merge_records(struct folding *f)
+{
+    struct erasure_fold *fold = f->fold;
+    bool *met = arena_alloc_zero(&fold->work->arena, fold->count);
+
+    for (size_t i = fold->records.count; i-- > 0;) {
+        struct erasure_change *record = &fold->records.changes[i];
+        const int64_t at = map_get(&fold->keys, record->before.key);
+        const struct erasure_model *model = &fold->models[at];
+        struct text state = record->after.payload;
+
+        if ((!met[at] && text_equal(record->before.payload, model->stored)) ||
+            (record->guessed && fold->missed_records && !model->foreign))
+            state = model->last;
+        else if (record->guessed)
+            state = erasure_merge_state(&f->merges[at], state, true).state;
+        record->after.payload = state.data != NULL ? state : model->last;
+        met[at] = true;
+    }
+}
+
+static void free_merges(struct folding *f)
+{
+    for (size_t i = 0; i < f->fold->count; i++)
+        erasure_merge_free(&f->merges[i]);
+    mem_free(f->merges);
 }
 
 static enum status run_once(struct folding *f, struct diag *diag)
 {
     const size_t count = f->fold->count;
+    struct arena *arena = &f->fold->work->arena;
     struct failure ignored;
     enum status status;
 
     f->tracks = mem_alloc(SIDES * count * sizeof(*f->tracks));
+    f->merges = mem_alloc(count * sizeof(*f->merges));
+    for (size_t i = 0; i < count; i++)
+        f->merges[i] = (struct erasure_merge){.arena = arena,
+                                              .own.arena = arena,
+                                              .shared.arena = arena,
+                                              .sole = true,
+                                              .blind = f->fold->missed_rows};
     f->ahead = false;
     status = fold_sources(f, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
@@ -419,7 +555,10 @@ static enum status run_once(struct folding *f, struct diag *diag)
             can_store(f, SIDES * i + ORIGINAL, &ignored))
             status = cannot_store(f, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
-        keep_compacted(f, i);
+        status = merge_row(f, i, diag);
+    if (status == STATUS_OK)
+        merge_records(f);
+    free_merges(f);
     for (size_t i = 0; i < SIDES * count; i++)
         buffer_free(&f->tracks[i].json);
     mem_free(f->tracks);

@@ -3,13 +3,13 @@
  * It applies exactly the messages that the projection has applied, so
  * undelivered messages keep their place.
  *
- * Where the past matters, it folds the original messages too. That pairs each
- * state in the projection's topic with its erased counterpart, and tells a
- * skipped message from one that fails only on the replacements.
+ * It folds the original messages too, and merges the difference into the stored
+ * rows and the states in the projection's topic.
  */
 #ifndef HOST_ERASURE_ERASURE_FOLD_H
 #define HOST_ERASURE_ERASURE_FOLD_H
 
+#include "erasure/erasure_merge.h"
 #include "erasure/erasure_work.h"
 #include "model/projection/read_model_table.h"
 
@@ -19,10 +19,13 @@ struct erasure_model {
     struct text key;
     struct text stored; /* the row's state; TEXT_NONE if there is no row */
     struct uuid stored_id;
+    bool searched; /* only the search by value has found the row */
+    bool foreign;  /* nothing shows that the subject's data reached the row */
     /* set by the fold */
     struct text state; /* TEXT_NONE if the read model does not exist */
     struct db_value *fields;
     struct text last; /* the last state that it had, or "{}" */
+    bool unsure;      /* the row may keep data of the subject */
 };
 
 struct erasure_fold {
@@ -33,13 +36,15 @@ struct erasure_fold {
     struct erasure_model *models;
     size_t count;
     struct map keys; /* key -> index in `models` */
-    /* The topic's messages of these keys. The fold sets after.payload, and
-     * clears `guessed`, in those whose state it meets. */
+    /* The topic's messages of these keys. The fold sets after.payload. */
     struct erasure_topic records;
+    bool *others; /* by record: another subject's message caused it */
+    /* A forced erasure has skipped the rows, or the states in the topic. */
+    bool missed_rows, missed_records;
 };
 
-/** FAILED if the handlers do not accept the replacements. The caller must then
- * roll back to a savepoint. */
+/** FAILED if the handlers do not accept the replacements, or if a row cannot
+ * be merged. The caller must then roll back to a savepoint. */
 enum status erasure_fold_run(struct erasure_fold *fold,
                              struct diag *diag) MUST_CHECK;
 

@@ -84,7 +84,7 @@ static void replace_metadata(struct erasure_fold *fold)
                              ? map_get(&changes, record->metadata)
                              : MAP_ABSENT;
 
-            if (at != MAP_ABSENT)
+            if (at != MAP_ABSENT && !fold->others[i])
                 record->metadata = source->changes[at].after.metadata;
         }
         map_free(&changes);
@@ -105,11 +105,9 @@ static enum status write_records(struct erasure_fold *fold, struct diag *diag)
     replace_metadata(fold);
     for (size_t i = 0; i < fold->records.count; i++) {
         struct erasure_change *record = &fold->records.changes[i];
+        const int64_t at = map_get(&fold->keys, record->before.key);
 
-        if (record->guessed)
-            record->after.payload =
-                fold->models[map_get(&fold->keys, record->before.key)].last;
-        if (all || erasure_work_differs(record))
+        if ((all && !fold->models[at].searched) || erasure_work_differs(record))
             erasure_work_add(work, topic, record);
     }
     return erasure_work_write(

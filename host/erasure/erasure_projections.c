@@ -1,12 +1,16 @@
 #include "erasure/erasure_projections.h"
 
 #include "consumer/store/checkpoint.h"
-#include "db/shape.h"
+#include "consumer/store/code_mark.h"
+#include "erasure/erasure_holders.h"
 #include "erasure/erasure_models.h"
+#include "erasure/erasure_recall.h"
 #include "erasure/erasure_sql.h"
 #include "model/handler_unit.h"
-#include "sql_statements.h"
 #include "topic/topic_mark.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
 
 #define PLACE "read-models"
 
@@ -68,45 +72,6 @@ static enum status find_keys(struct key_search *search,
     return STATUS_OK;
 }
 
-static enum status take_holder(void *arg, struct db_rows *row,
-                               struct diag *diag)
-{
-    struct erasure_fold *fold = arg;
-
-    (void)diag;
-    if (erased_values_any(fold->work->values, db_get_text(row, 1)))
-        erasure_models_add(fold, db_get_text(row, 0));
-    return STATUS_OK;
-}
-
-/* Adds the keys of the rows whose states hold an erased value. */
-static enum status find_holders(struct erasure_fold *fold, struct diag *diag)
-{
-    struct erasure_work *work = fold->work;
-    const struct db_value values = erased_values_param(work->values);
-    struct buffer source = BUFFER_EMPTY;
-    bool exists = false;
-    struct db_sql sql;
-    enum status status = STATUS_OK;
-
-    if (work->values->count > 0)
-        status = erasure_work_has_table(work, fold->declaration->table, &exists,
-                                        diag);
-    if (status != STATUS_OK || !exists)
-        return status;
-    buffer_append_string(&source, "(SELECT read_model_id AS read_model_key, "
-                                  "state AS payload FROM ");
-    db_print_name(work->app->db, fold->declaration->table, &source);
-    buffer_append_char(&source, ')');
-    sql = erasure_work_sql(work, SQL_ERASURE_HOLDERS, source.data);
-    sql.large = true;
-    buffer_free(&source);
-    return db_rows_each(work->app->db, &sql, &values, 1, take_holder, fold,
-                        diag);
-}
-
-/* --- one keyed projection ------------------------------------------------- */
-
 /* Compaction deletes the messages that led to some keys of a key function. */
 static bool may_miss_keys(struct erasure_work *work,
                           const struct declaration *d)
@@ -117,6 +82,107 @@ static bool may_miss_keys(struct erasure_work *work,
             return true;
     return false;
 }
+
+static void take_holder(void *arg, struct text key, struct text state)
+{
+    struct erasure_fold *fold = arg;
+    const size_t index = fold->count;
+
+    (void)state;
+    erasure_models_add(fold, key);
+    if (fold->count == index)
+        return;
+    fold->models[index].searched = true;
+    fold->models[index].foreign = map_get(&fold->work->links, key) ==
+                                      MAP_ABSENT &&
+                                  !may_miss_keys(fold->work, fold->declaration);
+}
+
+/* Adds the keys of the rows whose states hold an erased value. */
+static enum status find_holders(struct erasure_fold *fold, bool scans,
+                                struct diag *diag)
+{
+    struct erasure_holders search = {fold->work,  fold->declaration->table,
+                                     "state",     scans,
+                                     take_holder, fold};
+    bool exists = false;
+    enum status status = erasure_work_has_table(fold->work, search.table,
+                                                &exists, diag);
+
+    return status == STATUS_OK && exists ? erasure_holders_find(&search, diag)
+                                         : status;
+}
+
+/* --- what a run leaves to the next ---------------------------------------- */
+
+/* A line "read-models CONSUMER-ID EPOCH NAME" records that a forced erasure has
+ * skipped a projection. The id survives a rename, and the name a side-by-side
+ * rebuild. */
+static void read_missed(struct erasure_fold *fold,
+                        const struct consumer_row *row)
+{
+    const char *lines = fold->work->request.copies.data, *line;
+
+    while ((line = erasure_work_next_line(&lines, PLACE)) != NULL) {
+        const bool same = strncmp(line, row->id, UUID_TEXT_LEN) == 0;
+        char *name;
+        const int64_t epoch = strtoll(line + strcspn(line, " \n"), &name, 10);
+
+        name += *name == ' ';
+        fold->missed_rows |= same && epoch == row->epoch;
+        fold->missed_records |= same ||
+                                text_equal(
+                                    (struct text){name, strcspn(name, "\n")},
+                                    text_of(fold->declaration->name));
+    }
+}
+
+static void keep_missed(struct erasure_fold *fold,
+                        const struct consumer_row *row)
+{
+    buffer_printf(&fold->work->copies, PLACE " %s %" PRId64 " %s\n", row->id,
+                  row->epoch, fold->declaration->name);
+}
+
+static void keep_values(void *arg, struct text key, struct text state)
+{
+    const struct erasure_fold *fold = arg;
+
+    erasure_recall_keep(
+        fold->work,
+        erasure_recall_words(fold->work, fold->declaration->table, key), state);
+}
+
+static void report_unsure(struct erasure_fold *fold,
+                          const struct consumer_row *row)
+{
+    struct erasure_work *work = fold->work;
+    const struct erasure_entry entry = {
+        .place = PLACE,
+        .table = fold->declaration->table,
+        .name = fold->declaration->name,
+        .reason = "the current code does not reproduce the row, which may "
+                  "hold the subject's data; rebuild these keys",
+        .count = 1,
+    };
+    size_t count = 0;
+
+    for (size_t i = 0; i < fold->count; i++) {
+        const struct erasure_model *model = &fold->models[i];
+
+        if (!model->unsure)
+            continue;
+        erasure_report_add(work->report, &work->report->remaining, &entry,
+                           erased_values_redact(work->values, model->key));
+        if (count++ < ERASURE_RECALL_ROWS)
+            keep_values(fold, model->key, model->state);
+    }
+    work->partial |= count > 0;
+    if (count > 0 && fold->missed_rows)
+        keep_missed(fold, row);
+}
+
+/* --- one keyed projection ------------------------------------------------- */
 
 static enum status check_source(struct erasure_fold *fold, const char *source,
                                 struct diag *diag)
@@ -177,11 +243,14 @@ static enum status rewrite(struct erasure_fold *fold, struct consumer_row *row,
 
     if (status != STATUS_OK)
         return status;
+    read_missed(fold, row);
     status = check(fold, row, moves, diag);
     if (status == STATUS_OK)
         status = erasure_models_rewrite(fold, row, diag);
-    if (status == STATUS_OK)
+    if (status == STATUS_OK) {
+        report_unsure(fold, row);
         return db_release(db, diag);
+    }
     if (status == STATUS_UNIQUE)
         diag_set(diag, status,
                  "a replacement is not unique (%s); use moontide.null, or a "
@@ -191,6 +260,9 @@ static enum status rewrite(struct erasure_fold *fold, struct consumer_row *row,
         return status;
     erasure_work_obstacle(fold->work, PLACE, fold->declaration->name, "%s",
                           diag->message);
+    keep_missed(fold, row);
+    for (size_t i = 0; i < fold->count && i < ERASURE_RECALL_ROWS; i++)
+        keep_values(fold, fold->models[i].key, fold->models[i].stored);
     return db_rollback_to(db, diag);
 }
 
@@ -206,12 +278,26 @@ static enum status check_unsubscribed(struct erasure_fold *fold,
     (void)map_put(&fold->work->unstarted, text_of(d->name), 0, &added);
     map_clear(&fold->keys);
     fold->count = 0;
-    status = find_holders(fold, diag);
+    status = find_holders(fold, true, diag);
     if (status == STATUS_OK && fold->count > 0)
         erasure_work_obstacle(fold->work, PLACE, d->name,
                               "it is unsubscribed, but its table has rows; "
                               "rebuild it, or drop the table");
     return status;
+}
+
+/* Other code may have put the subject's data into rows that today's code does
+ * not reach. With the default key, those rows have the keys of its events. */
+static bool needs_scan(struct erasure_fold *fold,
+                       const struct consumer_row *row)
+{
+    const struct declaration *d = fold->declaration;
+
+    return may_miss_keys(fold->work, d) ||
+           erasure_recall_has_rows(fold->work, d->table) ||
+           (d->own_key &&
+            (code_mark_is_set(text_of(row->fingerprint)) ||
+             registry_verdict(row, &d->fingerprint) > FINGERPRINT_NEW));
 }
 
 static enum status lock_and_rewrite(struct erasure_fold *fold, bool moves,
@@ -227,13 +313,18 @@ static enum status lock_and_rewrite(struct erasure_fold *fold, bool moves,
     if (status != STATUS_OK)
         return status;
     if (!row.exists)
-        return check_unsubscribed(fold, diag);
+        return fold->count > 0 || may_miss_keys(fold->work, fold->declaration)
+                   ? check_unsubscribed(fold, diag)
+                   : STATUS_OK;
     fold->consumer_id = row.id;
-    status = checkpoint_lock_all(app->db, app->catalog, row.id, diag);
-    if (status == STATUS_OK) /* the row may have changed during the wait */
+    if (may_miss_keys(fold->work, fold->declaration))
+        status = checkpoint_lock_all(app->db, app->catalog, row.id, diag);
+    if (status == STATUS_OK)
+        status = find_holders(fold, needs_scan(fold, &row), diag);
+    if (status == STATUS_OK && fold->count > 0)
+        status = checkpoint_lock_all(app->db, app->catalog, row.id, diag);
+    if (status == STATUS_OK && fold->count > 0) /* it may have changed */
         status = registry_read(app->db, app->catalog, &name, &row, diag);
-    if (status == STATUS_OK && may_miss_keys(fold->work, fold->declaration))
-        status = find_holders(fold, diag);
     if (status == STATUS_OK && fold->count > 0)
         status = rewrite(fold, &row, moves, diag);
     fold->consumer_id = NULL;
@@ -251,7 +342,7 @@ static enum status update_keyed(struct erasure_work *work,
                           work->app->catalog);
     for (size_t s = 0; status == STATUS_OK && s < d->nsources; s++)
         status = find_keys(&search, declaration_source(d, s), diag);
-    if (status == STATUS_OK && (fold.count > 0 || may_miss_keys(work, d)))
+    if (status == STATUS_OK)
         status = lock_and_rewrite(&fold, search.moves, diag);
     read_model_table_free(&fold.table);
     buffer_free(&search.keys);

@@ -10,8 +10,7 @@
 /** A message that the erasure concerns. It may already be erased. */
 struct erasure_change {
     struct message before, after;
-    /* `after` is the read model's last state, because the script no longer
-     * computes the state in `before`. */
+    /* The script no longer computes the read model's state in `before`. */
     bool guessed;
 };
 
@@ -39,7 +38,9 @@ struct erasure_work {
     struct text *types; /* the stored types that may hold the subject's data */
     size_t ntypes;
     struct erasure_topic *topics;
-    struct map links; /* the ids, keys and streams of the subject's events */
+    struct map links;  /* the ids, keys and streams of the subject's events */
+    struct text *keys; /* the subject, and the keys of its events */
+    size_t nkeys;
     struct map unstarted;   /* affected projections that were not subscribed */
     struct text *event_ids; /* of the subject's events, including typed ones */
     size_t nevent_ids;

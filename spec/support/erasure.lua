@@ -20,6 +20,13 @@ function erasure.start(database, more, options)
   return kit.start(database, erasure.PEOPLE .. (more or "") .. "\nreturn all", options)
 end
 
+--- Restarts the rig with other declarations besides PEOPLE.
+function erasure.deploy(rig, more)
+  rig:script(erasure.PEOPLE .. more .. "\nreturn all")
+  rig:reopen()
+  rig:run()
+end
+
 function erasure.name(rig, customer, name, options)
   return rig:append(customer, "Named", { customer = customer, name = name }, options)
 end

@@ -1,0 +1,47 @@
+/*
+ * Erasure merge -- erases a stored state member by member. It reads no
+ * database.
+ *
+ * A stored state may stem from older code, so a fold cannot replace it. Only
+ * the members in which the original and the erased fold differ are written. A
+ * member that neither fold reproduces is redacted by value.
+ */
+#ifndef HOST_ERASURE_ERASURE_MERGE_H
+#define HOST_ERASURE_ERASURE_MERGE_H
+
+#include "erasure/erased_values.h"
+
+/** What the folds of one read model have shown. Set `arena` and zero the rest.
+ */
+struct erasure_merge {
+    struct arena *arena;
+    /* The erased values, divided by whether other data of the row has them. */
+    struct erased_values own, shared;
+    struct text original, erased; /* TEXT_NONE if the fold has no state */
+    bool sole;                    /* no other person's message was folded */
+    bool blind; /* the original messages are gone, after a forced erasure */
+    struct map steps; /* path and original value -> index in `became` */
+    struct text *became;
+    size_t nbecame;
+};
+
+struct erasure_merged {
+    struct text state; /* in the merge's arena; TEXT_NONE deletes the row */
+    /* The path of a member that depends on an erased value, and that the
+     * original fold does not reproduce. NULL if there is none. */
+    const char *conflict;
+    bool doubtful; /* an erased value stays, because it may be another's */
+};
+
+/** Notes an intermediate state of both folds, for erasing earlier states. */
+void erasure_merge_learn(struct erasure_merge *merge, struct text original,
+                         struct text erased);
+
+/** Erases a stored state. An `earlier` state is not expected to match the
+ * folds, so it has no conflicts: such members take their last erased value. */
+struct erasure_merged erasure_merge_state(struct erasure_merge *merge,
+                                          struct text stored, bool earlier);
+
+void erasure_merge_free(struct erasure_merge *merge);
+
+#endif
