@@ -5,8 +5,8 @@
 
 #include <stdlib.h>
 
-/* The most positions that a filtered query scans in an indexed table. */
-#define SCAN_WINDOW INT64_C(100000)
+/* The most rows that a filtered query scans in an indexed table. */
+#define SCAN_ROWS INT64_C(100000)
 
 /* A list with more types than this is not sent to the database. */
 #define TYPES_MAX 200
@@ -19,7 +19,9 @@ struct reading {
     const struct source_part *part;
     struct source_chunk *chunk;
     int partitions;
-    bool keeps_rows; /* for `map`, or until their values are complete */
+    bool keeps_rows;  /* for `map`, or until their values are complete */
+    bool unfiltered;  /* the database must return every row */
+    int64_t scan_end; /* where a filtered query had to stop, or 0 */
     /* Progress in the table that is being read. */
     size_t rows, bytes;
     int64_t last;
@@ -121,15 +123,14 @@ static enum status take_row(void *arg, const struct text *cells,
 }
 
 /* Appends the filter conditions that the database can test. The database cannot
- * filter if `map` may change the values, or if the page must reveal every
- * gap. */
+ * filter if `map` may change the values. */
 static size_t add_filter(const struct reading *r, struct buffer *sql,
                          struct db_value *params, size_t count)
 {
     const struct source_request *q = r->request;
     const char *const *content = r->part->content;
 
-    if (r->declared->maps || (r->declared->settle_us > 0 && !q->counting))
+    if (r->declared->maps || r->unfiltered)
         return count;
     if (q->key.data != NULL && content[SOURCE_KEY] != NULL &&
         content[SOURCE_TENANT] == NULL && r->part->plain_text[SOURCE_KEY]) {
@@ -171,6 +172,16 @@ static enum status take_total(void *arg, const struct text *cells,
     return STATUS_OK;
 }
 
+/* Makes table->sql the subquery of a new query. */
+static void select_from_query(struct source_table *table, const char *columns)
+{
+    struct buffer rows = table->sql;
+
+    table->sql = BUFFER_EMPTY;
+    buffer_printf(&table->sql, "SELECT %s FROM (%s) c", columns, rows.data);
+    buffer_free(&rows);
+}
+
 static enum status count_part(struct source_table *table, struct reading *r,
                               struct diag *diag)
 {
@@ -179,7 +190,6 @@ static enum status count_part(struct source_table *table, struct reading *r,
     const size_t limit = rounded(range->limit);
     struct db_value params[TYPES_MAX + 3] = {db_integer(range->after),
                                              db_integer(range->upto)};
-    struct buffer rows;
     size_t count;
 
     source_table_select(table, limit);
@@ -191,10 +201,7 @@ static enum status count_part(struct source_table *table, struct reading *r,
         return STATUS_OK;
     }
     source_table_order(table, r->part, limit);
-    rows = table->sql;
-    table->sql = BUFFER_EMPTY;
-    buffer_printf(&table->sql, "SELECT COUNT(*) FROM (%s) c", rows.data);
-    buffer_free(&rows);
+    select_from_query(table, "COUNT(*)");
     return source_table_run(table, params, count, take_total, r->chunk, diag);
 }
 
@@ -227,6 +234,58 @@ static enum status complete_rows(struct source_table *table,
     return status;
 }
 
+/* Ends the chunk where a table may have SCAN_ROWS rows since its start. */
+static void limit_scan(const struct source_table *table, struct reading *r)
+{
+    const int64_t after = r->request->range.after;
+    int64_t end;
+
+    if (r->chunk->through - after <= SCAN_ROWS)
+        return;
+    end = after + SCAN_ROWS;
+    if (after >= table->scan_after && table->scan_upto > end)
+        end = table->scan_upto;
+    if (end < r->chunk->through)
+        r->chunk->through = r->scan_end = end;
+}
+
+static enum status take_scan_end(void *arg, const struct text *cells,
+                                 struct diag *diag)
+{
+    int64_t *end = arg, count = 0;
+
+    (void)source_reader_integer(cells[0], &count);
+    return count == SCAN_ROWS ? source_table_position(cells[1], end, diag)
+                              : STATUS_OK;
+}
+
+/* Measures the next scan in rows, because positions can be far apart. It runs
+ * only after a scan that did not fill its chunk. */
+static enum status plan_scan(struct source_table *table, int64_t after,
+                             int64_t upto, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < table->nparts; i++) {
+        const struct source_part *part = &table->parts[i];
+        const char *position = part->content[SOURCE_POSITION];
+        const struct db_value params[] = {db_integer(after), db_integer(upto)};
+
+        source_table_select(table, SCAN_ROWS);
+        buffer_printf(&table->sql,
+                      "%s AS p FROM %s t WHERE %s > ?1 AND %s <= ?2", position,
+                      part->name, position, position);
+        source_table_order(table, part, SCAN_ROWS);
+        select_from_query(table, "COUNT(*), MAX(p)");
+        status = source_table_run(table, params, 2, take_scan_end, &upto, diag);
+    }
+    if (status == STATUS_OK) {
+        table->scan_after = after;
+        table->scan_upto = upto;
+    }
+    return status;
+}
+
 static enum status read_part(struct source_table *table, struct reading *r,
                              struct diag *diag)
 {
@@ -251,9 +310,8 @@ static enum status read_part(struct source_table *table, struct reading *r,
                   r->part->name, position, position);
     count = add_filter(r, &table->sql, params, 2);
     source_table_order(table, r->part, limit);
-    if (count > 2 && r->part->indexed &&
-        chunk->through - range->after > SCAN_WINDOW)
-        chunk->through = range->after + SCAN_WINDOW;
+    if (count > 2 && r->part->indexed)
+        limit_scan(table, r);
     params[0] = db_integer(range->after);
     params[1] = db_integer(chunk->through);
     r->rows = r->bytes = 0;
@@ -289,6 +347,35 @@ static enum status merge(struct source_chunk *chunk, struct diag *diag)
     return STATUS_OK;
 }
 
+/* Without a snapshot, a row that moves to another table can be missed. One
+ * statement therefore counts the rows of all tables again. */
+static enum status check_whole(struct source_table *table, int64_t after,
+                               struct source_chunk *chunk, struct diag *diag)
+{
+    struct db_value *params = arena_alloc(&chunk->arena,
+                                          2 * table->nparts * sizeof(*params));
+    enum status status;
+
+    buffer_clear(&table->sql);
+    for (size_t i = 0; i < table->nparts; i++) {
+        const char *position = table->parts[i].content[SOURCE_POSITION];
+
+        buffer_printf(&table->sql,
+                      "%sSELECT COUNT(*) FROM %s t WHERE %s > ?%zu AND %s <= "
+                      "?%zu",
+                      i > 0 ? " UNION ALL " : "", table->parts[i].name,
+                      position, 2 * i + 1, position, 2 * i + 2);
+        params[2 * i] = db_integer(after);
+        params[2 * i + 1] = db_integer(chunk->through);
+    }
+    status = source_table_run(table, params, 2 * table->nparts, take_total,
+                              chunk, diag);
+    if (status != STATUS_OK || (size_t)chunk->total == chunk->count)
+        return status;
+    return diag_set(diag, STATUS_CONFLICT,
+                    "its tables changed while they were being read");
+}
+
 enum status source_chunk_read(struct source_table *table,
                               const struct source_request *request,
                               int partitions, struct source_chunk *chunk,
@@ -300,8 +387,12 @@ enum status source_chunk_read(struct source_table *table,
                         .partitions = partitions,
                         .keeps_rows = table->declared->maps ||
                                       table->reader.short_values};
-    enum status status = STATUS_OK;
+    const bool recounts = source_table_may_tear(table) && !request->totals;
+    enum status status = source_table_begin(table, diag);
 
+    /* Under `settle`, a page must reveal every gap. */
+    r.unfiltered = recounts ||
+                   (table->declared->settle_us > 0 && !request->counting);
     chunk->through = request->range.upto;
     for (size_t i = 0; status == STATUS_OK && i < table->nparts; i++) {
         r.part = &table->parts[i];
@@ -309,7 +400,12 @@ enum status source_chunk_read(struct source_table *table,
                                  : read_part(table, &r, diag);
     }
     if (status == STATUS_OK && table->nparts > 1 && chunk->count > 0)
-        return merge(chunk, diag);
+        status = merge(chunk, diag);
+    if (status == STATUS_OK && recounts)
+        status = check_whole(table, request->range.after, chunk, diag);
+    if (status == STATUS_OK && r.scan_end > 0 && r.scan_end == chunk->through)
+        status = plan_scan(table, chunk->through, request->range.upto, diag);
+    source_table_end(table);
     return status;
 }
 
@@ -353,12 +449,13 @@ enum status source_chunk_probe(struct source_table *table,
                                const struct source_request *request,
                                struct source_chunk *chunk, struct diag *diag)
 {
-    enum status status = STATUS_OK;
+    enum status status = source_table_begin(table, diag);
 
     for (size_t from = 0; from < request->nholes; from += HOLES_PER_QUERY)
         for (size_t i = 0; status == STATUS_OK && i < table->nparts; i++)
             status = probe_part(table, &table->parts[i], request, from, chunk,
                                 diag);
+    source_table_end(table);
     if (chunk->count > 0)
         qsort(chunk->entries, chunk->count, sizeof(*chunk->entries),
               by_position);

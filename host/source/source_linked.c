@@ -76,8 +76,8 @@ static void close_reader(void *self)
     mem_free(reader);
 }
 
-static const struct source_reader_ops linked_ops = {query, catalog,
-                                                    close_reader};
+static const struct source_reader_ops linked_ops = {
+    .query = query, .catalog = catalog, .close = close_reader};
 
 enum status source_linked_open(const char *url, struct source_reader *reader,
                                struct diag *diag)

@@ -111,8 +111,28 @@ static void close_reader(void *self)
     mem_free(reader);
 }
 
+/* A borrowed connection has no concurrent writer, and may be in a transaction
+ * of its owner. */
+static enum status begin(void *self, struct diag *diag)
+{
+    struct driver_reader *reader = self;
+
+    if (!reader->owned)
+        return STATUS_OK;
+    db_deadline(reader->db, clock_monotonic() + QUERY_LIMIT_US);
+    return db_begin_read(reader->db, diag);
+}
+
+static void end(void *self)
+{
+    struct driver_reader *reader = self;
+
+    if (reader->owned)
+        db_rollback(reader->db);
+}
+
 static const struct source_reader_ops driver_ops = {query, catalog,
-                                                    close_reader};
+                                                    close_reader, begin, end};
 
 enum status source_reader_open(const struct source_place *place,
                                struct source_reader *reader, struct diag *diag)

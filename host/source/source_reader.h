@@ -35,16 +35,20 @@ typedef enum status (*source_row_fn)(void *arg, const struct text *cells,
                                      struct diag *diag);
 
 struct source_reader_ops {
-    /** Runs a query on a new snapshot. Parameters are ?1, ?2 ..., and are NULL,
-     * integers or text. Except in catalog queries, each occurs once and in
-     * order. Returns a status for which backoff_helps if the database is
-     * unreachable or locked. */
+    /** Runs a query, by default on a new snapshot. Parameters are ?1, ?2 ...,
+     * and are NULL, integers or text. Except in catalog queries, each occurs
+     * once and in order. Returns a status for which backoff_helps if the
+     * database is unreachable or locked. */
     enum status (*query)(void *self, struct text sql,
                          const struct db_value *params, size_t nparams,
                          source_row_fn fn, void *arg, struct diag *diag);
     /** Returns TEXT_NONE if the database has no such query. */
     struct text (*catalog)(void *self, enum source_query query);
     void (*close)(void *self);
+    /** The queries between these two calls share one snapshot. Both are NULL if
+     * the reader cannot do that. */
+    enum status (*begin)(void *self, struct diag *diag);
+    void (*end)(void *self);
 };
 
 struct source_reader {

@@ -209,6 +209,26 @@ void source_table_close(struct source_table *table)
     *table = (struct source_table){.declared = NULL};
 }
 
+enum status source_table_begin(struct source_table *table, struct diag *diag)
+{
+    const struct source_reader *reader = &table->reader;
+
+    return table->nparts > 1 && reader->ops->begin != NULL
+               ? reader->ops->begin(reader->self, diag)
+               : STATUS_OK;
+}
+
+void source_table_end(struct source_table *table)
+{
+    if (table->nparts > 1 && table->reader.ops->end != NULL)
+        table->reader.ops->end(table->reader.self);
+}
+
+bool source_table_may_tear(const struct source_table *table)
+{
+    return table->nparts > 1 && table->reader.ops->begin == NULL;
+}
+
 bool source_table_has(const struct source_table *table, enum source_query query)
 {
     return table->reader.ops->catalog(table->reader.self, query).data != NULL;

@@ -28,7 +28,9 @@ struct source_table {
     size_t nparts;
     const char *counter, *marks; /* quoted; NULL if not used */
     bool indexed;                /* all parts are indexed */
-    bool found_any;    /* a table exists, even if the opening failed */
+    bool found_any; /* a table exists, even if the opening failed */
+    /* No table has more rows in this range than one query may scan. */
+    int64_t scan_after, scan_upto;
     struct buffer sql; /* the query that is being built */
 };
 
@@ -39,6 +41,14 @@ enum status source_table_open(const struct source_declaration *declared,
                               struct source_table *table,
                               struct diag *diag) MUST_CHECK;
 void source_table_close(struct source_table *table);
+
+/** Makes the queries up to source_table_end share a snapshot, if the source
+ * has several tables. A row that moves between them is then seen once. */
+enum status source_table_begin(struct source_table *table,
+                               struct diag *diag) MUST_CHECK;
+void source_table_end(struct source_table *table);
+/** Whether the reader cannot give the tables a common snapshot. */
+bool source_table_may_tear(const struct source_table *table);
 
 /** Whether the database has this catalog query. */
 bool source_table_has(const struct source_table *table,

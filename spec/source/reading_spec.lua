@@ -131,6 +131,15 @@ dialect.each(function(database)
       assert.same({ 1, 1 }, { select(2, out:gsub('"n":1', "")), select(2, out:gsub('"n":2', "")) })
     end)
 
+    it("is read promptly although its positions are far apart" .. slow_on_servers, function()
+      app = source.new(database, { rule = "ordered = true" })
+      app:add { { "A", 1, at = "1870000000000000000" }, { "A", 0, at = "1870000004194304000", type = "'Other'" },
+        { "A", 2, at = "1870000008388608000" } }
+      app:drain()
+      assert.same({ A = "1 2" }, app:seen())
+      app:ok("diff", "seen")
+    end)
+
     it("counts a long backlog in its database #slow", function()
       app = source.new(database)
       app:drain()
@@ -193,5 +202,27 @@ dialect.each(function(database)
       app:await("A", "1 2")
       assert.same({}, app:letters())
     end)
+  end)
+end)
+
+dialect.only("postgres", function(database)
+  it("a row that moves between the tables of a source is read once", function()
+    local app = source.new(database)
+    finally(function() app:close() end)
+    app:drain()
+    app:add { { "A", 1 }, { "A", 2 } }
+    -- Reading a payload of `live` blocks on the lock. Row 1 meanwhile leaves `archive`, which is still to be read.
+    app.shop:execute [[CREATE TABLE archive (LIKE events); INSERT INTO archive SELECT * FROM events WHERE seq = 1;
+      DELETE FROM events WHERE seq = 1;
+      CREATE VIEW live AS SELECT seq, stream, kind, body || pg_advisory_xact_lock_shared(4747)::text AS body FROM events]]
+    app:declare((app.fields:gsub('"events"', '{ "live", "archive" }')) .. "ordered = true")
+    -- The anchor also reads payloads, so this row keeps it away from row 2.
+    app.shop:execute [[INSERT INTO archive VALUES (100, 'B', 'Added', '{}')]]
+    local mover = app.shop:hold "BEGIN; SELECT pg_advisory_xact_lock(4747);"
+    local reader = app:start("events", "--topic", "table:shop", "--json")
+    process.wait_until(mover.blocks, 30)
+    mover.send "INSERT INTO events SELECT * FROM archive; DELETE FROM archive;"
+    mover.commit()
+    assert.matches('"n":1.*"n":2', reader:wait(30).out)
   end)
 end)
