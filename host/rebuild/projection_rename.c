@@ -2,6 +2,7 @@
 
 #include "consumer/store/checkpoint.h"
 #include "consumer/store/former.h"
+#include "consumer/store/hole.h"
 #include "rebuild/shadow_step.h"
 #include "schema/generated_ddl.h"
 #include "schema/query_table.h"
@@ -350,7 +351,9 @@ static enum status move(struct application *app, const struct rename *r,
     enum status status;
 
     uuid_format(&uuid, id);
-    status = run_steps(app, steps, sizeof(steps) / sizeof(*steps), diag);
+    status = holes_move(app->db, app->catalog, r->row.id, id, diag);
+    if (status == STATUS_OK)
+        status = run_steps(app, steps, sizeof(steps) / sizeof(*steps), diag);
     if (status == STATUS_OK)
         status = former_write(app->db, app->catalog, to, NULL, diag);
     if (status == STATUS_OK)

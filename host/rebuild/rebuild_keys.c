@@ -3,9 +3,11 @@
 #include "base/hash.h"
 #include "consumer/core/recorded.h"
 #include "consumer/store/code_mark.h"
+#include "consumer/store/hole.h"
 #include "model/handler_unit.h"
 #include "model/projection/projection_replace.h"
 #include "rebuild/key_reader.h"
+#include "source/source.h"
 #include "sql_statements.h"
 #include "topic/compaction.h"
 #include "topic/topic_mark.h"
@@ -38,6 +40,10 @@ struct pass {
     /* The page's messages whose keys are unknown. They are left out, because
      * their retry would apply them a second time. */
     struct recorded keyless;
+    /* A row in an open gap is left out too, because a host will record it as
+     * late. */
+    struct hole *holes;
+    size_t nholes;
 };
 
 /* --- checks --------------------------------------------------------------- */
@@ -103,6 +109,21 @@ static enum status clear_undelivered(const struct repair *r, const char *source,
     return status;
 }
 
+static enum status read_holes(struct pass *p, struct diag *diag)
+{
+    struct application *app = p->repair->app;
+    const struct hole_owner owner = {app->db, app->catalog, NULL,
+                                     p->repair->consumer->row.id,
+                                     p->reader.declaration->source};
+    const struct source *source = source_of(
+        topics_find(&app->topics, owner.source));
+
+    if (source == NULL || !source_has_late_rows(source))
+        return STATUS_OK;
+    return holes_read(&owner, INT32_MAX, &p->repair->arena, &p->holes,
+                      &p->nholes, diag);
+}
+
 static enum status prepare_source(struct pass *p, struct diag *diag)
 {
     const struct repair *r = p->repair;
@@ -135,7 +156,7 @@ static enum status prepare_source(struct pass *p, struct diag *diag)
                             &p->skips, diag);
     if (status == STATUS_OK && p->lock.undelivered)
         status = clear_undelivered(r, source, diag);
-    return status;
+    return status == STATUS_OK ? read_holes(p, diag) : status;
 }
 
 /* --- the replay ----------------------------------------------------------- */
@@ -179,7 +200,8 @@ static bool has_passed(const struct pass *p, const struct message *message,
                        int partition)
 {
     return message->position <= p->checkpoints.position[partition] &&
-           !recorded_in(&p->keyless, message, partition);
+           !recorded_in(&p->keyless, message, partition) &&
+           !holes_contain(p->holes, p->nholes, message->position, partition);
 }
 
 static enum status add_units(struct pass *p, const struct message *message,

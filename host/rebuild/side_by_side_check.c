@@ -185,6 +185,11 @@ enum status side_by_side_check_start(const struct side_by_side_check *check,
                       "no complete previous table is kept; use --cancel to "
                       "stop a rebuild, or --side-by-side to replay the history",
                       diag);
+    if (s->row.halt_reason == HALT_MISSING_HISTORY)
+        return refuse(check,
+                      "its previous version is halted with MISSING_HISTORY; "
+                      "use --side-by-side to replay the history",
+                      diag);
     if (registry_verdict(&s->row, &d->fingerprint) == FINGERPRINT_CHANGED ||
         (registry_verdict(&s->live, &d->fingerprint) == FINGERPRINT_EQUAL &&
          !shadow_matches(s, &d->fingerprint)))

@@ -34,6 +34,17 @@ dialect.each(function(database)
       assert.same({ A = "1 2 4 5" }, app:seen())
     end)
 
+    it("refuses a rollback to a version that has read the lost rows", function()
+      restore_and_grow()
+      app:moontide("run", "--until-idle")
+      app:ok("rebuild", "seen", "--side-by-side")
+      app:moontide("run", "--until-idle")
+      app:drain()
+      app:ok "status"
+      assert.matches("version is halted with MISSING_HISTORY", app:moontide("rebuild", "seen", "--rollback").err)
+      assert.same({ A = "1 2 4 5" }, app:seen())
+    end)
+
     for name, differing in pairs {
       ["repeat one row"] = { { { "A", 4 } }, { { "A", 5 } } },
       ["follow other streams"] = { { { "B", 4 }, { "C", 5 } }, { { "D", 4 }, { "E", 5 } } },

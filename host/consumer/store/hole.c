@@ -93,3 +93,31 @@ enum status holes_clear(const struct hole_owner *owner, int64_t through,
     return db_queue(owner->db, catalog_sql(owner->catalog, SQL_HOLE_CLEAR),
                     params, 3, DB_ANY_ROWS, -1, diag);
 }
+
+enum status holes_move(struct db *db, const struct catalog *catalog,
+                       const char *from, const char *to, struct diag *diag)
+{
+    const struct db_value params[] = {db_string(from), db_string(to)};
+    int64_t checkpoints = 0;
+    bool found;
+    enum status status = db_query_int64(db,
+                                        catalog_sql(catalog, SQL_HOLE_POSSIBLE),
+                                        params, 1, &checkpoints, &found, diag);
+
+    if (status != STATUS_OK || checkpoints == 0)
+        return status;
+    return db_execute(
+        db, catalog_sql(catalog, to != NULL ? SQL_HOLE_MOVE : SQL_HOLE_FORGET),
+        params, to != NULL ? 2 : 1, NULL, diag);
+}
+
+bool holes_contain(const struct hole *holes, size_t count, int64_t position,
+                   int partition)
+{
+    for (const struct hole *hole = holes; count-- > 0; hole++)
+        if (position >= hole->range.first && position <= hole->range.last &&
+            (size_t)partition < hole->partitions.len &&
+            hole->partitions.data[partition] == '1')
+            return true;
+    return false;
+}

@@ -42,4 +42,14 @@ enum status holes_write(const struct hole_owner *owner, enum db_bulk what,
 enum status holes_clear(const struct hole_owner *owner, int64_t through,
                         struct diag *diag) MUST_CHECK;
 
+/** Gives all holes of a consumer to the consumer `to`, or deletes them if `to`
+ * is NULL. Call it while `from` still has its checkpoints. */
+enum status holes_move(struct db *db, const struct catalog *catalog,
+                       const char *from, const char *to,
+                       struct diag *diag) MUST_CHECK;
+
+/** Whether the partition has passed the position in one of the holes. */
+bool holes_contain(const struct hole *holes, size_t count, int64_t position,
+                   int partition);
+
 #endif

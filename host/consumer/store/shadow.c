@@ -1,5 +1,6 @@
 #include "consumer/store/shadow.h"
 
+#include "consumer/store/hole.h"
 #include "schema/schema.h"
 #include "sql_statements.h"
 #include "topic/read_model_switch.h"
@@ -247,9 +248,14 @@ enum status shadow_swap(const struct shadow *s, int64_t now_us,
     for (int i = 0; status == STATUS_OK && i < 2; i++) {
         status = registry_rebuilt(s->db, s->catalog, rows[i],
                                   shadow_next_epoch(s), now_us, diag);
+        /* Only this halt shows a rollback that the source was restored. */
+        if (status == STATUS_OK && rows[i]->halt_reason == HALT_MISSING_HISTORY)
+            status = registry_set_state(s->db, s->catalog, rows[i],
+                                        CONSUMER_HALTED, HALT_MISSING_HISTORY,
+                                        now_us, diag);
         /* An operator's pause also applies to the new version. */
-        if (status == STATUS_OK &&
-            (rows[i] == &s->live || s->live.state == CONSUMER_PAUSED))
+        else if (status == STATUS_OK &&
+                 (rows[i] == &s->live || s->live.state == CONSUMER_PAUSED))
             status = registry_set_state(s->db, s->catalog, rows[i],
                                         CONSUMER_PAUSED, HALT_NONE, now_us,
                                         diag);
@@ -268,7 +274,12 @@ enum status shadow_delete(const struct shadow *s, struct diag *diag)
         {SQL_UNSUBSCRIBE_CONSUMER, 1, s->row.id, NULL},
         {SQL_UNSUBSCRIBE_LEASES, 2, CONSUMER_TYPE_PROJECTION, s->name},
     };
+    enum status status = s->row.exists ? holes_move(s->db, s->catalog,
+                                                    s->row.id, NULL, diag)
+                                       : STATUS_OK;
 
+    if (status != STATUS_OK)
+        return status;
     return run_changes(s, deletes,
                        s->row.exists ? sizeof(deletes) / sizeof(*deletes) : 1,
                        diag);
