@@ -1,8 +1,15 @@
--- The unsent messages of each publisher.
-SELECT outbox_route, count(CASE status WHEN 'pending' THEN 1 END),
-       count(CASE status WHEN 'processing' THEN 1 END),
-       count(CASE status WHEN 'parked' THEN 1 END), min(created_at)
-  FROM ${outbox_table}
- WHERE status IN ('pending', 'processing', 'parked')
- GROUP BY outbox_route
- ORDER BY outbox_route
+-- The unsent messages of each publisher. It steps through the publishers in the
+-- index, because a filter on the status alone would read all sent messages.
+WITH RECURSIVE routes (name) AS (
+    SELECT min(outbox_route) FROM ${outbox_table}
+     UNION ALL
+    SELECT (SELECT min(outbox_route) FROM ${outbox_table} WHERE outbox_route > name)
+      FROM routes WHERE name IS NOT NULL
+)
+SELECT r.name, count(CASE o.status WHEN 'pending' THEN 1 END),
+       count(CASE o.status WHEN 'processing' THEN 1 END),
+       count(CASE o.status WHEN 'parked' THEN 1 END), min(o.created_at)
+  FROM routes AS r CROSS JOIN ${outbox_table} AS o
+ WHERE o.outbox_route = r.name AND o.status IN ('pending', 'processing', 'parked')
+ GROUP BY r.name
+ ORDER BY r.name
