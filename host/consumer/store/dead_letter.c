@@ -35,6 +35,7 @@ struct reading {
     /* the last dead letter read; it may have more rows */
     struct letter letter;
     bool matched; /* a row of `letter` matches the filter */
+    int64_t rows; /* read so far */
 };
 
 /* Makes room for one more element in an arena array, doubling it if full. */
@@ -261,6 +262,7 @@ static void on_row(struct reading *r, struct db_rows *rows)
     const char *id;
     bool wanted;
 
+    r->rows++;
     arena_reset(&r->scratch);
     take_message(r, rows);
     row = take_row(r, rows);
@@ -329,25 +331,64 @@ static void filter_params(const struct dead_letter_filter *filter,
                            filter->status != NULL);
 }
 
+/* Whether letters_count can count the filter's matches. */
+static bool is_countable(const struct dead_letter_filter *f)
+{
+    return f->id == NULL && f->position == 0 && f->type == NULL &&
+           f->key == NULL && f->error == NULL && f->recorded_before == 0 &&
+           f->recorded_after == 0 && f->search.text == NULL &&
+           f->search.since == 0 && f->search.until == 0;
+}
+
+static enum status add_count(void *arg, struct db_rows *row, struct diag *diag)
+{
+    (void)diag;
+    *(int64_t *)arg += db_get_int64(row, 0);
+    return STATUS_OK;
+}
+
 enum status dead_letters_read(struct db *db, const struct catalog *catalog,
                               const struct dead_letter_filter *filter,
                               size_t limit, enum dead_letter_detail detail,
                               struct arena *arena, struct letters *letters,
                               struct diag *diag)
 {
-    struct db_value params[FILTER_PARAMS];
-    struct reading r = {
-        .filter = filter,
-        .detail = detail,
-        .limit = limit,
-        .arena = arena,
-        .letters = letters,
-        .scratch = ARENA_EMPTY,
-    };
+    static const struct letter start = {
+        .consumer = "", .consumer_type = "", .source = ""};
+    const bool paged = limit < INT32_MAX && is_countable(filter);
+    const struct letter *from = paged && filter->after != NULL ? filter->after
+                                                               : &start;
+    struct db_value params[FILTER_PARAMS + 5];
+    int64_t rows = paged ? (int64_t)limit + 2 : INT64_MAX;
+    enum status status;
 
     filter_params(filter, detail, filter->consumer_id, params);
-    return read_rows(db, catalog_sql(catalog, SQL_LETTERS_READ), params,
-                     FILTER_PARAMS, &r, diag);
+    params[FILTER_PARAMS] = db_string(from->consumer);
+    params[FILTER_PARAMS + 1] = db_string(from->consumer_type);
+    params[FILTER_PARAMS + 2] = db_string(from->source);
+    params[FILTER_PARAMS + 3] = db_integer(from->position);
+    /* A dead letter may have several rows, so the first read may be short. */
+    for (;; rows *= 8) {
+        struct reading r = {
+            .filter = filter,
+            .detail = detail,
+            .limit = limit,
+            .arena = arena,
+            .letters = letters,
+            .scratch = ARENA_EMPTY,
+        };
+
+        params[FILTER_PARAMS + 4] = db_integer(rows);
+        status = read_rows(db, catalog_sql(catalog, SQL_LETTERS_READ), params,
+                           FILTER_PARAMS + 5, &r, diag);
+        if (status != STATUS_OK || letters->more || r.rows < rows)
+            break;
+    }
+    if (status != STATUS_OK || !paged || (!letters->more && from == &start))
+        return status;
+    letters->total = 0;
+    return db_rows_each(db, catalog_sql(catalog, SQL_LETTERS_COUNT), params, 2,
+                        add_count, &letters->total, diag);
 }
 
 /* --- spans ---------------------------------------------------------------- */

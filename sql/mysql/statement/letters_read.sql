@@ -3,6 +3,8 @@
 -- ?1 consumer id, or NULL  ?2 status, or NULL
 -- ?3 message copy: 0 none, 1 the part before the payload, 2 all
 -- ?4 position, or NULL  ?5 whether to include messages that only wait
+-- ?6 to ?9 the name, type, source and position before which rows may be left out
+-- ?10 limit
 SELECT u.id, u.consumer_id, c.consumer_type, c.consumer_name, u.source_name,
        u.message_position, u.partition_no, u.resolved_key, u.status,
        u.failure_count, u.next_retry_at, u.failure_reason, u.recorded_at,
@@ -19,5 +21,8 @@ SELECT u.id, u.consumer_id, c.consumer_type, c.consumer_name, u.source_name,
    AND (?4 IS NULL OR u.message_position = ?4)
    AND (?5 OR u.failure_reason IS NOT NULL
         OR u.status NOT IN ('WAITING', 'DEAD_LETTER_KEY'))
+   AND NOT (c.consumer_name = ?6 AND c.consumer_type = ?7
+            AND u.source_name = ?8 AND u.message_position < ?9)
  ORDER BY c.consumer_name, c.consumer_type, u.consumer_id, u.source_name,
           u.message_position, u.unresolved, u.resolved_key, u.partition_no
+ LIMIT ?10

@@ -3,6 +3,8 @@
 -- ?1 consumer id, or NULL  ?2 status, or NULL
 -- ?3 message copy: 0 none, 1 the part before the payload, 2 all
 -- ?4 position, or NULL  ?5 whether to include messages that only wait
+-- ?6 to ?9 the name, type, source and position before which rows may be left out
+-- ?10 limit
 -- It sorts without the copies, which would otherwise all be in memory at once.
 WITH sorted AS MATERIALIZED (
     SELECT u.id, u.consumer_id, c.consumer_type, c.consumer_name, u.source_name,
@@ -20,7 +22,10 @@ WITH sorted AS MATERIALIZED (
        AND (?4 IS NULL OR u.message_position = ?4)
        AND (?5 OR u.failure_reason IS NOT NULL
             OR u.status NOT IN ('WAITING', 'DEAD_LETTER_KEY'))
+       AND NOT (c.consumer_name = ?6 AND c.consumer_type = ?7
+                AND u.source_name = ?8 AND u.message_position < ?9)
      ORDER BY place
+     LIMIT ?10
 )
 SELECT s.id, s.consumer_id, s.consumer_type, s.consumer_name, s.source_name,
        s.message_position, s.partition_no, s.resolved_key, s.status,
