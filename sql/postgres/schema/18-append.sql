@@ -45,7 +45,7 @@ SET search_path FROM CURRENT
 SET standard_conforming_strings = on
 AS $append$
 #variable_conflict use_column
--- moontide routine version 5
+-- moontide routine version 6
 DECLARE
     of_type     CONSTANT text := $2;
     of_id       CONSTANT text := $3;
@@ -69,6 +69,7 @@ DECLARE
     random      bytea;
     missing_key text;
     tag_guard   regproc;
+    inserted    boolean;
     checked     CONSTANT text := 'moontide.keys_checked_'
                                  || '${event_store_table}'::regclass::oid;
 BEGIN
@@ -119,7 +120,8 @@ BEGIN
     -- Only the unique keys detect concurrent writers. A key on some of the
     -- columns is stricter, and the keys behind a view cannot be checked. The
     -- query is slow, so a session remembers its success.
-    IF current_setting(checked, true) IS DISTINCT FROM 'on' THEN
+    IF current_setting(checked, true) IS NULL
+       OR current_setting(checked) NOT IN ('plain', 'other') THEN
         SELECT array_to_string(k.names, ', ') INTO missing_key
           FROM (VALUES ('{aggregate_type,aggregate_id,sequence_no}'::name[]),
                        ('{id}')) AS k (names)
@@ -139,7 +141,16 @@ BEGIN
                 '(%); add the key as `moontide schema print` shows it',
                 missing_key USING ERRCODE = 'MT004';
         END IF;
-        PERFORM set_config(checked, 'on', false);
+        -- ON CONFLICT does not work with rules, deferrable keys and some views.
+        PERFORM set_config(checked, CASE
+                   WHEN c.relkind IN ('r', 'p') AND NOT c.relhasrules
+                    AND NOT EXISTS (SELECT FROM pg_catalog.pg_index AS x
+                                     WHERE x.indrelid = c.oid
+                                       AND NOT x.indimmediate)
+                    AND NOT (c.relkind = 'r' AND c.relhassubclass)
+                   THEN 'plain' ELSE 'other' END, false)
+           FROM pg_catalog.pg_class AS c
+          WHERE c.oid = '${event_store_table}'::regclass;
     END IF;
 
     -- The transaction has its id before it draws a position: the high-water
@@ -288,18 +299,33 @@ BEGIN
         judged := true;
         last_no := last_no + 1;
         position := nextval('${event_store_global_position_table}');
-        BEGIN
+        -- A block with EXCEPTION is a subtransaction, and more than 64 of them
+        -- in a transaction slow down every session of the server.
+        inserted := false;
+        IF current_setting(checked) = 'plain' THEN
             INSERT INTO ${event_store_table}
                    (id, aggregate_id, aggregate_type, sequence_no, event_type,
                     event_revision, payload, metadata, occurred_at,
                     partition_key, global_position)
             VALUES (event_id, of_id, of_type, last_no, event_type, revision,
-                    payload, about, happened_at, partition, position);
-        EXCEPTION WHEN unique_violation THEN
-            RAISE EXCEPTION 'another writer appended to the same stream at the '
-                'same time (%); retry the transaction', SQLERRM
-                USING ERRCODE = '40001';
-        END;
+                    payload, about, happened_at, partition, position)
+                ON CONFLICT DO NOTHING;
+            inserted := FOUND;
+        END IF;
+        IF NOT inserted THEN
+            BEGIN
+                INSERT INTO ${event_store_table}
+                       (id, aggregate_id, aggregate_type, sequence_no, event_type,
+                        event_revision, payload, metadata, occurred_at,
+                        partition_key, global_position)
+                VALUES (event_id, of_id, of_type, last_no, event_type, revision,
+                        payload, about, happened_at, partition, position);
+            EXCEPTION WHEN unique_violation THEN
+                RAISE EXCEPTION 'another writer appended to the same stream at '
+                    'the same time (%); retry the transaction', SQLERRM
+                    USING ERRCODE = '40001';
+            END;
+        END IF;
         id := event_id;
         sequence_no := last_no;
         global_position := position;
