@@ -111,6 +111,38 @@ static void check_engine(const struct db *db, struct status_report *report)
     buffer_free(&sentence);
 }
 
+static enum status take_blocker(void *arg, struct db_rows *row,
+                                struct diag *diag)
+{
+    struct status_report *report = arg;
+    struct buffer sentence = BUFFER_EMPTY;
+
+    (void)diag;
+    buffer_printf(&sentence, "session %lld has had a transaction open for ",
+                  (long long)db_get_int64(row, 0));
+    status_word_age(&sentence, db_get_int64(row, 1) * CLOCK_SECOND);
+    buffer_printf(&sentence,
+                  ", so about %lld dead rows stay in %.*s and slow down each "
+                  "poll; end that transaction",
+                  (long long)db_get_int64(row, 3),
+                  TEXT_ARGS(db_get_text(row, 2)));
+    status_word_keep(&report->arena, &report->notes, &report->nnotes,
+                     &sentence);
+    buffer_free(&sentence);
+    return STATUS_OK;
+}
+
+/* The note is optional, because a role may be denied the statistics. */
+static void check_vacuum(struct application *app, struct status_report *report)
+{
+    struct diag ignored;
+
+    if (catalog_raw(db_dialect(app->db), SQL_VACUUM_BLOCKER).data != NULL)
+        (void)!db_rows_each(app->db,
+                            catalog_sql(app->catalog, SQL_VACUUM_BLOCKER), NULL,
+                            0, take_blocker, report, &ignored);
+}
+
 static enum status unknown_consumer(struct status_reading *reading,
                                     struct diag *diag)
 {
@@ -197,6 +229,7 @@ enum status status_read(struct application *app,
                                                               : app->script;
 
         check_engine(app->db, report);
+        check_vacuum(app, report);
         status_outbox_add(app, script, report);
         status_jobs_add(app, script, report);
         status_intake_add(app, script, report);
