@@ -131,6 +131,7 @@ enum status cli_flush(struct cli *cli, struct diag *diag) MUST_CHECK;
 
 enum status cli_new(struct cli *cli, struct diag *diag);
 enum status cli_check(struct cli *cli, struct diag *diag);
+enum status cli_plan(struct cli *cli, struct diag *diag);
 enum status cli_openapi(struct cli *cli, struct diag *diag);
 enum status cli_schema(struct cli *cli, struct diag *diag);
 enum status cli_run(struct cli *cli, struct diag *diag);

@@ -40,6 +40,13 @@ static const struct cli_option forget_options[] = {
     {.name = NULL},
 };
 
+static const struct cli_option plan_options[] = {
+    {.name = "user",
+     .argument = "NAME",
+     .doc = "check the privileges of this database user, which the hosts use"},
+    {.name = NULL},
+};
+
 static const char *const schema_words[] = {"print", "names", "upgrade", NULL};
 
 static const struct cli_option schema_options[] = {
@@ -244,6 +251,14 @@ const struct cli_subcommand cli_subcommands[] = {
      .details = "Needs no database. Exits with status 78 if there is an error.",
      .options = no_options,
      .run = cli_check},
+    {.name = "plan",
+     .arguments = "",
+     .doc = "show what a start or reload with these scripts would do",
+     .details =
+         "Writes nothing. Exits with status 3 if the deployment would be "
+         "refused, halt a consumer or need --accept.",
+     .options = plan_options,
+     .run = cli_plan},
     {.name = "openapi",
      .arguments = "",
      .doc = "print the OpenAPI document of the application's HTTP API",

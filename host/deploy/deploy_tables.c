@@ -101,6 +101,7 @@ static enum status prepare_all(struct application *app,
     size_t count = 0;
     const struct declaration *declarations = script_declarations(script,
                                                                  &count);
+    bool has_state;
     enum status status = publishing_prepare(app, script, diag);
 
     if (status == STATUS_OK)
@@ -121,6 +122,9 @@ static enum status prepare_all(struct application *app,
     if (status == STATUS_OK)
         status = optional_tables_try(app, TABLE_BIT(TABLE_FAILURE_TRACES),
                                      &app->has_failure_traces, diag);
+    if (status == STATUS_OK)
+        status = optional_tables_try(app, TABLE_BIT(TABLE_STATE), &has_state,
+                                     diag);
     if (status == STATUS_OK && app->settings->http_allow != NULL &&
         app->settings->http_allow[0] != NULL)
         status = prepare_call_keys(app, diag);

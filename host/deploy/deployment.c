@@ -3,6 +3,7 @@
 #include "consumer/store/checkpoint.h"
 #include "consumer/store/owner.h"
 #include "deploy/key_change.h"
+#include "deploy/plan.h"
 #include "model/saga/saga_declared.h"
 #include "rebuild/side_by_side.h"
 #include "schedule/schedules.h"
@@ -77,7 +78,8 @@ static enum status claim(const struct deployment *deployment,
     const char *version;
     bool rekeys = false;
     struct owner owner;
-    const struct key_change change = {app, deployment->script, d, &owner};
+    const struct key_change change = {app, deployment->script, d, &owner,
+                                      deployment->accept};
     enum status status = owner_read(app->db, app->catalog, &name, &owner, diag);
 
     if (status != STATUS_OK || owner.consumer_id[0] == '\0' ||
@@ -94,10 +96,6 @@ static enum status claim(const struct deployment *deployment,
     if (status == STATUS_OK && rekeys)
         status = key_change_prepare(&change, diag);
     if (status == STATUS_OK)
-        status = key_change_check_undoing(&change, rekeys, diag);
-    if (status == STATUS_REFUSED && deployment->accept)
-        status = STATUS_OK;
-    if (status == STATUS_OK)
         status = owner_write(app->db, app->catalog, owner.consumer_id, version,
                              true, diag);
     if (status != STATUS_OK || strcmp(version, OWNER_ANY) == 0)
@@ -110,44 +108,47 @@ enum status deployment_check(const struct deployment *deployment,
                              struct diag *diag)
 {
     struct application *app = deployment->app;
-    size_t count;
-    const struct declaration *list = script_declarations(deployment->script,
-                                                         &count);
-    enum status status;
+    struct plan plan = {.app = app,
+                        .script = deployment->script,
+                        .occasion = deployment->script == app->script
+                                        ? PLAN_START
+                                        : PLAN_RELOAD,
+                        .accept = deployment->accept};
+    enum status status = plan_make(&plan, diag);
 
-    if (deployment->accept)
-        return STATUS_OK;
-    status = db_begin_read(app->db, diag);
-    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
-        const struct consumer_name name = name_of(&list[i]);
-        bool rekeys = false;
-        struct owner owner;
-        const struct key_change change = {app, deployment->script, &list[i],
-                                          &owner};
+    if (status == STATUS_OK)
+        status = plan_refusal(&plan, diag);
+    for (size_t i = 0; status == STATUS_OK && i < plan.count; i++) {
+        const struct finding *f = &plan.findings[i];
 
-        status = owner_read(app->db, app->catalog, &name, &owner, diag);
-        if (status == STATUS_OK)
-            status = key_change_detect(&change, &rekeys, diag);
-        if (status == STATUS_OK && rekeys)
-            status = key_change_check(&change, diag);
-        if (status == STATUS_OK)
-            status = key_change_check_undoing(&change, rekeys, diag);
+        /* A consumer reports its own halt. */
+        if (plan_verdict(f->change, PLAN_START) == VERDICT_WARN)
+            log_write(&app->log, LOG_WARN,
+                      &(struct log_about){.consumer = f->name, .every = true},
+                      "%s", f->message);
     }
-    db_rollback(app->db);
+    plan_free(&plan);
     return status;
 }
 
 enum status deployment_claim(const struct deployment *deployment,
                              struct diag *diag)
 {
-    struct db *db = deployment->app->db;
+    struct application *app = deployment->app;
+    struct db *db = app->db;
+    struct state_table state;
     size_t count;
     const struct declaration *list = script_declarations(deployment->script,
                                                          &count);
-    enum status status = db_begin(db, diag);
+    enum status status = state_table_open(&state, db, app->catalog,
+                                          &app->settings->names, diag);
 
+    if (status == STATUS_OK)
+        status = db_begin(db, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         status = claim(deployment, &list[i], diag);
+    if (status == STATUS_OK)
+        status = manifest_write(&state, deployment->script, diag);
     if (status == STATUS_OK)
         status = db_commit(db, NULL, diag);
     db_rollback(db);

@@ -16,11 +16,11 @@ struct deployment {
      * they can finish their batches and sends. */
     const struct text *instances;
     size_t ninstances;
-    bool accept; /* changes a key function even if that is unsafe */
+    bool accept; /* `reload --accept` */
 };
 
-/** Returns the refusal that deployment_claim would return now, so that the
- * caller can refuse the deployment before it changes anything. */
+/** Makes the plan (deploy/plan.h), and returns its refusal or logs its
+ * warnings. */
 enum status deployment_check(const struct deployment *deployment,
                              struct diag *diag) MUST_CHECK;
 

@@ -5,6 +5,7 @@
 #include "base/memory.h"
 #include "consumer/store/checkpoint.h"
 #include "model/handler_unit.h"
+#include "rebuild/side_by_side.h"
 #include "topic/compaction.h"
 #include "topic/high_water_mark.h"
 #include "topic/read_model_topic.h"
@@ -145,16 +146,21 @@ static enum status refuse(const struct gap *gap, struct diag *diag)
 {
     const struct declaration *d = gap->change->declaration;
 
-    return diag_set(
+    diag_set(
         diag, STATUS_REFUSED,
         "%s:%d: %s '%s' has a new %s function, but its partitions are between "
         "positions %lld and %lld of '%s', so messages could be skipped or "
-        "applied twice; reload a running host when the %s has no lag, or stop "
-        "all hosts and first run `moontide run --until-idle` with the previous "
-        "scripts; `moontide reload --accept` takes the risk",
+        "applied twice; ",
         d->file, d->line, declaration_kind_word(d->kind), d->name,
         d->kind == DECLARATION_SAGA ? "id" : "key", (long long)gap->lowest,
-        (long long)gap->highest, gap->source, declaration_kind_word(d->kind));
+        (long long)gap->highest, gap->source);
+    if (declaration_is_projection(d))
+        return diag_append(diag, "run `moontide rebuild %s`", d->name);
+    return diag_append(
+        diag,
+        "reload a running host when the %s has no lag, or stop all hosts and "
+        "first run `moontide run --until-idle` with the previous scripts",
+        declaration_kind_word(d->kind));
 }
 
 static enum status close_gap(const struct gap *gap, struct diag *diag)
@@ -200,7 +206,7 @@ static enum status read_gap(struct gap *gap, bool locks, struct diag *diag)
     return STATUS_OK;
 }
 
-static bool has_owners_key(const struct owner *owner,
+bool key_change_keeps_text(const struct owner *owner,
                            const struct declaration *d)
 {
     return strncmp(owner->version, d->version, FINGERPRINT_VERSION_KEY) == 0;
@@ -215,7 +221,7 @@ static const struct declaration *find_former(const struct key_change *change)
     for (size_t i = 0; i < count; i++)
         if (list[i].kind == change->declaration->kind &&
             strcmp(list[i].name, change->declaration->name) == 0 &&
-            has_owners_key(change->owner, &list[i]))
+            key_change_keeps_text(change->owner, &list[i]))
             return &list[i];
     return NULL;
 }
@@ -309,6 +315,24 @@ static enum status try_former(const struct key_change *change,
                                                                  : status;
 }
 
+/* Whether a running projection continues with another key than its
+ * fingerprint's, instead of being rebuilt. */
+static enum status accepts_key(const struct key_change *change, bool *applies,
+                               struct diag *diag)
+{
+    const struct declaration *d = change->declaration;
+    struct shadow shadow = shadow_step_of(change->app, d->name);
+    enum status status = shadow_read(&shadow, diag);
+
+    *applies = status == STATUS_OK && shadow.live.state == CONSUMER_RUNNING &&
+               !d->rebuild_on_change && !side_by_side_defers(&shadow, d) &&
+               fingerprint_compare(registry_fingerprint(&shadow.live),
+                                   &d->fingerprint)
+                   .part[FINGERPRINT_KEY];
+    shadow_free(&shadow);
+    return status;
+}
+
 enum status key_change_detect(const struct key_change *change, bool *applies,
                               struct diag *diag)
 {
@@ -316,9 +340,15 @@ enum status key_change_detect(const struct key_change *change, bool *applies,
     const struct declaration *former = find_former(change);
 
     *applies = false;
+    if (declaration_is_projection(d) && change->accept) {
+        enum status status = accepts_key(change, applies, diag);
+
+        if (status != STATUS_OK || *applies)
+            return status;
+    }
     if (strlen(change->owner->version) < FINGERPRINT_VERSION_KEY)
         return STATUS_OK;
-    if (!has_owners_key(change->owner, d)) {
+    if (!key_change_keeps_text(change->owner, d)) {
         *applies = !declaration_is_projection(d);
         return STATUS_OK;
     }

@@ -18,7 +18,13 @@ struct key_change {
     struct script *script; /* the scripts that are being deployed */
     const struct declaration *declaration; /* in `script` */
     const struct owner *owner;
+    bool accept; /* a changed projection keeps its read models */
 };
+
+/** Whether the key function's own text is the same as in the owner's version.
+ */
+bool key_change_keeps_text(const struct owner *owner,
+                           const struct declaration *declaration);
 
 /** In the caller's transaction: sets *applies if the declaration replaces the
  * owner's key function without a rebuild. */

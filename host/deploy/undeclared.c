@@ -115,8 +115,9 @@ static enum status find(struct application *app, struct undeclared_list *list,
     return status;
 }
 
-enum status undeclared_log(struct application *app, struct text declared,
-                           struct diag *diag)
+/* Adds the findings to `plan`, or logs them if it is NULL. */
+static enum status report(struct application *app, struct text declared,
+                          struct plan *plan, struct diag *diag)
 {
     struct undeclared_list list = {.declared = declared, .arena = ARENA_EMPTY};
     struct buffer remedy = BUFFER_EMPTY;
@@ -127,28 +128,55 @@ enum status undeclared_log(struct application *app, struct text declared,
 
         buffer_clear(&remedy);
         undeclared_remedy(one->type, one->name, one->sagas, &remedy);
-        log_write(&app->log, LOG_WARN,
-                  &(struct log_about){.consumer = one->name},
-                  "the %s is registered in the database, but no script of this "
-                  "host declares it: it does not run here" TEXT_FORMAT,
-                  one->type, TEXT_ARGS(buffer_text(&remedy)));
+        if (plan != NULL)
+            plan_add(plan, CHANGE_REMOVED, one->name,
+                     "%s '%s' is not declared: it does not run here%s",
+                     one->type, one->name, remedy.data);
+        else
+            log_write(
+                &app->log, LOG_WARN, &(struct log_about){.consumer = one->name},
+                "the %s is registered in the database, but no script of this "
+                "host declares it: it does not run here%s",
+                one->type, remedy.data);
     }
     buffer_free(&remedy);
     arena_free(&list.arena);
     return status;
 }
 
-enum status undeclared_log_scripts(struct application *app, struct diag *diag)
+enum status undeclared_log(struct application *app, struct text declared,
+                           struct diag *diag)
+{
+    return report(app, declared, NULL, diag);
+}
+
+static enum status report_scripts(struct application *app, struct plan *plan,
+                                  struct diag *diag)
 {
     struct buffer declared = BUFFER_EMPTY;
     size_t count = 0;
-    const struct declaration *declarations = script_declarations(app->script,
-                                                                 &count);
+    const struct declaration *list = script_declarations(app->script, &count);
     enum status status;
 
-    for (size_t i = 0; i < count; i++)
-        undeclared_add(&declared, declarations[i].name);
-    status = undeclared_log(app, buffer_text(&declared), diag);
+    for (const struct declaration *d = list; d < list + count; d++) {
+        undeclared_add(&declared, d->name);
+        for (size_t i = 0; plan != NULL && i < d->nrenamed_from; i++)
+            if (plan_has(plan, CHANGE_RENAMED, d->name))
+                undeclared_add(&declared, d->renamed_from[i].data);
+    }
+    status = report(app, buffer_text(&declared), plan, diag);
     buffer_free(&declared);
     return status;
+}
+
+enum status undeclared_log_scripts(struct application *app, struct diag *diag)
+{
+    return report_scripts(app, NULL, diag);
+}
+
+enum status undeclared_inspect(struct plan *plan, struct diag *diag)
+{
+    return plan->occasion == PLAN_PREVIEW
+               ? report_scripts(plan->app, plan, diag)
+               : STATUS_OK;
 }

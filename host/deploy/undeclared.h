@@ -6,7 +6,7 @@
 #ifndef HOST_DEPLOY_UNDECLARED_H
 #define HOST_DEPLOY_UNDECLARED_H
 
-#include "app/application.h"
+#include "deploy/plan.h"
 
 /**
  * Counts the active sagas of a type, in the caller's transaction. The count is
@@ -33,5 +33,9 @@ enum status undeclared_log(struct application *app, struct text declared,
  * scripts declare. */
 enum status undeclared_log_scripts(struct application *app,
                                    struct diag *diag) MUST_CHECK;
+
+/** Adds the same warnings to a preview. A host logs them once for all its
+ * workers instead. */
+enum status undeclared_inspect(struct plan *plan, struct diag *diag) MUST_CHECK;
 
 #endif

@@ -176,6 +176,9 @@ struct declaration {
     bool maps;                      /* has a map function */
     struct fingerprint fingerprint; /* projections only */
     char version[DIGEST_LEN + 1];   /* see consumer/store/owner.h */
+    /* Digest of all that the key function can read, or "". It is in no
+     * fingerprint; see deploy/manifest.h. */
+    const char *key_reach;
     /* Index in the script's list; identifies the declaration in handler
      * calls. */
     size_t index;

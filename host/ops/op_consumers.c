@@ -1,6 +1,7 @@
 #include "ops/op_consumers.h"
 
 #include "base/system.h"
+#include "deploy/plan_consumer.h"
 #include "job/job_view.h"
 #include "ops/operate_json.h"
 #include "ops/status/status_json.h"
@@ -165,12 +166,20 @@ static enum status check_resume(struct op_call *call, struct diag *diag)
     return STATUS_OK;
 }
 
+static enum status admit(void *app, const struct consumer_row *row,
+                         const char *name, struct diag *diag)
+{
+    return plan_consumer_accept(app, row, name, diag);
+}
+
 static enum status run_resume(struct op_call *call, struct diag *diag)
 {
     const struct operate_resume how = {
         .past = op_flag(call, "past"),
         .every_key = op_flag(call, "every_key"),
         .accept = op_flag(call, "accept"),
+        .admit = admit,
+        .arg = call->context.app,
     };
     struct operate_result *result = op_data(call, sizeof(*result));
     enum status status = operate_resume(&call->env, op_text(call, "consumer"),

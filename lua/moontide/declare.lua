@@ -275,6 +275,7 @@ local function build_consumer(d, spec)
     d.key = take.a_function(d, spec, "key")
   end
   d.key_field = key_fields[d.key]
+  d.declared_key = d.kind == "saga" and spec.id or spec.key
   if first_fields[d.key] then sources.build_first(d, first_fields[d.key]) end
   if d.kind == "route" then
     route.build(d, spec)

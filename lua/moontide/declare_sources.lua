@@ -122,12 +122,14 @@ function sources.check_saga(d)
 end
 
 --- A retraction must go to the keys that its state went to, so the fingerprint of such a projection's key also covers
---- the functions and values that its key function reads.
+--- the functions and values that its key function reads. For other consumers, only the manifest holds that digest.
 ---@param consumers table[]
 ---@param inspect moontide.Inspect
 function sources.digest_keys(consumers, inspect)
   for _, d in ipairs(consumers) do
     if d.applies_all and d.kind ~= "saga" and d.key and not d.key_field then d.key_digest = digest(inspect, d.key) end
+    local has_code = type(d.declared_key) == "function" and not d.key_field and not d.first_field
+    d.key_reach = d.key_digest or has_code and digest(inspect, d.declared_key) or ""
   end
 end
 

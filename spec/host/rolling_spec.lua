@@ -320,7 +320,7 @@ dialect.each(function(database)
         app:ok(on("one", "reload"))
         assert.equal(0, number "SELECT min(position) FROM CONSUMER_CHECKPOINTS")
         write("one", keyed '"b"')
-        app:ok(on("one", "reload", "--accept"))
+        assert.matches("could be skipped or applied twice", app:fails(3, on("one", "reload", "--accept")))
       end)
     end)
 

@@ -80,15 +80,6 @@ enum status declared_check(struct consumer *c, bool starting,
     return set_state(c, CONSUMER_RUNNING, HALT_NONE, diag);
 }
 
-bool declared_halts(const struct consumer_row *row,
-                    const struct fingerprint *declared, bool rebuild_on_change,
-                    struct fingerprint_change *change)
-{
-    *change = fingerprint_compare(registry_fingerprint(row), declared);
-    return row->exists && row->state == CONSUMER_RUNNING &&
-           change->verdict == FINGERPRINT_CHANGED && !rebuild_on_change;
-}
-
 enum status declared_overtaken(const struct consumer *c,
                                const struct consumer_row *row,
                                struct diag *diag)

@@ -36,12 +36,6 @@ enum status declared_check(struct consumer *consumer, bool starting,
                            struct declared_outcome *outcome,
                            struct diag *diag) MUST_CHECK;
 
-/** Whether starting with this declaration would halt a running consumer.
- * *change describes the difference. */
-bool declared_halts(const struct consumer_row *row,
-                    const struct fingerprint *declared, bool rebuild_on_change,
-                    struct fingerprint_change *change);
-
 /** REFUSED if another process has stored a different declaration since this one
  * last read `row`. This process is then outdated. It must stall instead of
  * halting or rebuilding a consumer that other hosts run. */

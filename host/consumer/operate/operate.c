@@ -2,7 +2,6 @@
 
 #include "consumer/operate/dead_letter_change.h"
 #include "consumer/operate/operation.h"
-#include "consumer/operate/table_readers.h"
 #include "consumer/store/dead_letter.h"
 #include "consumer/store/former.h"
 #include "consumer/store/hole.h"
@@ -231,30 +230,25 @@ static enum status accept_gaps(struct operation *op,
     return status;
 }
 
-/* Returns the declared fingerprint, or NULL if the consumer is undeclared.
- * Sets *topics for a declared consumer. */
-static const struct fingerprint *declared_now(const struct operation *op,
-                                              const char *const **topics)
+/* Returns the declared fingerprint, or NULL if the consumer is undeclared. */
+static const struct fingerprint *declared_now(const struct operation *op)
 {
     const struct operate_env *env = op->env;
 
     for (size_t i = 0; env->declared != NULL && env->declared[i] != NULL; i++)
         if (strcmp(op->type, env->types[i]) == 0 &&
-            strcmp(env->declared[i], op->name) == 0) {
-            *topics = env->sources[i];
+            strcmp(env->declared[i], op->name) == 0)
             return env->fingerprints[i];
-        }
     return NULL;
 }
 
 /* Stores the current declaration's fingerprint without a rebuild. */
 static enum status accept_declaration(struct operation *op,
+                                      const struct operate_resume *how,
                                       struct operate_result *result,
                                       struct diag *diag)
 {
-    const char *const *topics = NULL;
-    const struct fingerprint *fingerprint = declared_now(op, &topics);
-    struct fingerprint_change change;
+    const struct fingerprint *fingerprint = declared_now(op);
     enum status status;
 
     if (fingerprint == NULL)
@@ -265,11 +259,7 @@ static enum status accept_declaration(struct operation *op,
             op->env->declared == NULL ? "cannot be compared: the scripts do "
                                         "not load (`moontide check` shows why)"
                                       : "is not declared by the scripts");
-    change = fingerprint_compare(registry_fingerprint(&op->row), fingerprint);
-    status = fingerprint_check_accept(&change, op->name, diag);
-    if (status == STATUS_OK)
-        status = table_readers_check_accept(op->env, op->row.id, op->name,
-                                            topics, diag);
+    status = how->admit(how->arg, &op->row, op->name, diag);
     if (status != STATUS_OK)
         return status;
     result->declaration_accepted = true;
@@ -305,7 +295,7 @@ static enum status resume_it(struct operation *op, void *arg, struct diag *diag)
         status = accept_gaps(op, result, diag);
         break;
     case HALT_DECLARATION_CHANGED:
-        status = accept_declaration(op, result, diag);
+        status = accept_declaration(op, resume->how, result, diag);
         break;
     case HALT_NONE:
         break;

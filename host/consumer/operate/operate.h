@@ -67,6 +67,11 @@ struct operate_resume {
     bool past;      /* skip the messages that halted the consumer */
     bool every_key; /* with `past`: skip them for every key */
     bool accept;    /* accept missing history or a changed declaration */
+    /** Required with `accept`. It may refuse a changed declaration, and runs
+     * while the consumer is locked. */
+    enum status (*admit)(void *arg, const struct consumer_row *row,
+                         const char *name, struct diag *diag);
+    void *arg;
 };
 
 struct operate_unsubscribe {

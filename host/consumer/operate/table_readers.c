@@ -187,8 +187,8 @@ static bool is_listed(const char *const *topics, const char *topic)
 
 /* Sets *former to a source that was read and is not in `topics`, or to NULL. */
 static enum status find_former(struct operation *op, const char *id,
-                               const char *const *topics, const char **former,
-                               struct diag *diag)
+                               const char *const *topics, const char *prefix,
+                               const char **former, struct diag *diag)
 {
     const struct db_value param = db_string(id);
     struct db_rows *rows;
@@ -203,36 +203,34 @@ static enum status find_former(struct operation *op, const char *id,
     while ((status = db_next(rows, &more, diag)) == STATUS_OK && more) {
         const char *name = arena_string(&op->arena, db_get_text(rows, 0));
 
-        if (topic_table_source(name) != NULL && !is_listed(topics, name) &&
-            !db_is_null(rows, 2) && db_get_int64(rows, 2) > 0)
+        if (strncmp(name, prefix, strlen(prefix)) == 0 &&
+            !is_listed(topics, name) && !db_is_null(rows, 2) &&
+            db_get_int64(rows, 2) > 0)
             *former = name;
     }
     db_rows_close(rows);
     return status;
 }
 
-enum status table_readers_check_accept(const struct operate_env *env,
-                                       const char *id, const char *name,
-                                       const char *const *topics,
-                                       struct diag *diag)
+enum status table_readers_check_replaced(const struct operate_env *env,
+                                         const char *id,
+                                         const char *const *topics,
+                                         const char *prefix, struct diag *diag)
 {
     struct operation op = {.env = env, .arena = ARENA_EMPTY};
     const char *former;
-    enum status status = find_former(&op, id, topics, &former, diag);
+    enum status status = find_former(&op, id, topics, prefix, &former, diag);
 
     for (; status == STATUS_OK && former != NULL && *topics != NULL; topics++) {
         struct progress progress;
 
-        if (topic_table_source(*topics) == NULL)
+        if (strncmp(*topics, prefix, strlen(prefix)) != 0)
             continue;
         status = read_progress(&op, id, *topics, NULL, &progress, diag);
         if (status == STATUS_OK && !progress.has_read)
-            status = diag_set(
-                diag, STATUS_REFUSED,
-                "projection '%s' has read %s and now reads %s instead, so "
-                "keeping its read models could apply every row twice; restore "
-                "the source's name, or run `moontide rebuild %s`",
-                name, former, *topics, name);
+            status = diag_set(diag, STATUS_REFUSED,
+                              "has read %s and now reads %s instead", former,
+                              *topics);
     }
     arena_free(&op.arena);
     return status;

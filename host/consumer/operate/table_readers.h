@@ -23,12 +23,13 @@ enum status table_readers_check_new(const struct operate_env *env,
                                     const struct source_declarations *declared,
                                     struct diag *diag) MUST_CHECK;
 
-/** REFUSED if a projection would keep its read models although an unread source
- * among its `topics` (NULL-terminated) replaces a source that it has read. Runs
- * in the caller's transaction. */
-enum status table_readers_check_accept(const struct operate_env *env,
-                                       const char *id, const char *name,
-                                       const char *const *topics,
-                                       struct diag *diag) MUST_CHECK;
+/** REFUSED if an unread topic among `topics` (NULL-terminated) replaces one
+ * that the consumer has read. Only topics that start with `prefix` count. The
+ * message lacks its subject. Runs in the caller's transaction. */
+enum status table_readers_check_replaced(const struct operate_env *env,
+                                         const char *id,
+                                         const char *const *topics,
+                                         const char *prefix,
+                                         struct diag *diag) MUST_CHECK;
 
 #endif

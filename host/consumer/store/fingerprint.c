@@ -273,6 +273,18 @@ void fingerprint_describe(const struct fingerprint_change *change,
     }
 }
 
+/* CREATE TABLE IF NOT EXISTS silently keeps an outdated table. */
+void fingerprint_describe_tables(const struct fingerprint_change *change,
+                                 const char *tables, const char *name,
+                                 struct buffer *sentence)
+{
+    if (change->part[FINGERPRINT_SHAPE] && tables != NULL)
+        buffer_printf(sentence,
+                      "; %s only creates missing tables: drop or alter a "
+                      "changed table before `moontide rebuild %s`",
+                      tables, name);
+}
+
 enum status fingerprint_check_accept(const struct fingerprint_change *change,
                                      const char *name, struct diag *diag)
 {

@@ -100,6 +100,14 @@ bool fingerprint_equal(const struct fingerprint *a,
 void fingerprint_describe(const struct fingerprint_change *change,
                           struct buffer *out);
 
+/**
+ * If an SQL projection's DDL has changed, appends a warning that a rebuild does
+ * not alter its tables. `tables` is the DDL file, or NULL.
+ */
+void fingerprint_describe_tables(const struct fingerprint_change *change,
+                                 const char *tables, const char *name,
+                                 struct buffer *sentence);
+
 /** REFUSED if the projection `name` cannot keep its read models after the
  * change. */
 enum status fingerprint_check_accept(const struct fingerprint_change *change,

@@ -95,40 +95,25 @@ static bool has_deadline(const struct declaration *d, struct text name)
     return false;
 }
 
-static enum status take_count(void *arg, struct db_rows *row, struct diag *diag)
+enum status saga_declared_deadline(struct db *db, const struct catalog *catalog,
+                                   const struct declaration *d,
+                                   struct text name, struct diag *diag)
 {
-    (void)diag;
-    *(int64_t *)arg = db_get_int64(row, 0);
-    return STATUS_OK;
-}
-
-enum status saga_declared_deadlines(struct db *db,
-                                    const struct catalog *catalog,
-                                    const struct declaration *former,
-                                    const struct declaration *next,
-                                    struct diag *diag)
-{
+    const struct db_value params[] = {db_string(d->name), db_text_value(name)};
+    int64_t count = 0;
+    bool found;
     enum status status = STATUS_OK;
 
-    for (size_t i = 0; status == STATUS_OK && i < former->ndeadlines; i++) {
-        const struct text name = former->deadlines[i];
-        const struct db_value params[] = {db_string(former->name),
-                                          db_text_value(name)};
-        int64_t count = 0;
-
-        if (has_deadline(next, name))
-            continue;
-        status = db_rows_each(db, catalog_sql(catalog, SQL_DEADLINE_NAMED),
-                              params, 2, take_count, &count, diag);
-        if (status == STATUS_OK && count > 0)
-            status = diag_set(
-                diag, STATUS_REFUSED,
-                "%s:%d: saga '%s' has %lld waiting deadline%s called "
-                "'" TEXT_FORMAT
-                "', but no longer a handler for that name; keep the handler, "
-                "or let them fail with `moontide reload --accept`",
-                next->file, next->line, next->name, (long long)count,
-                count == 1 ? "" : "s", TEXT_ARGS(name));
-    }
-    return status;
+    if (!has_deadline(d, name))
+        status = db_query_int64(db, catalog_sql(catalog, SQL_DEADLINE_NAMED),
+                                params, 2, &count, &found, diag);
+    if (status != STATUS_OK || count == 0)
+        return status;
+    return diag_set(
+        diag, STATUS_REFUSED,
+        "%s:%d: saga '%s' has %lld waiting deadline%s called '" TEXT_FORMAT
+        "', but no longer a handler for that name; keep the handler, "
+        "or let them fail with `moontide reload --accept`",
+        d->file, d->line, d->name, (long long)count, count == 1 ? "" : "s",
+        TEXT_ARGS(name));
 }

@@ -35,12 +35,11 @@ bool saga_declared_lacks(const struct saga_steps *steps,
 void saga_declared_describe(struct text saga_id, struct text step,
                             struct text state, struct buffer *out);
 
-/** REFUSED if deadlines are waiting for a handler that `former` has and `next`
- * lacks. Runs in the caller's transaction. */
-enum status saga_declared_deadlines(struct db *db,
-                                    const struct catalog *catalog,
-                                    const struct declaration *former,
-                                    const struct declaration *next,
-                                    struct diag *diag) MUST_CHECK;
+/** REFUSED if deadlines with this name are waiting, and the declaration has no
+ * handler for them. Runs in the caller's transaction. */
+enum status saga_declared_deadline(struct db *db, const struct catalog *catalog,
+                                   const struct declaration *declaration,
+                                   struct text name,
+                                   struct diag *diag) MUST_CHECK;
 
 #endif

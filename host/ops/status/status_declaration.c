@@ -17,18 +17,6 @@ static void what_to_do(const struct status_consumer *consumer,
             consumer->name);
 }
 
-/* CREATE TABLE IF NOT EXISTS silently keeps an outdated table. */
-void status_declaration_tables(const struct fingerprint_change *change,
-                               const char *tables, const char *name,
-                               struct buffer *sentence)
-{
-    if (change->part[FINGERPRINT_SHAPE] && tables != NULL)
-        buffer_printf(sentence,
-                      "; %s only creates missing tables: drop or alter a "
-                      "changed table before `moontide rebuild %s`",
-                      tables, name);
-}
-
 static void what_changed(const struct status_consumer *consumer,
                          struct buffer *sentence)
 {
@@ -59,8 +47,8 @@ void status_declaration_halted(const struct status_consumer *consumer,
     what_to_do(consumer, sentence);
     buffer_append_string(
         sentence, ", or restore the previous declaration and restart the host");
-    status_declaration_tables(&consumer->change, consumer->tables,
-                              consumer->name, sentence);
+    fingerprint_describe_tables(&consumer->change, consumer->tables,
+                                consumer->name, sentence);
 }
 
 /* Whether the next host start compares the consumer's fingerprint. It does if
@@ -92,8 +80,8 @@ void status_declaration_warn(const struct status_consumer *consumer,
     /* a change can be accepted only after the halt */
     buffer_append_string(sentence, "; once it is halted, ");
     what_to_do(consumer, sentence);
-    status_declaration_tables(&consumer->change, consumer->tables,
-                              consumer->name, sentence);
+    fingerprint_describe_tables(&consumer->change, consumer->tables,
+                                consumer->name, sentence);
 }
 
 void status_declaration_note(const struct status_consumer *consumer,
@@ -113,8 +101,8 @@ void status_declaration_note(const struct status_consumer *consumer,
                       "because of on_change: ",
                       consumer->type, consumer->name);
         what_changed(consumer, sentence);
-        status_declaration_tables(&consumer->change, consumer->tables,
-                                  consumer->name, sentence);
+        fingerprint_describe_tables(&consumer->change, consumer->tables,
+                                    consumer->name, sentence);
     } else if (older) {
         buffer_printf(sentence, "%s '%s' has data derived by older code",
                       consumer->type, consumer->name);

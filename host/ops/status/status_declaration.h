@@ -21,14 +21,6 @@ bool status_declaration_will_halt(const struct status_consumer *consumer);
 void status_declaration_warn(const struct status_consumer *consumer,
                              struct buffer *sentence);
 
-/**
- * If an SQL projection's DDL has changed, appends a warning that a rebuild does
- * not alter its tables. `tables` is the DDL file, or NULL.
- */
-void status_declaration_tables(const struct fingerprint_change *change,
-                               const char *tables, const char *name,
-                               struct buffer *sentence);
-
 /** Appends an informational note, if there is one. */
 void status_declaration_note(const struct status_consumer *consumer,
                              struct buffer *sentence);

@@ -2,185 +2,15 @@
 
 #include "app/table_sources.h"
 #include "base/log_limit.h"
-#include "base/memory.h"
-#include "consumer/core/declared.h"
-#include "consumer/operate/table_readers.h"
 #include "db/traits.h"
 #include "deploy/deploy_tables.h"
 #include "deploy/projection_deploy.h"
-#include "model/saga/saga_association_store.h"
-#include "model/saga/saga_declared.h"
-#include "ops/status/status_declaration.h"
-#include "rebuild/projection_rename.h"
-#include "rebuild/side_by_side.h"
 #include "run/host/host_parts.h"
 
 void reload_report_free(struct reload_report *report)
 {
     buffer_free(&report->changes);
 }
-
-/* --- checks --------------------------------------------------------------- */
-
-/* Consumers that would be halted. */
-struct halting {
-    const struct declaration *first;
-    /* how the declaration of `first` changed */
-    struct fingerprint_change change;
-    size_t count;
-};
-
-static enum status check_renamed_source(struct application *app,
-                                        const struct script *script,
-                                        const char *id, const char *name,
-                                        struct diag *diag)
-{
-    const struct operate_env env = {.db = app->db, .catalog = app->catalog};
-    size_t count, ntopics = 0;
-    const struct declaration *list = script_declarations(script, &count);
-    const char **topics = mem_alloc((count + 1) * sizeof(*topics));
-    enum status status;
-
-    for (size_t i = 0; i < count; i++)
-        if (strcmp(list[i].name, name) == 0)
-            topics[ntopics++] = list[i].source;
-    topics[ntopics] = NULL;
-    status = table_readers_check_accept(&env, id, name, topics, diag);
-    mem_free(topics);
-    return status;
-}
-
-/* REFUSED for a change that --accept cannot allow. */
-static enum status find_halting(struct application *app,
-                                const struct script *script,
-                                struct halting *halting, struct diag *diag)
-{
-    size_t count;
-    const struct declaration *list = script_declarations(script, &count);
-    enum status status = db_begin_read(app->db, diag);
-
-    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
-        const struct consumer_name name = {declaration_consumer_type(&list[i]),
-                                           list[i].name};
-        struct fingerprint_change change;
-        struct fingerprint declared;
-        struct consumer_row row;
-        struct shadow shadow;
-        bool defers;
-
-        status = registry_read(app->db, app->catalog, &name, &row, diag);
-        if (status == STATUS_OK)
-            status = projection_rename_fingerprint(app, script, &list[i],
-                                                   &declared, diag);
-        if (status != STATUS_OK || !declaration_is_projection(&list[i]) ||
-            !declared_halts(&row, &declared, list[i].rebuild_on_change,
-                            &change))
-            continue;
-        shadow = shadow_step_of(app, list[i].name);
-        status = shadow_read(&shadow, diag);
-        defers = side_by_side_defers(&shadow, &list[i]);
-        shadow_free(&shadow);
-        if (status == STATUS_OK && !defers)
-            status = fingerprint_check_accept(&change, list[i].name, diag);
-        if (status == STATUS_OK && !defers)
-            status = check_renamed_source(app, script, row.id, list[i].name,
-                                          diag);
-        if (!defers && halting->count++ == 0) {
-            halting->first = &list[i];
-            halting->change = change;
-        }
-    }
-    db_rollback(app->db);
-    return status;
-}
-
-static enum status refuse_halting(const struct halting *halting,
-                                  struct diag *diag)
-{
-    const struct declaration *first = halting->first;
-    struct buffer what = BUFFER_EMPTY, others = BUFFER_EMPTY;
-    struct buffer tables = BUFFER_EMPTY;
-
-    fingerprint_describe(&halting->change, &what);
-    buffer_append_string(&tables, "");
-    status_declaration_tables(&halting->change, first->tables_file, first->name,
-                              &tables);
-    if (halting->count > 1)
-        buffer_printf(&others, " (and %zu more)", halting->count - 1);
-    diag_set(diag, STATUS_REFUSED,
-             "%s:%d: %s '%s'%s would be halted with DECLARATION_CHANGED: %s "
-             "changed since its read models were derived; set on_change = "
-             "\"rebuild\", or run `moontide rebuild %s` and reload again, or "
-             "keep them with `moontide reload --accept`%s",
-             first->file, first->line, declaration_kind_word(first->kind),
-             first->name, buffer_text(&others).data, buffer_text(&what).data,
-             first->name, tables.data);
-    if (first->kind == DECLARATION_PROJECTION)
-        diag_append(diag, "; `rebuild --side-by-side` keeps the table complete "
-                          "during the replay");
-    buffer_free(&what);
-    buffer_free(&others);
-    buffer_free(&tables);
-    return STATUS_REFUSED;
-}
-
-static const struct declaration *running_saga(const struct application *app,
-                                              const char *name)
-{
-    size_t count;
-    const struct declaration *list = script_declarations(app->script, &count);
-
-    for (size_t i = 0; i < count; i++)
-        if (list[i].kind == DECLARATION_SAGA && strcmp(list[i].name, name) == 0)
-            return &list[i];
-    return NULL;
-}
-
-/* Refuses scripts that would stall a saga or orphan its deadlines. */
-static enum status check_sagas(struct application *app,
-                               const struct script *script, struct diag *diag)
-{
-    size_t count;
-    const struct declaration *list = script_declarations(script, &count);
-    struct buffer missing = BUFFER_EMPTY;
-    enum status status = db_begin_read(app->db, diag);
-
-    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
-        const struct declaration *former = running_saga(app, list[i].name);
-
-        status = saga_declared_inspect(app->db, app->catalog, &list[i],
-                                       &missing, diag);
-        if (status == STATUS_OK && missing.len > 0)
-            status = diag_set(diag, STATUS_REFUSED,
-                              "%s:%d: saga '%s' would stall: %s", list[i].file,
-                              list[i].line, list[i].name, missing.data);
-        if (status == STATUS_OK && former != NULL)
-            status = saga_declared_deadlines(app->db, app->catalog, former,
-                                             &list[i], diag);
-        if (status == STATUS_OK && former != NULL && former->nassociations > 0)
-            status = saga_association_store_check(app->db, app->catalog,
-                                                  &list[i], diag);
-    }
-    db_rollback(app->db);
-    buffer_free(&missing);
-    return status;
-}
-
-/* Checks the scripts against the stored declarations and sagas. */
-static enum status reload_check(struct application *app,
-                                const struct script *script, bool accept,
-                                struct diag *diag)
-{
-    struct halting halting = {.count = 0};
-    enum status status = find_halting(app, script, &halting, diag);
-
-    if (status != STATUS_OK || accept)
-        return status;
-    return halting.count > 0 ? refuse_halting(&halting, diag)
-                             : check_sagas(app, script, diag);
-}
-
-/* --- the switch ----------------------------------------------------------- */
 
 static const struct host_consumer *
 consumer_of(const struct host *host, const struct declaration *declaration)
@@ -268,12 +98,8 @@ enum status host_switch(struct host *host, struct script *script,
     struct application *app = host->app;
     const struct deployment deployment = {app, script, terms->instances,
                                           terms->ninstances, terms->accept};
-    enum status status = STATUS_OK;
+    enum status status = host_save(host, diag);
 
-    if (!terms->checked)
-        status = reload_check(app, script, terms->accept, diag);
-    if (status == STATUS_OK)
-        status = host_save(host, diag);
     if (status == STATUS_OK && !terms->checked)
         status = deployment_check(&deployment, diag);
     if (status == STATUS_OK)

@@ -414,6 +414,7 @@ static void take_declaration(struct declare_build *b, size_t index)
                             ? declare_tables_normalize(b)
                             : TEXT_NONE);
     fingerprint_version(&d->fingerprint, d->version);
+    d->key_reach = declare_text(b, "key_reach").data;
     if (!declaration_is_projection(d))
         d->fingerprint = (struct fingerprint){.raw_shape = ""};
     if (d->nsources > 1)

@@ -1,0 +1,78 @@
+#include "deploy/manifest.h"
+
+#include "base/json.h"
+
+#define KIND "manifest"
+
+static void add(struct manifest *manifest, struct arena *arena,
+                const char *name, const char *key, const char *value)
+{
+    manifest->entries = arena_grow(arena, manifest->entries, manifest->count,
+                                   sizeof(*manifest->entries));
+    manifest->entries[manifest->count++] = (struct state_row){
+        name, key, arena_string(arena, text_of(value))};
+}
+
+struct manifest manifest_describe(const struct script *script,
+                                  struct arena *arena)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(script, &count);
+    struct manifest manifest = {.count = 0};
+    struct buffer names = BUFFER_EMPTY;
+
+    for (const struct declaration *d = list; d < list + count; d++) {
+        add(&manifest, arena, d->name, MANIFEST_VERSION, d->version);
+        add(&manifest, arena, d->name, MANIFEST_KEY, d->key_reach);
+        if (d->kind != DECLARATION_SAGA)
+            continue;
+        buffer_clear(&names);
+        buffer_append_char(&names, '[');
+        for (size_t i = 0; i < d->ndeadlines; i++) {
+            buffer_append_string(&names, i > 0 ? "," : "");
+            json_write_string(&names, d->deadlines[i]);
+        }
+        buffer_append_char(&names, ']');
+        add(&manifest, arena, d->name, MANIFEST_DEADLINES, names.data);
+    }
+    buffer_free(&names);
+    return manifest;
+}
+
+enum status manifest_read(const struct state_table *state, struct arena *arena,
+                          struct manifest *manifest, struct diag *diag)
+{
+    return state_table_list(state, KIND, NULL, arena, &manifest->entries,
+                            &manifest->count, diag);
+}
+
+const char *manifest_get(const struct manifest *manifest, const char *name,
+                         const char *key)
+{
+    for (size_t i = 0; i < manifest->count; i++)
+        if (strcmp(manifest->entries[i].name, name) == 0 &&
+            strcmp(manifest->entries[i].key, key) == 0)
+            return manifest->entries[i].value;
+    return NULL;
+}
+
+enum status manifest_write(const struct state_table *state,
+                           const struct script *script, struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    const struct manifest next = manifest_describe(script, &arena);
+    struct manifest stored;
+    enum status status = manifest_read(state, &arena, &stored, diag);
+
+    for (size_t i = 0; status == STATUS_OK && state->writable && i < next.count;
+         i++) {
+        const struct state_row *entry = &next.entries[i];
+        const char *was = manifest_get(&stored, entry->name, entry->key);
+
+        if (was == NULL || strcmp(was, entry->value) != 0)
+            status = state_table_put(state, KIND, entry->name, entry->key,
+                                     entry->value, diag);
+    }
+    arena_free(&arena);
+    return status;
+}

@@ -1,0 +1,160 @@
+#include "deploy/plan.h"
+
+#include "app/inboxes.h"
+#include "app/optional_tables.h"
+#include "app/publishing.h"
+#include "app/typed_events.h"
+#include "deploy/plan_consumer.h"
+#include "deploy/undeclared.h"
+#include "schedule/schedules.h"
+
+static const struct {
+    const char *word;
+    enum verdict start, reload;
+} CHANGES[] = {
+#define CHANGE_ROW(name, word, start, reload)                                  \
+    {word, VERDICT_##start, VERDICT_##reload},
+    CHANGE_MAP(CHANGE_ROW)
+#undef CHANGE_ROW
+};
+
+enum verdict plan_verdict(enum change change, enum plan_occasion occasion)
+{
+    return occasion == PLAN_RELOAD ? CHANGES[change].reload
+                                   : CHANGES[change].start;
+}
+
+const char *plan_change_word(enum change change)
+{
+    return CHANGES[change].word;
+}
+
+const char *plan_verdict_word(enum verdict verdict)
+{
+    static const char *const words[] = {"allow", "warn",   "rebuild",
+                                        "halt",  "accept", "refuse"};
+
+    return words[verdict];
+}
+
+void plan_add(struct plan *plan, enum change change, const char *name,
+              const char *format, ...)
+{
+    struct buffer message = BUFFER_EMPTY;
+    va_list args;
+
+    va_start(args, format);
+    buffer_vprintf(&message, format, args);
+    va_end(args);
+    plan->findings = arena_grow(&plan->arena, plan->findings, plan->count,
+                                sizeof(*plan->findings));
+    plan->findings[plan->count++] = (struct finding){
+        change, name != NULL ? arena_string(&plan->arena, text_of(name)) : NULL,
+        arena_string(&plan->arena, buffer_text(&message)), STATUS_REFUSED};
+    buffer_free(&message);
+}
+
+enum status plan_take(struct plan *plan, enum change change, const char *name,
+                      enum status status, struct diag *diag)
+{
+    if (status == STATUS_PERMANENT && diag->denied &&
+        plan->occasion == PLAN_PREVIEW) {
+        plan_add(plan, CHANGE_NOT_CHECKED, name, "not checked: %s",
+                 diag->message);
+        return STATUS_OK;
+    }
+    if (status != STATUS_REFUSED && status != STATUS_CONFIG)
+        return status;
+    plan_add(plan, change, name, "%s", diag->message);
+    plan->findings[plan->count - 1].status = status;
+    return STATUS_OK;
+}
+
+bool plan_has(const struct plan *plan, enum change change, const char *name)
+{
+    for (size_t i = 0; i < plan->count; i++)
+        if (plan->findings[i].change == change &&
+            plan->findings[i].name != NULL &&
+            strcmp(plan->findings[i].name, name) == 0)
+            return true;
+    return false;
+}
+
+enum status plan_refusal(const struct plan *plan, struct diag *diag)
+{
+    const struct finding *first = NULL;
+    size_t count = 0;
+
+    /* A finding that --accept cannot override is reported first. */
+    for (enum verdict wanted = VERDICT_REFUSE;
+         wanted >= (plan->accept ? VERDICT_REFUSE : VERDICT_ACCEPT); wanted--)
+        for (size_t i = 0; i < plan->count; i++)
+            if (plan_verdict(plan->findings[i].change, plan->occasion) ==
+                    wanted &&
+                count++ == 0)
+                first = &plan->findings[i];
+    if (first == NULL)
+        return STATUS_OK;
+    diag_set(diag, first->status, "%s", first->message);
+    if (count > 1)
+        diag_append(diag, " (and %zu more; see `moontide plan`)", count - 1);
+    return first->status;
+}
+
+static enum status inspect_settings(struct plan *plan, struct diag *diag)
+{
+    struct application *app = plan->app;
+    enum status status = publishing_check(app, plan->script, diag);
+
+    if (status == STATUS_OK)
+        status = inboxes_check(app, plan->script, diag);
+    if (status == STATUS_OK)
+        status = typed_events_check_names(app, plan->script, diag);
+    return status == STATUS_OK ? schedules_check(app, plan->script, diag)
+                               : status;
+}
+
+static enum status read_former(struct plan *plan, struct diag *diag)
+{
+    struct application *app = plan->app;
+    size_t count;
+    const struct declaration *list = script_declarations(plan->script, &count);
+    enum status status = state_table_open(&plan->state, app->db, app->catalog,
+                                          &app->settings->names, diag);
+
+    if (status == STATUS_OK)
+        status = manifest_read(&plan->state, &plan->arena, &plan->former, diag);
+    for (size_t i = 0; i < count && !plan->has_associations; i++)
+        plan->has_associations = list[i].nassociations > 0 &&
+                                 optional_tables_can_read(
+                                     app, TABLE_SAGA_ASSOCIATIONS);
+    if (plan->former.count == 0 && plan->occasion == PLAN_RELOAD)
+        plan->former = manifest_describe(app->script, &plan->arena);
+    return status;
+}
+
+/* Each runs outside a transaction, and only reads. It adds its findings, or
+ * returns REFUSED or CONFIG for a CHANGE_ENVIRONMENT. */
+static enum status (*const INSPECTIONS[])(struct plan *, struct diag *) = {
+    read_former,
+    inspect_settings,
+    plan_consumers,
+    undeclared_inspect,
+};
+
+enum status plan_make(struct plan *plan, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0;
+         status == STATUS_OK && i < sizeof(INSPECTIONS) / sizeof(*INSPECTIONS);
+         i++)
+        status = plan_take(plan, CHANGE_ENVIRONMENT, NULL,
+                           INSPECTIONS[i](plan, diag), diag);
+    return status;
+}
+
+void plan_free(struct plan *plan)
+{
+    arena_free(&plan->arena);
+}

@@ -1,0 +1,329 @@
+#include "deploy/plan_consumer.h"
+
+#include "app/declared_consumer.h"
+#include "base/json.h"
+#include "consumer/operate/table_readers.h"
+#include "deploy/key_change.h"
+#include "model/saga/saga_association_store.h"
+#include "model/saga/saga_declared.h"
+#include "rebuild/projection_rename.h"
+#include "rebuild/side_by_side.h"
+
+/* One declaration, and what the database holds about it. */
+struct subject {
+    struct plan *plan;
+    const struct declaration *d;
+    const char *title; /* "FILE:LINE: KIND 'NAME'" */
+    struct owner owner;
+    bool rekeys;
+};
+
+/* A release that stores no manifest may have deployed other scripts since. */
+static const char *former_entry(const struct subject *s, const char *key)
+{
+    const struct manifest *former = &s->plan->former;
+    const char *version = manifest_get(former, s->d->name, MANIFEST_VERSION);
+
+    return version != NULL && owner_allows(&s->owner, version)
+               ? manifest_get(former, s->d->name, key)
+               : NULL;
+}
+
+/* REFUSED if the consumer would apply the same rows again under another name.
+ * Read models count twice only in totals. */
+static enum status check_sources(struct application *app, const char *id,
+                                 const struct declaration *d, struct diag *diag)
+{
+    const struct operate_env env = {.db = app->db, .catalog = app->catalog};
+    const bool rebuilds = declaration_is_projection(d);
+    struct diag found;
+    enum status status = STATUS_OK;
+
+    if (rebuilds)
+        status = table_readers_check_replaced(&env, id, d->sources, TOPIC_TABLE,
+                                              &found);
+    if (status == STATUS_OK && d->retracts)
+        status = table_readers_check_replaced(&env, id, d->sources,
+                                              TOPIC_READ_MODEL, &found);
+    if (status == STATUS_OK)
+        return status;
+    *diag = found;
+    if (status != STATUS_REFUSED)
+        return status;
+    diag_set(diag, status,
+             "%s '%s' %s, so keeping its %s could apply every row twice; "
+             "restore the source's name, or ",
+             declaration_consumer_type(d), d->name, found.message,
+             rebuilds ? "read models" : "states");
+    return rebuilds ? diag_append(diag, "run `moontide rebuild %s`", d->name)
+                    : diag_append(diag, "declare the saga under a new name");
+}
+
+/* REFUSED if the projection's totals would be wrong without a rebuild. */
+static enum status check_totals(struct application *app,
+                                const struct declaration *d,
+                                const struct consumer_row *row,
+                                const struct fingerprint_change *change,
+                                struct diag *diag)
+{
+    enum status status = fingerprint_check_accept(change, d->name, diag);
+
+    return status == STATUS_OK ? check_sources(app, row->id, d, diag) : status;
+}
+
+static void add_halt(const struct subject *s,
+                     const struct fingerprint_change *change, const char *what)
+{
+    const struct declaration *d = s->d;
+    struct buffer hint = BUFFER_EMPTY;
+
+    fingerprint_describe_tables(change, d->tables_file, d->name, &hint);
+    if (d->kind == DECLARATION_PROJECTION)
+        buffer_append_string(&hint,
+                             "; `rebuild --side-by-side` keeps the table "
+                             "complete during the replay");
+    plan_add(s->plan, CHANGE_DECLARATION, d->name,
+             "%s would be halted with DECLARATION_CHANGED: %s changed since "
+             "its read models were derived; set on_change = \"rebuild\", or "
+             "run `moontide rebuild %s` and reload again, or keep them with "
+             "`moontide reload --accept`%s",
+             s->title, what, d->name, buffer_text(&hint).data);
+    buffer_free(&hint);
+}
+
+/* A consumer that is paused or lacks history waits for an operator. */
+static bool waits(const struct consumer_row *row)
+{
+    return row->state == CONSUMER_PAUSED ||
+           row->halt_reason == HALT_MISSING_HISTORY;
+}
+
+static enum status judge_projection(const struct subject *s,
+                                    const struct shadow *shadow,
+                                    const struct declaration *stored,
+                                    struct diag *diag)
+{
+    struct plan *plan = s->plan;
+    const struct declaration *d = s->d;
+    const struct consumer_row *row = &shadow->live;
+    const struct fingerprint_change change = fingerprint_compare(
+        registry_fingerprint(row), &stored->fingerprint);
+    const bool changed = change.verdict == FINGERPRINT_CHANGED;
+    struct buffer what = BUFFER_EMPTY;
+    enum status status = STATUS_OK;
+
+    fingerprint_describe(&change, &what);
+    if (side_by_side_defers(shadow, stored)) {
+        if (!side_by_side_is_previous(shadow, stored))
+            plan_add(plan, CHANGE_SIDE_BY_SIDE, d->name,
+                     "%s is rebuilt side by side: %s changed", s->title,
+                     what.data);
+    } else if (d->rebuild_on_change && !waits(row) &&
+               (changed || change.verdict == FINGERPRINT_REBUILD_DUE)) {
+        plan_add(plan, CHANGE_REBUILD, d->name,
+                 "%s is rebuilt because of on_change: %s changed", s->title,
+                 what.data);
+    } else if (changed && row->state == CONSUMER_RUNNING) {
+        status = check_totals(plan->app, stored, row, &change, diag);
+        if (status == STATUS_OK)
+            add_halt(s, &change, what.data);
+        status = plan_take(plan, CHANGE_TOTALS, d->name, status, diag);
+    } else if (changed && row->state != CONSUMER_REBUILDING) {
+        plan_add(plan, CHANGE_STOPPED, d->name,
+                 "%s is %s, and %s changed since its read models were derived; "
+                 "it needs `moontide rebuild %s` or `moontide resume %s "
+                 "--accept`",
+                 s->title, consumer_state_word(row->state), what.data, d->name,
+                 d->name);
+    }
+    buffer_free(&what);
+    return status;
+}
+
+static enum status inspect_projection(const struct subject *s,
+                                      struct diag *diag)
+{
+    struct application *app = s->plan->app;
+    struct shadow shadow = shadow_step_of(app, s->d->name);
+    struct declaration stored = *s->d;
+    const char *former = NULL;
+    enum status status = projection_rename_fingerprint(
+        app, s->plan->script, s->d, &stored.fingerprint, diag);
+
+    if (status == STATUS_OK)
+        status = projection_rename_pending(app, s->d, &former, diag);
+    if (former != NULL)
+        plan_add(s->plan, CHANGE_RENAMED, s->d->name,
+                 "%s continues the work of '%s'", s->title, former);
+
+    if (status == STATUS_OK)
+        status = shadow_read(&shadow, diag);
+    if (status == STATUS_OK)
+        status = judge_projection(s, &shadow, &stored, diag);
+    shadow_free(&shadow);
+    return status;
+}
+
+static enum status inspect_key(struct subject *s, struct diag *diag)
+{
+    struct plan *plan = s->plan;
+    const struct declaration *d = s->d;
+    const struct key_change change = {plan->app, plan->script, d, &s->owner,
+                                      plan->accept};
+    const char *reach = former_entry(s, MANIFEST_KEY);
+    enum status status = key_change_detect(&change, &s->rekeys, diag);
+
+    if (status == STATUS_OK && s->rekeys)
+        status = key_change_check(&change, diag);
+    if (reach != NULL && strcmp(reach, d->key_reach) != 0 &&
+        key_change_keeps_text(&s->owner, d)) {
+        s->rekeys = true;
+        plan_add(plan, CHANGE_KEY_CODE, d->name,
+                 "%s: code or values that its key depends on have changed; if "
+                 "messages get other keys, %s",
+                 s->title,
+                 declaration_is_projection(d)
+                     ? "rebuild it"
+                     : "deploy only while it has no lag");
+    }
+    return plan_take(plan, CHANGE_KEY, d->name, status, diag);
+}
+
+/* A saga cannot be rebuilt, so its retractions must match what it added. */
+static enum status check_retractions(const struct subject *s, struct diag *diag)
+{
+    struct application *app = s->plan->app;
+    const struct key_change change = {app, s->plan->script, s->d, &s->owner,
+                                      false};
+    enum status status = key_change_check_undoing(&change, s->rekeys, diag);
+
+    if (status != STATUS_OK || !s->d->applies_all ||
+        s->owner.consumer_id[0] == '\0' ||
+        strncmp(s->owner.version, s->d->version, FINGERPRINT_VERSION_PREFIX) ==
+            0)
+        return status;
+    return check_sources(app, s->owner.consumer_id, s->d, diag);
+}
+
+static enum status inspect_deadlines(const struct subject *s, struct diag *diag)
+{
+    struct application *app = s->plan->app;
+    const struct text former = text_of(former_entry(s, MANIFEST_DEADLINES));
+    struct buffer name = BUFFER_EMPTY;
+    struct json_members items;
+    struct json_value item;
+    enum status status = STATUS_OK;
+
+    if (former.data == NULL || json_check(former, NULL, NULL) != STATUS_OK ||
+        json_first(former).kind != JSON_ARRAY)
+        return STATUS_OK;
+    items = json_members_of(json_first(former));
+    while (status == STATUS_OK && json_items_next(&items, &item) &&
+           item.kind == JSON_STRING) {
+        buffer_clear(&name);
+        json_decode_string(item, &name);
+        status = plan_take(s->plan, CHANGE_DEADLINE, s->d->name,
+                           saga_declared_deadline(app->db, app->catalog, s->d,
+                                                  buffer_text(&name), diag),
+                           diag);
+    }
+    buffer_free(&name);
+    return status;
+}
+
+static enum status inspect_saga(const struct subject *s, struct diag *diag)
+{
+    struct plan *plan = s->plan;
+    struct application *app = plan->app;
+    const struct declaration *d = s->d;
+    struct buffer missing = BUFFER_EMPTY;
+    enum status status = saga_declared_inspect(app->db, app->catalog, d,
+                                               &missing, diag);
+
+    if (missing.len > 0)
+        plan_add(plan, CHANGE_STEP, d->name, "%s would stall: %s", s->title,
+                 missing.data);
+    buffer_free(&missing);
+    if (status == STATUS_OK)
+        status = plan_take(plan, CHANGE_RETRACTIONS, d->name,
+                           check_retractions(s, diag), diag);
+    if (status == STATUS_OK)
+        status = inspect_deadlines(s, diag);
+    if (status == STATUS_OK && d->nassociations > 0 && plan->has_associations)
+        status = plan_take(
+            plan, CHANGE_ASSOCIATION, d->name,
+            saga_association_store_check(app->db, app->catalog, d, diag), diag);
+    return status;
+}
+
+static enum status inspect(struct subject *s, struct diag *diag)
+{
+    struct plan *plan = s->plan;
+    struct application *app = plan->app;
+    const struct declaration *d = s->d;
+    const struct consumer_name name = {declaration_consumer_type(d), d->name};
+    const size_t before = plan->count;
+    enum status status = owner_read(app->db, app->catalog, &name, &s->owner,
+                                    diag);
+
+    if (status == STATUS_OK && declaration_is_projection(d))
+        status = inspect_projection(s, diag);
+    if (status == STATUS_OK)
+        status = inspect_key(s, diag);
+    if (status == STATUS_OK && d->kind == DECLARATION_SAGA)
+        status = inspect_saga(s, diag);
+    if (status != STATUS_OK || plan->count > before)
+        return status;
+    if (s->owner.consumer_id[0] == '\0')
+        plan_add(plan, CHANGE_ADDED, d->name, "%s is new, and starts at the %s",
+                 s->title, d->starts_now ? "latest message" : "first message");
+    else if (!owner_allows(&s->owner, d->version))
+        plan_add(plan, CHANGE_CODE, d->name,
+                 "%s has changed; later messages use the new code", s->title);
+    return STATUS_OK;
+}
+
+enum status plan_consumers(struct plan *plan, struct diag *diag)
+{
+    struct db *db = plan->app->db;
+    size_t count;
+    const struct declaration *list = script_declarations(plan->script, &count);
+    struct buffer title = BUFFER_EMPTY;
+    enum status status = STATUS_OK;
+
+    for (const struct declaration *d = list;
+         status == STATUS_OK && d < list + count; d++) {
+        buffer_clear(&title);
+        buffer_printf(&title, "%s:%d: %s '%s'", d->file, d->line,
+                      declaration_kind_word(d->kind), d->name);
+        status = db_begin_read(db, diag);
+        if (status == STATUS_OK)
+            status = inspect(
+                &(struct subject){.plan = plan, .d = d, .title = title.data},
+                diag);
+        db_rollback(db);
+        status = plan_take(plan, CHANGE_ENVIRONMENT, d->name, status, diag);
+    }
+    buffer_free(&title);
+    return status;
+}
+
+enum status plan_consumer_accept(struct application *app,
+                                 const struct consumer_row *row,
+                                 const char *name, struct diag *diag)
+{
+    const struct declaration *d;
+    struct fingerprint_change change;
+    struct owner owner = {.version = ""}; /* the former key is unknown */
+    enum status status = declared_consumer_find(app, name, &d, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    change = fingerprint_compare(registry_fingerprint(row), &d->fingerprint);
+    status = check_totals(app, d, row, &change, diag);
+    if (status != STATUS_OK || !change.part[FINGERPRINT_KEY])
+        return status;
+    memcpy(owner.consumer_id, row->id, sizeof(owner.consumer_id));
+    return key_change_prepare(
+        &(struct key_change){app, app->script, d, &owner, true}, diag);
+}

@@ -1,0 +1,43 @@
+/*
+ * Verdicts -- what a start and a reload do about each kind of change.
+ * docs/deploying.md has the same table, and a spec compares the two.
+ */
+#ifndef HOST_DEPLOY_VERDICTS_H
+#define HOST_DEPLOY_VERDICTS_H
+
+enum verdict {
+    VERDICT_ALLOW,
+    VERDICT_WARN,
+    VERDICT_REBUILD,
+    VERDICT_HALT,   /* the host starts, and this consumer does not run */
+    VERDICT_ACCEPT, /* refused, except by `reload --accept` */
+    VERDICT_REFUSE,
+};
+
+/* Columns: name, word, verdict of a start, verdict of a reload. */
+#define CHANGE_MAP(X)                                                          \
+    X(ADDED, "added", ALLOW, ALLOW)                                            \
+    X(REMOVED, "removed", WARN, WARN)                                          \
+    X(RENAMED, "renamed", ALLOW, ALLOW)                                        \
+    X(CODE, "code", ALLOW, ALLOW)                                              \
+    X(DECLARATION, "declaration", HALT, ACCEPT)                                \
+    X(TOTALS, "totals", HALT, REFUSE)                                          \
+    X(STOPPED, "stopped", WARN, WARN)                                          \
+    X(REBUILD, "rebuild", REBUILD, REBUILD)                                    \
+    X(SIDE_BY_SIDE, "side-by-side", REBUILD, REBUILD)                          \
+    X(KEY, "key", REFUSE, REFUSE)                                              \
+    X(KEY_CODE, "key-code", WARN, WARN)                                        \
+    X(RETRACTIONS, "retractions", REFUSE, ACCEPT)                              \
+    X(STEP, "step", HALT, ACCEPT)                                              \
+    X(ASSOCIATION, "association", HALT, ACCEPT)                                \
+    X(DEADLINE, "deadline", WARN, ACCEPT)                                      \
+    X(ENVIRONMENT, "environment", REFUSE, REFUSE)                              \
+    X(NOT_CHECKED, "not-checked", WARN, WARN)
+
+enum change {
+#define CHANGE_ENUM(name, word, start, reload) CHANGE_##name,
+    CHANGE_MAP(CHANGE_ENUM)
+#undef CHANGE_ENUM
+};
+
+#endif

@@ -1,0 +1,205 @@
+-- A start, a reload and `moontide plan` reach the same finding for each change, with the verdicts of the manual.
+local application = require "spec.support.application"
+local await = require "spec.support.await"
+local dialect = require "spec.support.dialect"
+
+local PRELUDE = [[
+local m = require "moontide"
+local function count(s) s.n = s.n + 1 end
+local function totals(name, spec)
+  spec.fields, spec.on = spec.fields or { n = m.types.integer() }, spec.on or { Paid = count }
+  spec.initial = function() return { n = 0 } end
+  return m.projection(name)(spec)
+end
+local function copy(name) return m.projection(name) { on = { Paid = function(s, e) s.who = e.payload.who end } } end
+local RETRACTS = { ["read-model.Changed"] = function() end, ["read-model.Retracted"] = function() end }
+local function step(name)
+  return { name = name, to = "out", command = "Do", timeout = "1h", succeeds = name .. ".Done", compensate = false }
+end
+]]
+
+local function saga(fields) return 'm.saga "c" { id = m.by "who", starts = { "Paid" }, ' .. fields .. " }" end
+
+local function keyed(key)
+  return ('m.listener "c" { start = "beginning", key = %s, on = { Paid = function() end } }'):format(key)
+end
+
+local function helped(key)
+  return keyed(("(function() local key = %q\nreturn function() return key end end)()"):format(key))
+end
+
+local function undoing(source, case)
+  return ([[copy "a", copy "b", (function() local function fold(text) return text:%s() end
+    return m.saga "c" { source = "read-model:%s", starts = { "read-model.Changed" }, on = RETRACTS,
+      id = function(e) return fold(e.payload.who) end } end)()]]):format(case, source)
+end
+
+local function summing(source)
+  return ('copy "a", copy "b", totals("c", { source = "read-model:%s", key = m.by "who", on = RETRACTS })')
+    :format(source)
+end
+
+local function associated(name)
+  return saga(([[associations = { %s = { value = m.by "who", events = { "Sent" } } },
+    on = { Paid = function(s, e) s:associate(%q, e.payload.who) end, Sent = function() end }]]):format(name, name))
+end
+
+local WAITS = 'on = { Paid = function(s, e) s:deadline("late", "1h") end }, deadlines = { %s = function() end }'
+local OUT = 'm.publisher "out" { to = "stdout:" }, '
+local PLAIN, WIDER = 'totals("c", {})', "on = { Paid = count, Sent = count }"
+
+-- Leaves one partition at the start, as a slow worker would. The pause keeps it there.
+local function lag(app)
+  app:ok("pause", "c")
+  app.db:execute "UPDATE CONSUMER_CHECKPOINTS SET position = 0 WHERE partition_no = 0"
+end
+
+-- The finding, the declarations before and after, and what happens in between.
+local CASES = {
+  { "added", PLAIN, PLAIN .. ', totals("d", {})' },
+  { "removed", PLAIN .. ', totals("d", {})', PLAIN, says = "it does not run here" },
+  { "renamed", PLAIN, 'totals("d", { renamed_from = "c" })' },
+  { "code", PLAIN, 'totals("c", { revision = 2 })' },
+  { "declaration", PLAIN, 'totals("c", { ' .. WIDER .. " })", says = "moontide rebuild c" },
+  { "totals", summing "a", summing "b", says = "moontide rebuild c" },
+  { "stopped", PLAIN, 'totals("c", { ' .. WIDER .. " })", function(app) app:ok("pause", "c") end },
+  { "rebuild", PLAIN, 'totals("c", { on_change = "rebuild", ' .. WIDER .. " })" },
+  { "side-by-side", PLAIN, 'totals("c", { on_change = "side-by-side", ' .. WIDER .. " })" },
+  { "key", keyed 'function() return "a" end', keyed 'function() return "b" end', lag },
+  { "key-code", helped "a", helped "b" },
+  { "retractions", undoing("a", "upper"), undoing("a", "lower"), name = "a helper of id" },
+  { "retractions", undoing("a", "upper"), undoing("b", "upper"), name = "another source" },
+  { "step", OUT .. saga 'steps = { step "one", step "two" }', OUT .. saga 'steps = { step "two" }',
+    says = "is no longer declared" },
+  { "association", associated "one", associated "two" },
+  { "deadline", saga(WAITS:format "late"), saga(WAITS:format "other") },
+  { "environment", PLAIN,
+    PLAIN .. ', m.schedule "daily" { cron = "0 3 * * *", emit = "Due", overlap = "skip" }', code = 78 },
+}
+
+local function read(path)
+  local file = assert(io.open(path))
+  local text = file:read "*a"
+  file:close()
+  return text
+end
+
+local MANUAL = {}
+for change, start, reload in read "docs/deploying.md":gmatch "\n| `([%w-]+)` | (%l+) | (%l+) |" do
+  MANUAL[change] = { start = start, reload = reload }
+end
+
+describe("the manual's table of changes", function()
+  it("has the verdicts of the code", function()
+    local code = {}
+    for change, start, reload in read "host/deploy/verdicts.h":gmatch 'X%([%u_]+, "([%w-]+)", (%u+), (%u+)%)' do
+      code[change] = { start = start:lower(), reload = reload:lower() }
+    end
+    assert.same(code, MANUAL)
+    assert.is_table(MANUAL.added)
+  end)
+end)
+
+dialect.each(function(database)
+  describe("a deployment", function()
+    local app
+
+    after_each(function() app:close() end)
+
+    local function write(declarations) app:write("handlers/c.lua", PRELUDE .. "return { " .. declarations .. " }") end
+
+    -- Everything that a deployment may change, without the records of running hosts.
+    local function stored()
+      return { app.db:tables(), app.db:value "SELECT * FROM CONSUMERS ORDER BY 1",
+        app.db:value "SELECT * FROM MOONTIDE_STATE WHERE kind = 'manifest' ORDER BY 2, 3",
+        app.db:value "SELECT version FROM SCRIPT_VERSIONS WHERE outcome = 'OWNER' ORDER BY 1" }
+    end
+
+    local function prepare(case)
+      app = application.new { database = database, config = "partitions = 4, reload = { watch = false }" }
+      write(case[2])
+      app:append { { type = "Paid", payload = '{"who":"Ann"}' } }
+      app:ok("run", "--until-idle")
+      if case[4] then case[4](app) end
+    end
+
+    -- Checks the plan against the manual, and returns the finding.
+    local function plan(case)
+      write(case[3])
+      local before, result = stored(), app:moontide("plan", "--json")
+      assert.same(before, stored())
+      assert.not_equal("", result.out, result.err)
+      local verdicts, found = MANUAL[case[1]], nil
+      for _, finding in ipairs(application.json.decode(result.out).changes) do
+        if finding.change == case[1] then found = finding end
+      end
+      assert.is_table(found, result.out)
+      assert.same(verdicts, { start = found.start, reload = found.reload })
+      assert.equal((verdicts.reload == "accept" or verdicts.reload == "refuse") and 3 or 0, result.code, result.out)
+      return found
+    end
+
+    local function check_refusal(case, found, ...)
+      local before = stored()
+      assert.matches(found.message, app:fails(case.code or 3, ...), 1, true)
+      assert.same(before, stored())
+    end
+
+    for _, case in ipairs(CASES) do
+      local name = case[1] .. (case.name and (" (%s)"):format(case.name) or "")
+
+      it("follows the plan at a start: " .. name .. (database.name == "sqlite" and "" or " #slow"), function()
+        prepare(case)
+        local found = plan(case)
+        if found.start == "refuse" then return check_refusal(case, found, "run", "--until-idle") end
+        local result = app:moontide("run", "--until-idle")
+        assert.equal(found.start == "halt", result.code ~= 0, result.err)
+        if found.start == "halt" or found.start == "warn" then
+          assert.matches(case.says or found.message:gsub('".*', ""), result.err, 1, true)
+        end
+        assert.equal(found.start == "rebuild", app:count "CONSUMERS WHERE epoch > 0" > 0)
+      end)
+
+      it("follows the plan at a reload: " .. name, function()
+        prepare(case)
+        local host = await.running(app, "run", "--workers", "1")
+        local found = plan(case)
+        if found.reload == "accept" or found.reload == "refuse" then check_refusal(case, found, "reload") end
+        if found.reload == "refuse" then return check_refusal(case, found, "reload", "--accept") end
+        app:ok("reload", found.reload == "accept" and "--accept" or "--quiet")
+        if found.reload == "warn" then await.logged(host, case.says or found.message) end
+        if found.reload == "rebuild" then
+          await.state(host, "the rebuild", function() return app:count "CONSUMERS WHERE epoch > 0" > 0 end)
+        end
+      end)
+    end
+
+    it("finds no change in deployed scripts, and prints each finding on a line", function()
+      prepare(CASES[1])
+      assert.same({ changes = {}, deployable = true }, app:json "plan")
+      write('totals("c", { ' .. WIDER .. " })")
+      assert.matches("^declaration %(start: halt, reload: accept%): handlers/c.lua:%d+: projection 'c' [^\n]*\n$",
+        app:expect(3, "plan").out)
+    end)
+
+    it("refuses to accept a projection's new key while its partitions differ", function()
+      local function by(key) return ('totals("c", { key = function() return %q end })'):format(key) end
+      prepare { "key", by "a" }
+      app.db:execute "UPDATE CONSUMER_CHECKPOINTS SET position = 0 WHERE partition_no = 0"
+      write 'totals("d", {})'
+      await.running(app, "run", "--workers", "1")
+      write(by "b")
+      local refusal = "skipped or applied twice; run `moontide rebuild c`"
+      assert.matches(refusal, app:fails(3, "reload", "--accept"))
+      app:fails(1, "run", "--until-idle")
+      assert.matches(refusal, app:fails(3, "resume", "c", "--accept"))
+    end)
+
+    it("refuses to accept another source for totals with retractions", function()
+      prepare { "totals", summing "a" }
+      write(summing "b")
+      app:fails(1, "run", "--until-idle")
+      assert.matches("could apply every row twice", app:fails(3, "resume", "c", "--accept"))
+    end)
+  end)
+end)
