@@ -41,7 +41,8 @@ const struct admin_shape admin_named_shapes[] = {
         "snapshot?": "integer|null"}),
     SHAPE("ErasureEntry", {
         "place": "string", "table": "string|null", "name": "string|null",
-        "count": "integer|null", "reason": "string|null", "ids": ["string"]}),
+        "count": "integer|null", "reason": "string|null", "ids": ["string"],
+        "advisory": "boolean"}),
     SHAPE("ReadModel", {
         "key": "string", "state": "any", "position": "integer"}),
     SHAPE("Waited", {"projection": "string", "position": "integer"}),
@@ -220,7 +221,8 @@ const struct admin_shape admin_result_shapes[] = {
         "skipped?": "integer"}),
     SHAPE("declarations.list", {
         "declarations": ["Declaration"],
-        "personal": [{"type": "string", "tag": "string", "member": "string"}]}),
+        "personal": [{"type": "string", "tag": "string",
+                      "member": "string|null"}]}),
     SHAPE("connections.list", {
         "connections": [{
             "consumer": "string", "kind": "string", "target": "string",
@@ -238,7 +240,7 @@ const struct admin_shape admin_result_shapes[] = {
         "dry_run": "boolean", "refused": "boolean", "complete": "boolean",
         "events": "integer", "erased": ["ErasureEntry"],
         "notified": ["ErasureEntry"], "remaining": ["ErasureEntry"],
-        "obstacles": ["ErasureEntry"]}),
+        "obstacles": ["ErasureEntry"], "warnings": ["ErasureEntry"]}),
 
     SHAPE("schedules.list", {"schedules": ["Schedule"]}),
     SHAPE("schedules.pause", "Changed"),

@@ -15,11 +15,14 @@ static void append_entries(struct buffer *out, const char *heading,
 {
     struct buffer line = BUFFER_EMPTY;
 
-    if (list->count > 0)
+    if (list->count > 0 && !list->items[0].advisory)
         buffer_printf(out, "%s:\n", heading);
     for (size_t i = 0; i < list->count; i++) {
         const struct erasure_entry *entry = &list->items[i];
 
+        if (entry->advisory && (i == 0 || !entry[-1].advisory))
+            buffer_append_string(out, "no erased value found, but check for "
+                                      "data that handlers derived:\n");
         buffer_clear(&line);
         buffer_printf(&line, "  %s", entry->place);
         if (entry->name != NULL)
@@ -35,7 +38,7 @@ static void append_entries(struct buffer *out, const char *heading,
         if (entry->nids > 0)
             buffer_append_string(
                 &line, entry->count > ERASURE_IDS_MAX ? ", ...)" : ")");
-        if (entry->reason != NULL)
+        if (entry->reason != NULL && !entry->advisory)
             buffer_printf(&line, ": %s", entry->reason);
         output_safe(out, buffer_text(&line));
         buffer_append_char(out, '\n');
@@ -53,7 +56,7 @@ static const char *conclusion(const struct erasure_report *report)
         return "copies remain; when their causes have ended, run `moontide "
                "forget --resume`";
     if (report->remaining.count > 0)
-        return "copies may remain in the places that were not reached";
+        return "copies may remain in the listed places";
     return report->erased.count > 0 ? "no copy is known to remain"
                                     : "nothing was left to erase";
 }
@@ -73,6 +76,7 @@ static void print_report(struct cli *cli, const struct erasure_report *report)
                        &report->notified);
         append_entries(&out, "not reached", &report->remaining);
         append_entries(&out, "obstacles", &report->obstacles);
+        append_entries(&out, "warnings", &report->warnings);
         buffer_append_string(&out, "the subject has ");
         operator_count(&out, report->events, "personal event");
         buffer_printf(&out, "; %s", conclusion(report));

@@ -211,18 +211,28 @@ static void redact_leaf(void *arg, struct json_value leaf)
 {
     struct redacting *r = arg;
     struct buffer text = BUFFER_EMPTY, json = BUFFER_EMPTY;
+    struct json_value redacted = leaf;
+    struct diag ignored;
 
     if (leaf.kind == JSON_NUMBER && erased_values_is(r->values, leaf))
         json_splice_add(&r->splice, leaf.raw, TEXT_LITERAL("null"));
     if (leaf.kind != JSON_STRING)
         return;
-    json_decode_string(leaf, &text);
+    /* A recalled value may be known only with its escapes. */
+    if (erased_values_any(r->values, leaf.raw)) {
+        const struct text raw = erased_values_redact(r->values, leaf.raw);
+
+        if (json_check(raw, NULL, &ignored) == STATUS_OK)
+            redacted.raw = raw;
+    }
+    json_decode_string(redacted, &text);
     if (erased_values_any(r->values, buffer_text(&text))) {
         json_write_string(&json,
                           erased_values_redact(r->values, buffer_text(&text)));
-        json_splice_add(&r->splice, leaf.raw,
-                        arena_copy(r->splice.arena, buffer_text(&json)));
+        redacted.raw = arena_copy(r->splice.arena, buffer_text(&json));
     }
+    if (redacted.raw.data != leaf.raw.data)
+        json_splice_add(&r->splice, leaf.raw, redacted.raw);
     buffer_free(&text);
     buffer_free(&json);
 }

@@ -12,7 +12,9 @@
 #include "erasure/erasure_rights.h"
 #include "erasure/erasure_statistics.h"
 #include "erasure/erasure_streams.h"
+#include "erasure/erasure_texts.h"
 
+#include <ctype.h>
 #include <stdio.h>
 
 #define TRIES      20 /* of a transaction that conflicts with others */
@@ -73,6 +75,26 @@ static enum status split_subject(struct run *r, struct diag *diag)
                     other.data != NULL ? "=VALUE" : "");
 }
 
+/* Clients write UUIDs in either case, and UUID columns return lower case. */
+static void list_spellings(struct erasure_subject *subject, struct arena *arena)
+{
+    struct uuid ignored;
+
+    subject->spellings[subject->nspellings++] = subject->value;
+    for (int upper = 0; upper < 2 && uuid_parse(subject->value, &ignored);
+         upper++) {
+        char *text = arena_alloc_zero(arena, subject->value.len + 1);
+
+        for (size_t i = 0; i < subject->value.len; i++)
+            text[i] = (char)(upper ? toupper : tolower)(
+                (unsigned char)subject->value.data[i]);
+        if (!text_equal(text_of(text), subject->value))
+            subject->spellings[subject->nspellings++] = text_of(text);
+    }
+    for (size_t i = 0; i < subject->nspellings; i++)
+        subject->plain[i] = erased_values_plain(subject->spellings[i]);
+}
+
 static enum status take_subject(struct run *r, struct diag *diag)
 {
     static const struct uuid space = {{0x5b, 0x0d, 0x7a, 0x36, 0x92, 0xc4, 0x4e,
@@ -89,6 +111,7 @@ static enum status take_subject(struct run *r, struct diag *diag)
         return diag_set(diag, STATUS_USAGE,
                         "the subject must be UTF-8 text of 1 to %d characters",
                         MESSAGE_KEY_MAX);
+    list_spellings(subject, r->report->arena);
     of_tag = uuid_v5(&space, subject->tag);
     subject->id = uuid_v5(&of_tag, subject->value);
     for (size_t i = 0; i < PERSONAL_TOKEN_LEN / 2; i++)
@@ -172,7 +195,7 @@ static enum status conclude(struct run *r, struct erasure_work *work,
 
     if (r->order->requested_at > request.requested_at)
         request.requested_at = r->order->requested_at;
-    else if (is_new && request.erased_at != 0)
+    else if (is_new && request.erased_at != 0 && !r->resumes)
         request.requested_at = r->now;
     if (work->changed)
         request.erased_at = r->now;
@@ -195,7 +218,7 @@ static enum status erase_rest(struct erasure_work *work, struct diag *diag)
         erasure_streams_check,   erasure_projections_update,
         erasure_fence_wait,      erasure_streams_drop_snapshots,
         erasure_letters_rewrite, erasure_copies_redact,
-        erasure_events_retag,
+        erasure_texts_redact,    erasure_events_retag,
     };
     enum status status = STATUS_OK;
 
@@ -216,6 +239,7 @@ static enum status erase(struct run *r, bool *keep, struct diag *diag)
         .values = &r->values,
         .takes_new = r->turn == 0 && !r->resumes,
         .takes_echoes = r->turn > 0,
+        .takes_caused = r->resumes && r->former.state != ERASURE_DONE,
     };
     enum status status = erasure_request_lock(r->app, &r->subject, &work.arena,
                                               &work.request, diag);

@@ -2,6 +2,8 @@
 
 #include "erasure/erasure_origins.h"
 #include "erasure/erasure_recall.h"
+#include "erasure/erasure_streams.h"
+#include "erasure/json_splice.h"
 #include "schema/rights.h"
 #include "sql_statements.h"
 
@@ -13,9 +15,8 @@
 enum treatment {
     KEY,      /* identifies the row or orders it; only reported */
     KEEP,     /* only reported */
-    MESSAGE,  /* text for people; redacted in a finished row */
-    OUTCOME,  /* JSON for people; redacted in a finished row */
-    DOCUMENT, /* JSON; redacted in a finished row that belongs to the subject */
+    MESSAGE,  /* text; redacted in a finished row of the subject */
+    DOCUMENT, /* JSON; its values are redacted in such a row */
 };
 
 /* How the links of a row show that it stems from the subject's events. */
@@ -38,19 +39,19 @@ struct place {
     } columns[COLUMNS_MAX];
 };
 
-#define ACTIVE_SAGA    "the saga is still active"
-#define UNSENT         "the message has not been sent"
-#define UNFINISHED_JOB "the job is not finished"
+#define ACTIVE_SAGA    "the saga is still active; let it complete, or delete it"
+#define UNSENT         "the message has not been sent; let it be sent, or delete it"
+#define UNFINISHED_JOB "the job is not finished; let it finish, or delete it"
 #define DERIVED        "it stems from the subject's events, and may hold derived data"
 
 /* clang-format off */
 static const struct place PLACES[] = {
-    {"undelivered", TABLE_UNDELIVERED, SQL_ERASURE_IN_UNDELIVERED,
-     .reason = "the message has not been applied",
+    {"undelivered", TABLE_UNDELIVERED, SQL_ERASURE_IN_UNDELIVERED, .nlinks = 1,
+     .reason = "the message has not been applied; retry or skip it",
      .columns = {{"failure_reason", MESSAGE}, {"message_copy", KEEP},
                  {"resolved_key", KEY}}},
     {"command-results", TABLE_COMMAND_RESULTS, SQL_ERASURE_IN_RESULTS,
-     .columns = {{"outcome", OUTCOME}}},
+     .nlinks = 1, .columns = {{"outcome", DOCUMENT}}},
     {"sagas", TABLE_SAGA_INSTANCES, SQL_ERASURE_IN_SAGAS, .nlinks = 1,
      .owner = OF_SAGA, .shows_link = true, .reason = ACTIVE_SAGA,
      .columns = {{"state_json", DOCUMENT}, {"saga_id", KEY}}},
@@ -58,7 +59,7 @@ static const struct place PLACES[] = {
      .nlinks = 1, .shows_link = true, .columns = {{"value", KEY}}},
     {"saga-steps", TABLE_SAGA_STEPS, SQL_ERASURE_IN_STEPS, .nlinks = 1,
      .owner = OF_SAGA, .shows_link = true,
-     .reason = "the step awaits a reply",
+     .reason = "the step awaits a reply; let the saga continue, or delete it",
      .columns = {{"message_json", KEEP}, {"failure_reason", MESSAGE}}},
     {"deadlines", TABLE_SAGA_DEADLINES, SQL_ERASURE_IN_DEADLINES, .nlinks = 1,
      .owner = OF_SAGA, .shows_link = true, .reason = ACTIVE_SAGA,
@@ -74,7 +75,7 @@ static const struct place PLACES[] = {
     {"inbox-letters", TABLE_INBOX_LETTERS, SQL_ERASURE_IN_INBOX_LETTERS,
      .columns = {{"reason", MESSAGE}}},
     {"inbox-letters", TABLE_INBOX_PARTS, SQL_ERASURE_IN_INBOX_PARTS,
-     .reason = "the refused message has not been retried or deleted",
+     .reason = "the message was refused; retry or delete it",
      .columns = {{"content", KEEP}}},
     {"jobs", TABLE_JOBS, SQL_ERASURE_IN_JOBS, .nlinks = 1,
      .owner = OF_MESSAGE, .reason = UNFINISHED_JOB,
@@ -82,10 +83,10 @@ static const struct place PLACES[] = {
     {"jobs", TABLE_JOB_DETAILS, SQL_ERASURE_IN_JOB_DETAILS, .key = "job_id",
      .nlinks = 1, .owner = OF_MESSAGE, .reason = UNFINISHED_JOB,
      .columns = {{"gave_up", MESSAGE}, {"errors", MESSAGE},
-                 {"unique_text", KEY}}},
+                 {"unique_text", MESSAGE}}},
     {"job-requests", TABLE_JOB_REQUESTS, SQL_ERASURE_IN_JOB_REQUESTS,
-     .reason = "the request has not become a job",
-     .columns = {{"payload", KEEP}, {"last_error", KEEP}}},
+     .reason = "the request has not become a job; retry or delete it",
+     .columns = {{"payload", KEEP}, {"last_error", KEEP}, {"options", KEEP}}},
 };
 /* clang-format on */
 
@@ -288,37 +289,60 @@ static bool may_hold_data(const struct place *place, const struct copy *copy)
     return holds;
 }
 
-/* A value such as a city also occurs in the rows of other people. */
-static bool is_linked(const struct erasure_work *work, const struct copy *copy)
+static bool is_json(const struct place *place, size_t column, struct text text)
 {
-    const struct text subject = work->subject->value;
+    struct diag ignored;
 
-    for (size_t i = 0; i < LINKS_MAX; i++)
-        if (copy->links[i].data != NULL &&
-            (text_equal(copy->links[i], subject) ||
-             map_get(&work->links, copy->links[i]) != MAP_ABSENT))
-            return true;
-    return erased_values_locate(copy->columns[0], subject, true) != NULL;
+    return place->columns[column].treatment == DOCUMENT && text.len > 0 &&
+           json_check(text, NULL, &ignored) == STATUS_OK;
+}
+
+struct naming {
+    struct text subject;
+    bool found;
+};
+
+static void take_name(void *arg, struct json_value leaf)
+{
+    struct naming *n = arg;
+
+    n->found |= leaf.kind == JSON_STRING &&
+                text_equal((struct text){leaf.raw.data + 1, leaf.raw.len - 2},
+                           n->subject);
+}
+
+/* A value such as a city also occurs in the rows of other people. A place
+ * without links has rows that belong to nobody. */
+static enum status is_own(const struct search *s, const struct copy *copy,
+                          bool *own, struct diag *diag)
+{
+    struct naming naming = {s->work->subject->value, false};
+    enum status status = STATUS_OK;
+
+    if (is_json(s->place, 0, copy->columns[0]))
+        json_splice_leaves(json_first(copy->columns[0]), take_name, &naming);
+    *own = s->place->nlinks == 0 || naming.found ||
+           origin_of(s, copy) != ORIGIN_NONE;
+    for (size_t i = 0; status == STATUS_OK && !*own && i < LINKS_MAX; i++)
+        if (copy->links[i].data != NULL)
+            status = erasure_streams_owns(s->work, copy->links[i], own, diag);
+    return status;
 }
 
 /* Returns why a column must stay as it is, or NULL. */
 static const char *reason_to_keep(const struct search *s,
                                   const struct copy *copy, size_t column,
-                                  struct text redacted)
+                                  bool own)
 {
     const enum treatment treatment = s->place->columns[column].treatment;
-    struct diag ignored;
 
     if (treatment == KEY)
         return "the value is a key, which stays until its row is deleted";
     if (treatment == KEEP || !copy->finished)
         return s->place->reason;
-    if (treatment == DOCUMENT && !is_linked(s->work, copy) &&
-        origin_of(s, copy) == ORIGIN_NONE)
-        return "it holds an erased value, but does not name the subject";
-    if (treatment != MESSAGE &&
-        json_check(redacted, NULL, &ignored) != STATUS_OK)
-        return "the value is not a JSON string";
+    if (!own)
+        return "it holds an erased value, but may be another person's; if it "
+               "is not, delete the row";
     return NULL;
 }
 
@@ -333,8 +357,8 @@ static enum status redact_row(struct search *s, const struct copy *copy,
                                   .count = 1};
     const enum erasure_origin origin = origin_of(s, copy);
     struct uuid id = {{0}};
-    bool written = false;
-    enum status status = STATUS_OK;
+    bool written = false, own = false;
+    enum status status = is_own(s, copy, &own, diag);
 
     (void)uuid_parse(copy->id, &id);
     for (size_t i = 0; status == STATUS_OK && i < COLUMNS_MAX; i++) {
@@ -344,15 +368,25 @@ static enum status redact_row(struct search *s, const struct copy *copy,
 
         if (!erased_values_any(work->values, text))
             continue;
-        redacted = erased_values_redact(work->values, text);
-        reason = reason_to_keep(s, copy, i, redacted);
-        if (reason == NULL) {
+        redacted = is_json(place, i, text)
+                       ? erased_values_redact_json(work->values, text)
+                       : erased_values_redact(work->values, text);
+        /* The names of a rejection's members are no data. */
+        if (place->table == TABLE_COMMAND_RESULTS && text_equal(redacted, text))
+            continue;
+        reason = reason_to_keep(s, copy, i, own);
+        if (reason == NULL && !text_equal(redacted, text)) {
             status = erasure_work_update(
                 work, s->table, place->key != NULL ? place->key : "id", id,
                 place->columns[i].name, redacted, diag);
             written = true;
-            continue;
         }
+        if (reason == NULL && is_json(place, i, text) &&
+            erased_values_any(work->values, redacted))
+            reason = "the value names a JSON member or is part of a number; "
+                     "it stays until its row is deleted";
+        if (reason == NULL)
+            continue;
         entry.reason = reason;
         if (s->remembered < ERASURE_RECALL_ROWS)
             erasure_recall_keep(work, words_of(s, copy), text);
@@ -363,6 +397,7 @@ static enum status redact_row(struct search *s, const struct copy *copy,
         s->remembered++;
     } else if (origin != ORIGIN_NONE && may_hold_data(place, copy)) {
         entry.reason = DERIVED;
+        entry.advisory = true;
     }
     if (entry.reason != NULL)
         erasure_report_add(
@@ -383,18 +418,32 @@ static enum status redact_table(struct search *s, struct diag *diag)
     return status;
 }
 
-/* A rejected command may quote data that never reached an event. */
+/* A rejected command may quote data that never reached an event. A number is
+ * often the id of unrelated aggregates too, so it needs the subject's events.
+ */
 static enum status redact_rejections(struct erasure_work *work,
                                      struct diag *diag)
 {
     struct application *app = work->app;
-    const struct db_value params[] = {db_text_value(work->subject->value),
-                                      db_string(ERASED_REJECTION)};
+    const struct text subject = work->subject->value;
+    const struct erasure_topic *topic = erasure_work_topic(work,
+                                                           TOPIC_EVENT_STORE);
+    struct text *types = arena_alloc(&work->arena,
+                                     topic->count * sizeof(*types) + 1);
+    size_t ntypes = 0;
     int64_t count = 0;
-    enum status status = db_execute(
-        app->db, catalog_sql(app->catalog, SQL_ERASURE_REJECTIONS), params, 2,
-        &count, diag);
+    enum status status;
 
+    for (size_t i = 0; i < topic->count; i++)
+        if (text_equal(topic->changes[i].before.aggregate_id, subject))
+            types[ntypes++] = topic->changes[i].before.aggregate_type;
+    status = db_execute(
+        app->db, catalog_sql(app->catalog, SQL_ERASURE_REJECTIONS),
+        (struct db_value[]){
+            db_text_value(subject), db_string(ERASED_REJECTION),
+            db_texts(types, ntypes),
+            db_integer(strspn(subject.data, "0123456789") < subject.len)},
+        4, &count, diag);
     erasure_work_erased(work, "command-results",
                         app->settings->names.table[TABLE_COMMAND_RESULTS], NULL,
                         count);

@@ -3,21 +3,28 @@
 #include "app/tagging.h"
 #include "app/typed_events.h"
 #include "db/shape.h"
+#include "erasure/erasure_checks.h"
 #include "erasure/erasure_indexes.h"
+#include "erasure/erasure_recall.h"
+#include "erasure/erasure_search.h"
 #include "model/typed/typed_store.h"
 #include "sql_statements.h"
 #include "topic/erased_events.h"
 
 #include <stdlib.h>
 
-#define PAGE_EVENTS 1000
+/* A line "events ID" of the request names an event that is still due. */
+#define DUE     "events"
+#define DUE_ALL "all"
 
 /* Events that may be the subject's. */
 struct candidates {
     struct erasure_work *work;
     struct message *items;
     struct text *ids;
-    bool *known; /* an earlier run covered the event */
+    bool *known;         /* an earlier run covered the event */
+    struct text *causes; /* the causation ids; TEXT_NONE if there is none */
+    bool *caused;        /* an erasure covered the cause */
     size_t count;
 };
 
@@ -31,14 +38,59 @@ static void add_candidate(struct candidates *c, const struct message *message)
     c->items[c->count++] = *message;
 }
 
+static struct text cause_of(struct arena *arena, const struct message *event)
+{
+    struct text raw;
+    struct uuid id;
+
+    if (event->metadata.data == NULL ||
+        !json_find_scalar(event->metadata, TEXT_LITERAL("causation_id"),
+                          &raw) ||
+        raw.len < 2 ||
+        !uuid_parse((struct text){raw.data + 1, raw.len - 2}, &id))
+        return TEXT_NONE;
+    return typed_store_id(arena, &id);
+}
+
 static enum status read_known(struct candidates *c, struct diag *diag)
 {
     struct application *app = c->work->app;
+    struct arena *arena = &c->work->arena;
+    const char *table = app->settings->names.table[TABLE_ERASED_EVENTS];
+    struct text *ids = arena_alloc(arena, c->count * sizeof(*ids) + 1);
+    enum status status;
 
-    c->known = arena_alloc(&c->work->arena, c->count + 1);
-    return erased_events_find(app->db,
-                              app->settings->names.table[TABLE_ERASED_EVENTS],
-                              c->ids, c->count, c->known, diag);
+    c->known = arena_alloc(arena, c->count + 1);
+    c->caused = arena_alloc_zero(arena, c->count + 1);
+    c->causes = arena_alloc(arena, c->count * sizeof(*c->causes) + 1);
+    for (size_t i = 0; i < c->count; i++) {
+        c->causes[i] = cause_of(arena, &c->items[i]);
+        ids[i] = c->causes[i].data != NULL ? c->causes[i] : c->ids[i];
+    }
+    status = erased_events_find(app->db, table, c->ids, c->count, c->known,
+                                diag);
+    if (status != STATUS_OK || !c->work->takes_caused)
+        return status;
+    return erased_events_find(app->db, table, ids, c->count, c->caused, diag);
+}
+
+static bool was_due(const struct erasure_work *work, struct text id)
+{
+    const char *lines = work->request.copies.data, *line;
+
+    while ((line = erasure_work_next_line(&lines, DUE)) != NULL) {
+        const struct text due = {line, strcspn(line, "\n")};
+
+        if (text_equal(due, id) || text_equal(due, TEXT_LITERAL(DUE_ALL)))
+            return true;
+    }
+    return false;
+}
+
+static void keep_due(struct erasure_work *work, const char *id)
+{
+    buffer_printf(&work->copies, DUE " %s\n", id);
+    work->partial = true;
 }
 
 static bool add_link(struct erasure_work *work, struct text link)
@@ -59,13 +111,46 @@ static void add_key(struct erasure_work *work, struct text key)
     work->keys[work->nkeys++] = key;
 }
 
-static bool is_echo(const struct erasure_work *work,
+/* Whether a later event repeats an erased value. An appended event that does so
+ * after the erasure is new data, but a handler's event is a copy. */
+static bool is_echo(const struct candidates *c, size_t index,
                     const struct erased_values *removed)
 {
-    for (size_t i = 0; work->takes_echoes && i < removed->count; i++)
-        if (erased_values_any(work->values, removed->items[i]))
+    const struct erasure_work *work = c->work;
+    const bool emitted = work->takes_caused && (c->causes[index].data != NULL ||
+                                                c->items[index].position == 0);
+
+    if (emitted && map_get(&work->links, c->causes[index]) != MAP_ABSENT)
+        return true;
+    for (size_t i = 0; (work->takes_echoes || emitted) && i < removed->count;
+         i++)
+        if (erased_values_any(work->values, removed->items[i]) ||
+            (emitted && erasure_recall_knows(work, removed->items[i])))
             return true;
     return false;
+}
+
+static void report_orphan(struct candidates *c, size_t index, bool due)
+{
+    struct erasure_work *work = c->work;
+    const struct message *event = &c->items[index];
+    const bool own = event_rewrite_is_subject(work->subject, event->key);
+    const struct erasure_entry entry = {
+        .place = "events",
+        .name = arena_string(&work->arena, event->type),
+        .reason =
+            own ? "the event has personal members but no subject; set "
+                  "personal.stream = true if its stream's id is the subject"
+                : "the event has personal members but no subject; add "
+                  "the subject in an upcast step",
+        .count = 1,
+    };
+
+    if (!due || !erasure_checks_is_orphan(work, event))
+        return;
+    erasure_report_add(work->report, &work->report->remaining, &entry,
+                       c->ids[index]);
+    keep_due(work, c->ids[index].data);
 }
 
 static enum status record(struct erasure_work *work, const struct uuid *id,
@@ -86,7 +171,8 @@ static enum status take(struct candidates *c, size_t index,
 {
     struct erasure_work *work = c->work;
     const struct message *event = &c->items[index];
-    const bool due = c->known[index] || work->takes_new;
+    const bool due = c->known[index] || work->takes_new || c->caused[index] ||
+                     was_due(work, c->ids[index]);
     struct erased_values removed = {.arena = &work->arena};
     struct diag cause;
     enum status status;
@@ -94,7 +180,10 @@ static enum status take(struct candidates *c, size_t index,
     *change = (struct erasure_change){.before = *event};
     status = event_rewrite(work->app->script, work->subject, event,
                            &change->after, taken, &removed, &cause);
-    *taken = *taken && status == STATUS_OK && (due || is_echo(work, &removed));
+    if (status == STATUS_OK && !*taken)
+        report_orphan(c, index, due);
+    *taken = *taken && status == STATUS_OK &&
+             (due || is_echo(c, index, &removed));
     for (size_t i = 0; *taken && i < removed.count; i++)
         erased_values_add_spelling(work->values, removed.items[i]);
     erased_values_free(&removed);
@@ -103,8 +192,11 @@ static enum status take(struct candidates *c, size_t index,
                               arena_string(&work->arena, event->type),
                               "an event of revision %d cannot be erased: %s",
                               event->revision, cause.message);
+    if (status != STATUS_OK && due)
+        keep_due(work, c->ids[index].data);
     if (!*taken)
         return STATUS_OK;
+    erasure_checks_note(work, event);
     work->report->events++;
     work->event_ids = arena_grow(&work->arena, work->event_ids,
                                  work->nevent_ids, sizeof(*work->event_ids));
@@ -149,26 +241,21 @@ static const char *table_of(const struct erasure_work *work,
 static enum status rewrite_store(struct erasure_work *work, struct diag *diag)
 {
     const struct names *names = &work->app->settings->names;
-    const struct tag tag = {work->subject->tag, work->subject->value};
-    struct tag_index index = tagging_index(work->app, work->app->script);
     struct erasure_topic *topic = erasure_work_topic(work, TOPIC_EVENT_STORE);
     struct candidates c = {.work = work};
-    enum status status = tag_index_complete(&index, &tag, 1, diag);
+    struct message *events = NULL;
+    size_t count = 0;
+    enum status status = erasure_search_store(work, &events, &count, diag);
 
     if (status == STATUS_REFUSED) {
         erasure_work_obstacle(work, "events", TOPIC_EVENT_STORE, "%s",
                               diag->message);
+        if (work->takes_new || was_due(work, TEXT_NONE))
+            keep_due(work, DUE_ALL);
         status = STATUS_OK;
     }
-    for (size_t count = 1; status == STATUS_OK && count > 0;) {
-        struct message *page = NULL;
-
-        status = tag_index_read(&index, &tag, 1,
-                                c.count > 0 ? c.items[c.count - 1].position : 0,
-                                PAGE_EVENTS, &work->arena, &page, &count, diag);
-        for (size_t i = 0; status == STATUS_OK && i < count; i++)
-            add_candidate(&c, &page[i]);
-    }
+    for (size_t i = 0; i < count; i++)
+        add_candidate(&c, &events[i]);
     if (status == STATUS_OK)
         status = take_all(&c, topic, diag);
     for (size_t i = 0; status == STATUS_OK && i < names_tables(names); i++) {
@@ -182,6 +269,23 @@ static enum status rewrite_store(struct erasure_work *work, struct diag *diag)
     return status;
 }
 
+/* A head is the digest of a tag, by which anyone could confirm a guess. */
+static enum status delete_heads(struct erasure_work *work,
+                                const struct tag_rows *rows, struct diag *diag)
+{
+    struct application *app = work->app;
+    struct text *tags = arena_alloc(&work->arena,
+                                    rows->count * sizeof(*tags) + 1);
+
+    if (catalog_raw(db_dialect(app->db), SQL_ERASURE_HEADS_DELETE).data == NULL)
+        return STATUS_OK;
+    for (size_t i = 0; i < rows->count; i++)
+        tags[i] = rows->items[i].tag;
+    return db_execute(
+        app->db, catalog_sql(app->catalog, SQL_ERASURE_HEADS_DELETE),
+        (struct db_value[]){db_texts(tags, rows->count)}, 1, NULL, diag);
+}
+
 enum status erasure_events_retag(struct erasure_work *work, struct diag *diag)
 {
     const struct erasure_topic *topic = erasure_work_topic(work,
@@ -189,13 +293,27 @@ enum status erasure_events_retag(struct erasure_work *work, struct diag *diag)
     struct tag_index index = tagging_index(work->app, work->app->script);
     struct message *events = arena_alloc(&work->arena,
                                          topic->count * sizeof(*events) + 1);
+    int64_t *positions = arena_alloc(&work->arena,
+                                     topic->count * sizeof(*positions) + 1);
+    struct tag_rows former = {.arena = &work->arena};
     size_t count = 0;
+    enum status status;
 
-    for (size_t i = 0; i < topic->count; i++)
-        if (erasure_work_differs(&topic->changes[i]))
-            events[count++] = topic->changes[i].after;
-    return count > 0 ? tag_index_replace(&index, events, count, diag)
-                     : STATUS_OK;
+    for (size_t i = 0; i < topic->count; i++) {
+        if (!erasure_work_differs(&topic->changes[i]))
+            continue;
+        positions[count] = topic->changes[i].after.position;
+        events[count++] = topic->changes[i].after;
+    }
+    if (count == 0 || !tagging_is_used(work->app->script))
+        return STATUS_OK;
+    status = event_tags_at(index.store, index.db, positions, count, &former,
+                           diag);
+    if (status == STATUS_OK)
+        status = tag_index_replace(&index, events, count, diag);
+    if (status == STATUS_OK)
+        status = db_flush(index.db, NULL, diag);
+    return status == STATUS_OK ? delete_heads(work, &former, diag) : status;
 }
 
 /* --- the capture topic ---------------------------------------------------- */
@@ -216,12 +334,14 @@ static enum status rewrite_captured(struct erasure_work *work,
 {
     struct application *app = work->app;
     struct erasure_topic *topic = erasure_work_topic(work, TOPIC_EVENT_CAPTURE);
-    const struct text subject = erased_values_plain(work->subject->value);
-    const struct db_value params[] = {db_texts(work->types, work->ntypes),
-                                      db_texts(&subject, 1)};
+    const struct erasure_subject *subject = work->subject;
+    const struct db_value params[] = {
+        db_texts(work->types, work->ntypes),
+        db_texts(subject->plain, subject->nspellings),
+        db_texts(subject->spellings, subject->nspellings)};
     struct candidates c = {.work = work};
     enum status status = db_rows_each(
-        app->db, catalog_sql(app->catalog, SQL_ERASURE_CAPTURED), params, 2,
+        app->db, catalog_sql(app->catalog, SQL_ERASURE_CAPTURED), params, 3,
         take_captured, &c, diag);
 
     if (status == STATUS_OK)
@@ -312,6 +432,13 @@ static enum status find_typed(struct erasure_work *work,
         source.data);
     buffer_free(&source);
     status = db_rows_each(env->db, &sql, &subject, 1, take_typed_id, s, diag);
+    for (size_t i = 1; status == STATUS_OK && i < work->subject->nspellings &&
+                       member->field->type == FIELD_TEXT;
+         i++) {
+        subject = db_text_value(work->subject->spellings[i]);
+        status = db_rows_each(env->db, &sql, &subject, 1, take_typed_id, s,
+                              diag);
+    }
     return status == STATUS_OK
                ? typed_store_load(env, s->events, s->count, diag)
                : status;
@@ -347,7 +474,8 @@ static enum status rewrite_found(struct erasure_work *work,
         .place = "typed-events",
         .table = typed_store_shape(env, s->type->layout->tables).name,
         .name = s->type->name,
-        .reason = "a job of the event is not finished",
+        .reason =
+            "a job of the event is not finished; let it finish, or delete it",
         .count = 1,
     };
     struct candidates c = {.work = work};
@@ -365,18 +493,23 @@ static enum status rewrite_found(struct erasure_work *work,
         struct erasure_change change;
         bool taken = false;
 
-        if (s->events[i].error == NULL)
+        if (s->events[i].error == NULL) {
             status = take(&c, i, &change, &taken, diag);
-        else if (s->events[i].rows->count > 0)
+        } else if (s->events[i].rows->count > 0) {
             erasure_work_obstacle(work, held.place, held.name,
                                   "the event %s does not match its fields; see "
                                   "`moontide jobs migration`",
                                   c.ids[i].data);
+            if (work->takes_new || was_due(work, c.ids[i]))
+                keep_due(work, c.ids[i].data);
+        }
         if (status != STATUS_OK || !taken || !erasure_work_differs(&change))
             continue;
         if (map_get(&s->unfinished, c.ids[i]) != MAP_ABSENT) {
             erasure_report_add(work->report, &work->report->remaining, &held,
                                c.ids[i]);
+            /* The job may copy the values into events, and then delete this. */
+            erasure_recall_keep(work, held.place, change.before.payload);
             work->partial = true;
             continue;
         }
@@ -406,6 +539,49 @@ static enum status rewrite_typed(struct erasure_work *work,
     return status;
 }
 
+/* --- job requests --------------------------------------------------------- */
+
+static enum status take_request(void *arg, struct db_rows *row,
+                                struct diag *diag)
+{
+    struct erasure_work *work = arg;
+    struct message after, event = {.type = erasure_work_text(work, row, 0),
+                                   .payload = erasure_work_text(work, row, 1)};
+    const struct event_type *type = event_types_find(
+        script_event_types(work->app->script), event.type);
+    struct diag ignored;
+    bool concerns;
+
+    (void)diag;
+    if (type == NULL || event.payload.data == NULL)
+        return STATUS_OK;
+    event.revision = type->revision;
+    if (event_rewrite(work->app->script, work->subject, &event, &after,
+                      &concerns, work->values, &ignored) != STATUS_OK)
+        erasure_work_remaining(
+            work, "job-requests", NULL, type->name,
+            "a request names the subject, but cannot be read; delete it");
+    return STATUS_OK;
+}
+
+/* Adds the personal values of the subject's requests, so that the search by
+ * value reports them. */
+static enum status read_requests(struct erasure_work *work, struct diag *diag)
+{
+    struct application *app = work->app;
+    const struct db_value subject = db_texts(work->subject->plain,
+                                             work->subject->nspellings);
+    bool exists = false;
+    enum status status = erasure_work_has_table(
+        work, app->settings->names.table[TABLE_JOB_REQUESTS], &exists, diag);
+
+    if (status != STATUS_OK || !exists)
+        return status;
+    return db_rows_each(app->db,
+                        catalog_sql(app->catalog, SQL_ERASURE_JOB_REQUESTS),
+                        &subject, 1, take_request, work, diag);
+}
+
 /* Lists the stored types that may become a personal event of the subject's
  * tag. */
 static void list_types(struct erasure_work *work,
@@ -432,7 +608,8 @@ enum status erasure_events_rewrite(struct erasure_work *work, struct diag *diag)
     const struct event_types *types = script_event_types(work->app->script);
     enum status status = STATUS_OK;
 
-    add_key(work, work->subject->value);
+    for (size_t i = 0; i < work->subject->nspellings; i++)
+        add_key(work, work->subject->spellings[i]);
     list_types(work, types);
     if (work->ntypes > 0)
         status = rewrite_store(work, diag);
@@ -442,5 +619,8 @@ enum status erasure_events_rewrite(struct erasure_work *work, struct diag *diag)
         if (erasure_work_erases(work, &types->items[i]) &&
             types->items[i].layout != NULL)
             status = rewrite_typed(work, &types->items[i], diag);
+    if (status == STATUS_OK && work->takes_new)
+        status = read_requests(work, diag);
+    erasure_checks_warn(work);
     return status;
 }

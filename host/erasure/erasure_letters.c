@@ -88,14 +88,14 @@ static enum status rewrite_topic(struct erasure_work *work,
                                  struct diag *diag)
 {
     struct application *app = work->app;
-    const struct text subject = erased_values_plain(work->subject->value);
+    const struct erasure_subject *subject = work->subject;
     const bool searches = work->takes_new &&
                           strcmp(topic->name, TOPIC_EVENT_CAPTURE) == 0;
     int64_t *positions = arena_alloc(&work->arena,
                                      topic->count * sizeof(*positions) + 1);
-    const struct db_value params[] = {db_string(topic->name),
-                                      db_integers(positions, topic->count),
-                                      db_texts(&subject, searches)};
+    const struct db_value params[] = {
+        db_string(topic->name), db_integers(positions, topic->count),
+        db_texts(subject->plain, searches ? subject->nspellings : 0)};
     struct letters l = {.work = work};
     enum status status;
 

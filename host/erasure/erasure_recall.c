@@ -2,6 +2,7 @@
 
 #include "base/digest.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 #define DIGEST_CHARS 6 /* enough to recognize a value within one row */
@@ -85,4 +86,14 @@ bool erasure_recall_has_rows(struct erasure_work *work, const char *table)
     found = erasure_work_next_line(&lines, words.data) != NULL;
     buffer_free(&words);
     return found;
+}
+
+bool erasure_recall_knows(const struct erasure_work *work, struct text value)
+{
+    char digest[DIGEST_LEN + 1], end[DIGEST_LEN + 32];
+
+    digest_of(work, value, digest);
+    (void)snprintf(end, sizeof(end), " %zu %s\n", value.len, digest);
+    return work->request.copies.data != NULL &&
+           strstr(work->request.copies.data, end) != NULL;
 }

@@ -27,4 +27,7 @@ void erasure_recall_find(struct erasure_work *work, const char *words,
 /** Whether the request has recorded values for a row of the table. */
 bool erasure_recall_has_rows(struct erasure_work *work, const char *table);
 
+/** Whether the request has recorded this value for any row. */
+bool erasure_recall_knows(const struct erasure_work *work, struct text value);
+
 #endif

@@ -25,8 +25,11 @@ void erasure_report_add(struct erasure_report *report,
     if (i == list->count) {
         list->items = arena_grow(arena, list->items, list->count++,
                                  sizeof(*list->items));
+        for (; !entry->advisory && i > 0 && list->items[i - 1].advisory; i--)
+            list->items[i] = list->items[i - 1];
         list->items[i] = (struct erasure_entry){
             .place = entry->place,
+            .advisory = entry->advisory,
             .table = arena_string(arena, text_of(entry->table)),
             .name = arena_string(arena, text_of(entry->name)),
             .reason = arena_string(arena, text_of(entry->reason)),
@@ -53,6 +56,7 @@ static void write_entries(struct buffer *out, const char *key,
         json_member_int64_if(out, &first, "count", entry->count > 0,
                              entry->count);
         json_member_string(out, &first, "reason", entry->reason);
+        json_member_bool(out, &first, "advisory", entry->advisory);
         buffer_append_string(out, ",\"ids\":[");
         for (size_t n = 0; n < entry->nids; n++) {
             buffer_append_string(out, n > 0 ? "," : "");
@@ -78,5 +82,6 @@ void erasure_report_write(const struct erasure_report *report,
     write_entries(out, "notified", &report->notified);
     write_entries(out, "remaining", &report->remaining);
     write_entries(out, "obstacles", &report->obstacles);
+    write_entries(out, "warnings", &report->warnings);
     buffer_append_char(out, '}');
 }

@@ -16,6 +16,7 @@ struct erasure_entry {
     const char *name;   /* the consumer, type or publisher */
     const char *reason; /* NULL in the list `erased` */
     int64_t count;      /* rows; 0 if they cannot be counted */
+    bool advisory;      /* no erased value was found, but derived data may be */
     const char *ids[ERASURE_IDS_MAX];
     size_t nids;
 };
@@ -34,6 +35,8 @@ struct erasure_report {
     int64_t events; /* the subject's events that have personal members */
     struct erasure_entries erased, remaining, obstacles;
     struct erasure_entries notified; /* the handlers of subject.Forgotten */
+    struct erasure_entries warnings; /* signs of a mistaken request */
+    bool awaits; /* a SQL projection has yet to apply subject.Forgotten */
 };
 
 /** Adds a copy of the entry, or adds its count to an equal entry. `id` names a

@@ -131,3 +131,61 @@ enum status erasure_streams_drop_snapshots(struct erasure_work *work,
 {
     return each_stream(work, drop_snapshots, diag);
 }
+
+static bool is_personal(const struct erasure_work *work, struct text type)
+{
+    const struct event_type *found = event_types_find(
+        script_event_types(work->app->script), type);
+
+    return found != NULL && found->personal != NULL;
+}
+
+static enum status is_sole(struct erasure_work *work,
+                           const struct erasure_topic *topic,
+                           const struct message *event, bool *sole,
+                           struct diag *diag)
+{
+    struct arena page = ARENA_EMPTY;
+    size_t count = PAGE_EVENTS;
+    int64_t from = 0;
+    enum status status = STATUS_OK;
+
+    while (status == STATUS_OK && *sole && count == PAGE_EVENTS) {
+        struct message *events = NULL;
+
+        arena_reset(&page);
+        status = event_stream_read(work->app->store, work->app->db,
+                                   event->aggregate_type, event->aggregate_id,
+                                   from, PAGE_EVENTS, &page, &events, &count,
+                                   diag);
+        for (size_t i = 0; status == STATUS_OK && i < count; i++) {
+            from = events[i].sequence + 1;
+            *sole &= !is_personal(work, events[i].type) ||
+                     erasure_work_at(topic, events[i].position) != NULL;
+        }
+    }
+    arena_free(&page);
+    return status;
+}
+
+enum status erasure_streams_owns(struct erasure_work *work, struct text key,
+                                 bool *own, struct diag *diag)
+{
+    enum { UNCHECKED, OWN, SHARED };
+    const struct erasure_topic *topic = erasure_work_topic(work,
+                                                           TOPIC_EVENT_STORE);
+    const int64_t known = map_get(&work->links, key);
+    enum status status = STATUS_OK;
+
+    *own = known == UNCHECKED || known == OWN;
+    if (known != UNCHECKED || text_equal(key, work->subject->value))
+        return STATUS_OK;
+    for (size_t i = 0; i < topic->count; i++) {
+        if (text_equal(topic->changes[i].before.aggregate_id, key)) {
+            status = is_sole(work, topic, &topic->changes[i].before, own, diag);
+            break;
+        }
+    }
+    map_set(&work->links, key, *own ? OWN : SHARED);
+    return status;
+}

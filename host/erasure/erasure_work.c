@@ -8,6 +8,7 @@
 void erasure_work_free(struct erasure_work *work)
 {
     map_free(&work->links);
+    map_free(&work->members);
     map_free(&work->unstarted);
     buffer_free(&work->copies);
     arena_free(&work->arena);

@@ -34,6 +34,8 @@ struct erasure_work {
     /* Whether events that no earlier run covered are erased: all of them, or
      * only those that repeat an erased value. */
     bool takes_new, takes_echoes;
+    bool takes_caused;  /* or those that unfinished work has emitted since */
+    struct map members; /* see erasure/erasure_checks.h */
 
     struct text *types; /* the stored types that may hold the subject's data */
     size_t ntypes;

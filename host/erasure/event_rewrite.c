@@ -3,6 +3,7 @@
 #include "erasure/json_splice.h"
 
 #include <ctype.h>
+#include <strings.h>
 
 #define NULL_JSON  TEXT_LITERAL("null")
 #define EMPTY_JSON TEXT_LITERAL("\"\"")
@@ -74,8 +75,16 @@ static void replace_members(struct rewrite *r, struct json_splice *splice,
 
 /* --- views ---------------------------------------------------------------- */
 
+bool event_rewrite_is_subject(const struct erasure_subject *subject,
+                              struct text text)
+{
+    return text_equal(text, subject->value) ||
+           (subject->nspellings > 1 && text.len == subject->value.len &&
+            strncasecmp(text.data, subject->value.data, text.len) == 0);
+}
+
 struct matching {
-    struct text subject;
+    const struct erasure_subject *subject;
     bool found;
 };
 
@@ -88,7 +97,7 @@ static void match_leaf(void *arg, struct json_value leaf)
         json_decode_string(leaf, &text);
     else if (leaf.kind == JSON_NUMBER)
         buffer_append_text(&text, leaf.raw);
-    m->found |= text_equal(buffer_text(&text), m->subject);
+    m->found |= event_rewrite_is_subject(m->subject, buffer_text(&text));
     buffer_free(&text);
 }
 
@@ -103,13 +112,16 @@ static const struct event_personal *rule_of(const struct rewrite *r,
 {
     const struct event_type *type = event_types_find(
         script_event_types(r->script), part->type);
-    struct matching m = {r->subject->value, false};
+    struct matching m = {r->subject, false};
 
     if (type == NULL || type->personal == NULL ||
         !text_equal(type->personal->subject, r->subject->tag))
         return NULL;
-    json_splice_find(json_first(part->payload), type->personal->member,
-                     match_member, &m);
+    if (type->personal->stream)
+        m.found = event_rewrite_is_subject(r->subject, r->before->key);
+    else
+        json_splice_find(json_first(part->payload), type->personal->member,
+                         match_member, &m);
     return m.found ? type->personal : NULL;
 }
 
@@ -405,9 +417,11 @@ enum status event_rewrite(struct script *script,
     if (*concerns)
         status = rewrite(&r, after, diag);
     else if (status != STATUS_OK) /* it may be the subject's if it names them */
-        status = diag->status = erased_values_locate(before->payload,
-                                                     subject->value,
-                                                     true) != NULL
+        status = diag->status = event_rewrite_is_subject(subject,
+                                                         before->key) ||
+                                        erased_values_locate(before->payload,
+                                                             subject->value,
+                                                             true) != NULL
                                     ? STATUS_REFUSED
                                     : STATUS_OK;
     arena_free(&r.arena);

@@ -14,9 +14,15 @@
 
 struct erasure_subject {
     struct text tag, value;
+    /* The value, and for a UUID also its lower and upper case. */
+    struct text spellings[3], plain[3]; /* plain: see erased_values_plain */
+    size_t nspellings;
     struct uuid id; /* derived from both; the id of its request */
     char token[PERSONAL_TOKEN_LEN + 1];
 };
+
+bool event_rewrite_is_subject(const struct erasure_subject *subject,
+                              struct text text);
 
 /**
  * Sets *concerns if the event has personal members of the subject, and sets

@@ -30,6 +30,7 @@ struct event_personal {
     /* The subject's tag and the member that holds it. Both are TEXT_NONE in a
      * type that only lists `revisions`. */
     struct text subject, member;
+    bool stream; /* the stream's id is the subject; `member` is TEXT_NONE */
     struct personal_members erase, metadata;
     const struct personal_revision *revisions;
     size_t nrevisions;

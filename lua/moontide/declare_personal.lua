@@ -8,7 +8,7 @@ local take = require "moontide.declare_take"
 
 local fail, describe = take.fail, take.describe
 
-local KEYS = { "subject", "erase", "metadata", "revisions" }
+local KEYS = { "subject", "stream", "erase", "metadata", "revisions" }
 local FORGOTTEN, FORGOTTEN_STREAMS = "subject.Forgotten", "moontide.subject"
 
 ---@class moontide.PersonalMember
@@ -70,10 +70,13 @@ end
 --- Returns the member that holds the subject, and makes it a tag.
 ---@param d table
 ---@param subject any
----@return string
+---@return string? member nil if the stream's id is the subject
 local function take_subject(d, subject)
   if type(subject) ~= "string" or not subject:match "^[%a_][%w_]*$" then
     fail(d, "personal.subject is %s; it must name the tag or member that identifies the person", take.show(subject))
+  elseif d.personal.stream then
+    if d.typed then fail(d, "personal.stream: a typed event has no stream; name the field that holds the subject") end
+    return nil
   elseif d.typed then
     for _, field in ipairs(d.fields) do
       if field.name == subject and field.inner then fail(d, "personal.subject of a typed event must be a scalar") end
@@ -96,7 +99,11 @@ function personal.take(d, spec)
     fail(d, "personal is %s; it must be a table with subject and erase", describe(spec))
   end
   take.only(d, spec, KEYS, "personal: ")
+  if spec.stream ~= nil and type(spec.stream) ~= "boolean" then
+    fail(d, "personal.stream is %s; it must be true or false", describe(spec.stream))
+  end
   d.personal = {
+    stream = spec.stream or nil,
     erase = take_members(d, "personal.erase", spec.erase or {}),
     metadata = take_members(d, "personal.metadata", spec.metadata or {}),
     revisions = take_revisions(d, spec.revisions or {}),
@@ -109,7 +116,7 @@ function personal.take(d, spec)
     fail(d, 'personal erases nothing; add members, as in erase = { name = "(erased)" }')
   end
   for _, member in ipairs(d.personal.erase) do
-    if covers(member.path, d.personal.member) then
+    if d.personal.member and covers(member.path, d.personal.member) then
       fail(d, 'personal.erase: "%s" identifies the subject and cannot be erased; use an id without personal data',
         member.path)
     end

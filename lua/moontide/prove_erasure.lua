@@ -11,6 +11,7 @@ local function subjects_of(host)
     for _, event in ipairs(require("moontide.testing_rows").events(host, { topic = topic })) do
       local rule = rules[event.type]
       local value = rule and type(event.payload) == "table" and event.payload[rule.member]
+      if rule and type(rule.member) ~= "string" then value = event.key end
       local subject = type(value) == "string" and ("%s=%s"):format(rule.tag, value)
         or type(value) == "number" and ("%s=%.17g"):format(rule.tag, value)
       if subject and not seen[subject] then subjects[#subjects + 1], seen[subject] = subject, true end

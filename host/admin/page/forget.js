@@ -18,6 +18,7 @@ const describe = (report) => [
   h("p", {}, `Personal events of the subject: ${count(report.events)}`),
   section(report.dry_run ? "Will be erased" : "Erased", report.erased),
   section("Not reached", report.remaining), section("Obstacles", report.obstacles),
+  section("Warnings", report.warnings ?? []),
 ];
 
 /** Resolves to the text that was entered, or to "" after Cancel.

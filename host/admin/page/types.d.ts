@@ -59,7 +59,7 @@ declare namespace Api {
   interface ErasureEntry { place: string; name: string | null; count: number | null; reason: string | null }
   interface Erasure {
     dry_run: boolean; refused: boolean; complete: boolean; events: number;
-    erased: ErasureEntry[]; remaining: ErasureEntry[]; obstacles: ErasureEntry[];
+    erased: ErasureEntry[]; remaining: ErasureEntry[]; obstacles: ErasureEntry[]; warnings?: ErasureEntry[];
   }
   interface Event {
     position: number; id: string; type: string; revision: number; key: string | null; occurred_at: string;

@@ -66,6 +66,7 @@ const struct event_personal *declare_personal(const struct declare_build *b)
         personal = arena_alloc_zero(b->set->arena, sizeof(*personal));
         personal->subject = declare_text(&option, "subject");
         personal->member = declare_text(&option, "member");
+        personal->stream = declare_boolean(&option, option.at, "stream");
         personal->erase = take_members(&option, "erase");
         personal->metadata = take_members(&option, "metadata");
         take_revisions(&option, personal);

@@ -586,6 +586,7 @@ function moontide.source(name) end
 --- Replacements are keyed by member, or by a path such as "contact.phone". "{token}" in a text differs by subject.
 ---@class moontide.Personal
 ---@field subject? string the member or tag that identifies the person
+---@field stream? boolean whether the id of the event's stream is the subject
 ---@field erase? table<string, any> replacements for members of the payload
 ---@field metadata? table<string, any> replacements for members of the metadata
 ---@field revisions? table<integer, table<string, any>> replacements for the stored members of older revisions

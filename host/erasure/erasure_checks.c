@@ -1,0 +1,129 @@
+#include "erasure/erasure_checks.h"
+
+#include "erasure/json_splice.h"
+
+struct presence {
+    bool named, filled;
+};
+
+static void take_value(void *arg, struct json_value value)
+{
+    struct presence *presence = arg;
+
+    presence->named = true;
+    presence->filled |= value.kind != JSON_NULL;
+}
+
+static struct presence presence_of(struct text json, struct text path)
+{
+    struct presence presence = {false, false};
+
+    if (json.data != NULL)
+        json_splice_find(json_first(json), path, take_value, &presence);
+    return presence;
+}
+
+static size_t parts_of(struct erasure_work *work, const struct message *event,
+                       struct event_part **parts)
+{
+    struct diag ignored; /* the rewrite reports such an event */
+    size_t count = 0;
+
+    return json_check(event->payload, NULL, &ignored) == STATUS_OK &&
+                   script_event_parts(work->app->script, event, &work->arena,
+                                      parts, &count, &ignored) == STATUS_OK
+               ? count
+               : 0;
+}
+
+static const struct event_personal *rule_of(const struct erasure_work *work,
+                                            struct text name)
+{
+    const struct event_type *type = event_types_find(
+        script_event_types(work->app->script), name);
+
+    return type != NULL && erasure_work_erases(work, type) ? type->personal
+                                                           : NULL;
+}
+
+bool erasure_checks_is_orphan(struct erasure_work *work,
+                              const struct message *event)
+{
+    struct event_part *parts = NULL;
+    const size_t count = parts_of(work, event, &parts);
+
+    for (size_t p = 0; p < count; p++) {
+        const struct event_personal *rule = rule_of(work, parts[p].type);
+
+        if (rule == NULL || rule->stream ||
+            presence_of(parts[p].payload, rule->member).filled)
+            continue;
+        for (size_t i = 0; i < rule->erase.count; i++)
+            if (presence_of(parts[p].payload, rule->erase.items[i].path).filled)
+                return true;
+    }
+    return false;
+}
+
+/* The map knows a declared member by its address. */
+static struct text name_of(const struct personal_member *const *member)
+{
+    return (struct text){(const char *)member, sizeof(void *)};
+}
+
+void erasure_checks_note(struct erasure_work *work, const struct message *event)
+{
+    struct event_part *parts = NULL;
+    const size_t count = parts_of(work, event, &parts);
+
+    for (size_t p = 0; p < count; p++) {
+        const struct event_personal *rule = rule_of(work, parts[p].type);
+
+        for (size_t i = 0; rule != NULL && i < rule->erase.count; i++) {
+            const struct personal_member *member = &rule->erase.items[i];
+            const struct text name = arena_copy(&work->arena, name_of(&member));
+            bool added;
+
+            (void)map_put(&work->members, name, false, &added);
+            if (presence_of(parts[p].payload, member->path).named)
+                map_set(&work->members, name, true);
+        }
+    }
+}
+
+static void warn(struct erasure_work *work, const char *place, const char *name,
+                 const char *reason)
+{
+    const struct erasure_entry entry = {
+        .place = place, .name = name, .reason = reason};
+
+    erasure_report_add(work->report, &work->report->warnings, &entry,
+                       TEXT_NONE);
+}
+
+void erasure_checks_warn(struct erasure_work *work)
+{
+    const struct event_types *types = script_event_types(work->app->script);
+    struct buffer reason = BUFFER_EMPTY;
+
+    if (work->report->events == 0 && work->report->obstacles.count == 0)
+        warn(work, "subject", NULL,
+             "no personal event has this subject; check its spelling");
+    for (size_t t = 0; t < types->count; t++) {
+        const struct event_personal *rule = types->items[t].personal;
+
+        for (size_t i = 0; rule != NULL && i < rule->erase.count; i++) {
+            const struct personal_member *member = &rule->erase.items[i];
+
+            if (map_get(&work->members, name_of(&member)) != false)
+                continue;
+            buffer_clear(&reason);
+            buffer_printf(&reason,
+                          "none of the subject's events has the member '%s'; "
+                          "check its spelling in personal.erase",
+                          member->path.data);
+            warn(work, "members", types->items[t].name, reason.data);
+        }
+    }
+    buffer_free(&reason);
+}

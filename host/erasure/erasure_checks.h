@@ -1,0 +1,21 @@
+/*
+ * Erasure checks -- notices declarations that do not fit the stored events,
+ * which would otherwise let an erasure succeed without erasing.
+ */
+#ifndef HOST_ERASURE_ERASURE_CHECKS_H
+#define HOST_ERASURE_ERASURE_CHECKS_H
+
+#include "erasure/erasure_work.h"
+
+/** Whether the event has personal members to erase, but names no subject. */
+bool erasure_checks_is_orphan(struct erasure_work *work,
+                              const struct message *event);
+
+/** Notes which members of `erase` an event of the subject has. */
+void erasure_checks_note(struct erasure_work *work,
+                         const struct message *event);
+
+/** Warns of an unknown subject, and of members that no noted event has. */
+void erasure_checks_warn(struct erasure_work *work);
+
+#endif

@@ -1,0 +1,174 @@
+#include "erasure/erasure_search.h"
+
+#include "app/tagging.h"
+#include "sql_statements.h"
+#include "topic/event_stream.h"
+
+#include <stdlib.h>
+
+#define PAGE_EVENTS 1000
+
+struct search {
+    struct erasure_work *work;
+    struct message *events;
+    size_t count;
+    struct map streams; /* those that were read */
+    struct text type;   /* the latest aggregate type of a table */
+};
+
+static void add(struct search *s, const struct message *event)
+{
+    s->events = arena_grow(&s->work->arena, s->events, s->count,
+                           sizeof(*s->events));
+    s->events[s->count++] = *event;
+}
+
+static enum status read_tagged(struct search *s, struct tag_index *index,
+                               const struct tag *tag, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+    int64_t after = 0;
+
+    for (size_t count = 1; status == STATUS_OK && count > 0;) {
+        struct message *page = NULL;
+
+        status = tag_index_read(index, tag, 1, after, PAGE_EVENTS,
+                                &s->work->arena, &page, &count, diag);
+        for (size_t i = 0; status == STATUS_OK && i < count; i++) {
+            add(s, &page[i]);
+            after = page[i].position;
+        }
+    }
+    return status;
+}
+
+static bool is_listed(const struct erasure_work *work, struct text type)
+{
+    for (size_t i = 0; i < work->ntypes; i++)
+        if (text_equal(work->types[i], type))
+            return true;
+    return false;
+}
+
+static enum status read_stream(struct search *s, struct text type,
+                               struct text id, struct diag *diag)
+{
+    struct erasure_work *work = s->work;
+    struct buffer name = BUFFER_EMPTY;
+    size_t count = PAGE_EVENTS;
+    int64_t from = 0;
+    bool added;
+    enum status status = STATUS_OK;
+
+    buffer_append_text(&name, type);
+    buffer_append_char(&name, '\0');
+    buffer_append_text(&name, id);
+    (void)map_put(&s->streams, arena_copy(&work->arena, buffer_text(&name)), 0,
+                  &added);
+    buffer_free(&name);
+    while (status == STATUS_OK && added && count == PAGE_EVENTS) {
+        struct message *page = NULL;
+
+        status = event_stream_read(work->app->store, work->app->db, type, id,
+                                   from, PAGE_EVENTS, &work->arena, &page,
+                                   &count, diag);
+        for (size_t i = 0; status == STATUS_OK && i < count; i++) {
+            from = page[i].sequence + 1;
+            if (is_listed(work, page[i].type))
+                add(s, &page[i]);
+        }
+    }
+    return status;
+}
+
+static enum status take_type(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct search *s = arg;
+
+    (void)diag;
+    s->type = erasure_work_text(s->work, row, 0);
+    return STATUS_OK;
+}
+
+/* The index of streams starts with the type, so each type is tried. */
+static enum status read_own_streams(struct search *s, const char *table,
+                                    struct diag *diag)
+{
+    const struct erasure_subject *subject = s->work->subject;
+    const struct db_sql sql = erasure_work_sql(s->work,
+                                               SQL_ERASURE_STREAM_TYPES, table);
+    enum status status = STATUS_OK;
+
+    for (s->type = TEXT_LITERAL(""); status == STATUS_OK && s->type.data;) {
+        const struct db_value after = db_text_value(s->type);
+
+        s->type = TEXT_NONE;
+        status = db_rows_each(s->work->app->db, &sql, &after, 1, take_type, s,
+                              diag);
+        for (size_t i = 0;
+             status == STATUS_OK && s->type.data && i < subject->nspellings;
+             i++)
+            status = read_stream(s, s->type, subject->spellings[i], diag);
+    }
+    return status;
+}
+
+static bool has_tag(const struct erasure_work *work)
+{
+    const struct event_types *types = script_event_types(work->app->script);
+
+    for (size_t i = 0; i < types->count; i++)
+        if (erasure_work_erases(work, &types->items[i]) &&
+            types->items[i].layout == NULL && !types->items[i].personal->stream)
+            return true;
+    return false;
+}
+
+static int by_position(const void *a, const void *b)
+{
+    const int64_t left = ((const struct message *)a)->position;
+    const int64_t right = ((const struct message *)b)->position;
+
+    return left < right ? -1 : left > right;
+}
+
+enum status erasure_search_store(struct erasure_work *work,
+                                 struct message **events, size_t *count,
+                                 struct diag *diag)
+{
+    const struct names *names = &work->app->settings->names;
+    const struct erasure_subject *subject = work->subject;
+    struct tag_index index = tagging_index(work->app, work->app->script);
+    struct tag tag = {subject->tag, subject->value};
+    struct search s = {.work = work};
+    const bool tagged = has_tag(work);
+    const enum status complete = tagged
+                                     ? tag_index_complete(&index, &tag, 1, diag)
+                                     : STATUS_OK;
+    enum status status = complete == STATUS_REFUSED ? STATUS_OK : complete;
+
+    for (size_t i = 0; status == STATUS_OK && tagged && i < subject->nspellings;
+         i++) {
+        tag.value = subject->spellings[i];
+        status = read_tagged(&s, &index, &tag, diag);
+    }
+    for (size_t i = 0, n = s.count; status == STATUS_OK && i < n; i++)
+        status = read_stream(&s, s.events[i].aggregate_type,
+                             s.events[i].aggregate_id, diag);
+    for (size_t i = 0; status == STATUS_OK && i < names_tables(names); i++) {
+        enum table_id like;
+        const char *table = names_table(names, i, &like);
+
+        if (table != NULL && like == TABLE_EVENT_STORE)
+            status = read_own_streams(&s, table, diag);
+    }
+    map_free(&s.streams);
+    if (s.count > 0)
+        qsort(s.events, s.count, sizeof(*s.events), by_position);
+    *events = s.events;
+    *count = 0;
+    for (size_t i = 0; i < s.count; i++)
+        if (*count == 0 || s.events[i].position > s.events[*count - 1].position)
+            s.events[(*count)++] = s.events[i];
+    return status == STATUS_OK ? complete : status;
+}

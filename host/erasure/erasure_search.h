@@ -1,0 +1,16 @@
+/*
+ * Erasure search -- finds the stored events that may be the subject's: by its
+ * tag, and in its streams, whose events need not repeat the subject.
+ */
+#ifndef HOST_ERASURE_ERASURE_SEARCH_H
+#define HOST_ERASURE_ERASURE_SEARCH_H
+
+#include "erasure/erasure_work.h"
+
+/** Lists distinct events in position order, in the work's arena. REFUSED if the
+ * index of tags is incomplete; the list is then still valid. */
+enum status erasure_search_store(struct erasure_work *work,
+                                 struct message **events, size_t *count,
+                                 struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,128 @@
+local dialect = require "spec.support.dialect"
+local erasure = require "spec.support.erasure"
+
+local name, holders, summary = erasure.name, erasure.holders, erasure.summary
+
+local UUID = "0190C9D2-7B7E-7CC3-98C4-DC0C0C07398F"
+local CALLED = [[add(moontide.event_type "Called" { store = "typed", fields = { customer = t.text(), name = t.text() },
+  personal = { subject = "customer", erase = { name = "" } } })]]
+
+dialect.each(function(database)
+  local rig
+  after_each(function() rig:close() end)
+
+  local function state() return rig:value "SELECT state AS value FROM MOONTIDE_ERASURES" end
+
+  it("reports events without a subject, and erases them once the stream's id is the subject", function()
+    local MOVED = [[add(moontide.event_type "Moved" { personal = { subject = "customer", %s erase = { to = "" } } })]]
+    rig = erasure.start(database, MOVED:format "")
+    rig:append("C-1", "Moved", { to = "Ann Street" })
+    rig:append("C-2", "Moved", { to = "Bob Street" })
+    rig.host:emit("Moved", { to = "Ann Lane" }, { key = "C-1" })
+    assert.same({ "events Moved 2" }, summary(rig.host:forget("C-1").remaining))
+    erasure.deploy(rig, MOVED:format "stream = true,")
+    assert.is_true(rig.app:json("forget", "--resume").complete)
+    assert.same({}, holders(rig, "Ann"))
+    assert.same({ "event_store" }, holders(rig, "Bob"))
+  end)
+
+  it("warns of an unknown subject, and of a member that no event has", function()
+    rig = erasure.start(database)
+    name(rig, "C-1", "Ann")
+    assert.same({ "subject - -" }, summary(rig.app:json("forget", "C-9").warnings))
+    assert.matches("warnings:\n  members 'Named': none .* has the member 'contact.phone'", rig.app:ok("forget", "C-1"))
+  end)
+
+  it("finds a UUID in either case", function()
+    local called = CALLED:gsub("fields = { customer = t.text", "recorded = true, fields = { customer = t.uuid")
+    rig = erasure.start(database, called)
+    name(rig, UUID, "Ann One")
+    name(rig, UUID:lower(), "Ann Two")
+    rig.host:emit("Called", { customer = UUID, name = "Ann Three" })
+    rig:run()
+    assert.equal(3, rig.host:forget(UUID).events)
+    assert.same({}, holders(rig, "Ann"))
+  end)
+
+  it("erases what a job emits later, and its unique text, but no new data", function()
+    rig = erasure.start(database, CALLED .. [[add(moontide.listener "caller" { delivery = "deferred", on = {
+      Called = function(event, ctx)
+        ctx:emit("Named", { customer = "C-1", name = event.payload.name:upper() })
+      end } })]])
+    rig.host:emit("Called", { customer = "C-1", name = "Ann Lee" }, { unique = "call:Ann Lee" })
+    rig.host:forget "C-1"
+    assert.equal("partial", state())
+    name(rig, "C-1", "Berta")
+    rig:run()
+    rig.app:ok("forget", "--resume")
+    assert.equal("done", state())
+    assert.same({ {}, {} }, { holders(rig, "ANN"), holders(rig, "Ann") })
+    assert.equal("Berta", rig.host:read("people", "C-1").name)
+  end)
+
+  it("reports a job request of the subject that has values of its own", function()
+    rig = erasure.start(database, CALLED .. [[add(moontide.listener "caller" { delivery = "deferred",
+      on = { Called = function() end } })]])
+    name(rig, "C-1", "Ann")
+    rig.app.db:execute [[INSERT INTO MOONTIDE_JOB_REQUESTS (id, requested_at, event_type, payload)
+      VALUES ('00000000-0000-7000-8000-000000000003', (SELECT max(occurred_at) FROM EVENT_STORE),
+        'Called', '{"customer":"C-1","name":"Second Name"}')]]
+    for _ = 1, 2 do assert.same({ "job-requests Called 1" }, summary(rig.host:forget("C-1").remaining)) end
+  end)
+
+  it("redacts a stored outage", function()
+    rig = erasure.start(database)
+    name(rig, "C-1", "Ann")
+    rig.app.db:execute [[INSERT INTO MOONTIDE_OUTBOX_PUBLISHERS (publisher_name, outage)
+      VALUES ('mail', 'try Ann later')]]
+    assert.is_true(rig.host:forget("C-1").complete)
+    assert.equal("try *** later", rig:value "SELECT outage AS value FROM MOONTIDE_OUTBOX_PUBLISHERS")
+  end)
+
+  it("changes no rejection and no message of another person", function()
+    rig = erasure.start(database, [[
+      add(moontide.publisher "mail" { to = "stdout:" })
+      add(moontide.listener "greeter" { start = "beginning", on = {
+        Named = function(event, ctx) ctx:publish("mail", "Hello", { rejected = event.payload.name }) end } })
+      add(moontide.aggregate "account" { apply = { Opened = function() end },
+        commands = { ask = function(_, args) return moontide.reject(args.why) end } })]])
+    for _, customer in ipairs { "7", "8" } do rig:append("course", "Named", { customer = customer, name = "Paris" }) end
+    rig:append("7", "Named", { customer = "7", name = "reason" })
+    for id, why in pairs { ["7"] = "no funds", ["9"] = "Paris is closed" } do
+      rig.host:command("account", id, "ask", { why = why }, { id = "00000000-0000-7000-8000-00000000000" .. id })
+    end
+    rig:run()
+    rig:relay()
+    local before = erasure.dump(rig).command_results
+    local remaining = rig.host:forget("7").remaining
+    assert.equal(before, erasure.dump(rig).command_results)
+    assert.equal(1, select(2, erasure.dump(rig).outbox:gsub("Paris", "")))
+    assert.same({ "command-results account 1", "outbox mail 1", "outbox mail 2" }, summary(remaining))
+    assert.same({ false, false, true }, { remaining[1].advisory, remaining[2].advisory, remaining[3].advisory })
+  end)
+
+  it("erases an event that --force has skipped, once it can be read #slow", function()
+    local MOVED = [[add(moontide.event_type "Moved" { revision = 1, upcast = { [0] = function(p) %s end },
+      personal = { subject = "customer", erase = { to = "" } } })]]
+    rig = erasure.start(database, MOVED:format "return { customer = p.customer, to = p.to, copy = p.to }")
+    rig.app:append { { aggregate_id = "C-1", type = "Moved", revision = 0, payload = '{"customer":"C-1","to":"Ann"}' } }
+    rig.app:expect(1, "forget", "C-1", "--force")
+    rig.app:expect(1, "forget", "--resume")
+    erasure.deploy(rig, MOVED:format "return p")
+    rig.app:ok("forget", "--resume")
+    assert.same({ "done", {} }, { state(), holders(rig, "Ann") })
+  end)
+end)
+
+dialect.only("postgres", function(database)
+  it("deletes the head of a tag that no event has any more", function()
+    local rig = erasure.start(database, [[add(moontide.event_type "Mailed" { tags = { "email" },
+      personal = { subject = "customer", erase = { email = moontide.null } } })]])
+    finally(function() rig:close() end)
+    rig:run()
+    rig:append("C-1", "Mailed", { customer = "C-1", email = "ann@example.org" })
+    local before = rig.app:count "MOONTIDE_TAG_HEADS"
+    rig.host:forget "C-1"
+    assert.equal(before - 1, rig.app:count "MOONTIDE_TAG_HEADS")
+  end)
+end)
