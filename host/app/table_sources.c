@@ -57,6 +57,7 @@ void table_sources_open(struct application *app)
         source_list_new(&(struct source_env){
             .db = app->db,
             .names = &settings->names,
+            .catalog = (const struct catalog *const *)&app->catalog,
             .partitions = settings->partitions,
             .poll_min_us = settings->poll_min_us,
             .poll_max_us = settings->poll_max_us,
@@ -130,10 +131,16 @@ enum status table_sources_prepare(struct application *app,
                                   const struct script *script,
                                   struct diag *diag)
 {
+    bool exists;
+    enum status status;
+
     if (script_sources(script)->count == 0)
         return STATUS_OK;
-    return optional_tables_require(
+    status = optional_tables_require(
         app, TABLE_BIT(TABLE_SOURCES) | TABLE_BIT(TABLE_SOURCE_GAPS), diag);
+    return status == STATUS_OK
+               ? optional_tables_try(app, TABLE_BIT(TABLE_STATE), &exists, diag)
+               : status;
 }
 
 enum status table_sources_require(struct application *app, const char *topic,

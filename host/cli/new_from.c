@@ -136,15 +136,26 @@ static enum status push_sample(lua_State *L, struct source_table *table,
                                struct diag *diag)
 {
     struct buffer omitted = BUFFER_EMPTY;
-    enum status status = source_mark_check(table, diag);
+    struct source_findings findings;
+    enum status status = source_inspect(table, &findings, diag);
 
+    if (status == STATUS_OK)
+        status = source_mark_check_positions(table, diag);
+    if (status != STATUS_OK)
+        return status;
+    status = source_mark_check(table, diag);
     if (status != STATUS_OK && status != STATUS_CONFIG)
         return status;
     lua_newtable(L);
     if (status == STATUS_CONFIG)
         set_text(L, "no_rule", text_of(diag->message));
-    lua_pushboolean(L, table->indexed);
-    lua_setfield(L, -2, "indexed");
+    (void)push_entry(L, TEXT_LITERAL("findings"));
+    for (int i = 0, count = 0; i < SOURCE_FINDINGS; i++)
+        if (findings.text[i][0] != '\0') {
+            lua_pushstring(L, findings.text[i]);
+            lua_rawseti(L, -2, ++count);
+        }
+    lua_pop(L, 1);
     status = source_survey_omitted(table, &omitted, diag);
     if (omitted.len > 0)
         set_text(L, "omitted", buffer_text(&omitted));

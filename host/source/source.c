@@ -83,11 +83,16 @@ enum status source_open(struct source *source, struct diag *diag)
         return source_fail(source, &report->error, diag);
     status = source_store_read(env->db, env->names, topic_name(source->topic),
                                &stored, diag);
+    if (status == STATUS_OK)
+        status = source_store_read_notes(env->db, *env->catalog, env->names,
+                                         topic_name(source->topic),
+                                         &source->notes, diag);
     if (status != STATUS_OK)
         return status;
     options.mark = stored.mark;
     options.origin = stored.origin;
     options.anchor = stored.anchor;
+    options.anchor.lineage = source->notes.lineage;
     source->borrows = options.place.db != NULL;
     report->status = source_feed_new(&options, &source->feed, &report->error);
     return report->status == STATUS_OK

@@ -14,10 +14,6 @@
 #include "source/source_row.h"
 #include "topic/event_page.h"
 
-#define SOURCE_NO_INDEX                                                        \
-    "no index starts with the position column, so every poll and page scans "  \
-    "the whole table; ask its owner to create one"
-
 /** The text that follows the topic's name in the error about a restored
  * source. */
 #define SOURCE_RESTORED                                                        \
@@ -30,7 +26,8 @@ struct source_list; /* source/source_list.c */
 
 /** What sources need from the application. Everything is borrowed. */
 struct source_env {
-    struct db *db; /* the host's database */
+    struct db *db;                        /* the host's database */
+    const struct catalog *const *catalog; /* where the application keeps it */
     const struct names *names;
     int partitions;
     int64_t poll_min_us, poll_max_us;
@@ -64,12 +61,18 @@ enum status source_poll(struct source *source, int64_t wait_us,
                         struct source_state *state,
                         struct diag *diag) MUST_CHECK;
 
-/** Reads one row again, bypassing the cache. Clears *found if there is no such
- * event or the filter rejects it. The message's texts are in `arena`. */
+/** Reads one row again, without the cache or the check of its order. Clears
+ * *found if there is no such event or the filter rejects it. The message's
+ * texts are in `arena`. */
 enum status source_read_one(struct source *source,
                             const struct event_filter *filter, int64_t position,
                             struct arena *arena, struct message *message,
                             bool *found, struct diag *diag) MUST_CHECK;
+
+/** Sets *position to a row whose stream lacks the event before it, or to 0. It
+ * checks again the last such row that a host has read. */
+enum status source_find_gap(struct source *source, int64_t *position,
+                            struct diag *diag) MUST_CHECK;
 
 /** A flawed message whose key or type is unknown may concern any reader. */
 bool source_filter_matches(const struct event_filter *filter,

@@ -51,6 +51,15 @@ static struct source_anchor_row digest_of(const struct source_row *row,
                                       (uint16_t)(whole % UINT16_MAX + 1)};
 }
 
+/* Stored anchors do not include a time that is a number with a fraction. */
+static bool has_fraction(const struct source_row *row)
+{
+    const struct text time = row->cells[SOURCE_OCCURRED_AT];
+
+    return time.len > 0 && memchr(time.data, '.', time.len) != NULL &&
+           memchr(time.data, ':', time.len) == NULL;
+}
+
 static bool put(struct source_anchor *anchor, int64_t position,
                 struct source_anchor_row digest)
 {
@@ -77,8 +86,9 @@ static enum status take_row(void *arg, const struct text *cells,
         if (r->part->content[roles[i]] != NULL)
             row.cells[roles[i]] = *cells++;
     source_row_message(r->declared, &row, 1, &r->arena, &message);
-    digest = digest_of(&row,
-                       message.flaw.data == NULL ? message.occurred_at : 0);
+    digest = digest_of(&row, message.flaw.data == NULL && !has_fraction(&row)
+                                 ? message.occurred_at
+                                 : 0);
     (void)put(&r->old, row.position, digest);
     /* An invalid row is likely to be corrected, unless `map` converts it. */
     if (message.flaw.data == NULL || r->declared->maps)
@@ -159,6 +169,35 @@ static bool is_replaced(const struct source_anchor_row *before,
     return false;
 }
 
+static bool lacks_rows(const struct source_anchor_row *before,
+                       const struct source_anchor_row *now)
+{
+    for (size_t i = 0; i < SOURCE_ANCHOR_ROWS; i++)
+        if (before[i].whole != 0 && now[i].whole == 0)
+            return true;
+    return false;
+}
+
+static enum status take_lineage(void *arg, const struct text *cells,
+                                struct diag *diag)
+{
+    (void)diag;
+    *(int64_t *)arg = (int64_t)(hash_fnv1a64(cells[0]) >> 1) | 1;
+    return STATUS_OK;
+}
+
+/* A server that refuses the query has a constant lineage. */
+static enum status read_lineage(struct source_table *table, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    table->lineage = 1;
+    if (source_table_has(table, SOURCE_QUERY_LINEAGE))
+        status = source_table_ask(table, SOURCE_QUERY_LINEAGE, NULL, 0,
+                                  take_lineage, &table->lineage, diag);
+    return status == STATUS_PERMANENT ? STATUS_OK : status;
+}
+
 enum status source_anchor_move(struct source_anchor *anchor,
                                struct source_table *table, int64_t mark,
                                bool *same, struct diag *diag)
@@ -168,6 +207,7 @@ enum status source_anchor_move(struct source_anchor *anchor,
         .old = {.position = anchor->position},
         .next = {.position = mark, .columns = columns_of(table)},
     };
+    bool lacks;
     enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && i < table->nparts; i++) {
@@ -175,9 +215,17 @@ enum status source_anchor_move(struct source_anchor *anchor,
         status = read_part(table, &r, diag);
     }
     arena_free(&r.arena);
+    lacks = lacks_rows(anchor->rows, r.old.rows);
+    /* A pooler can hide a failover from the connection. */
+    if (status == STATUS_OK && (table->lineage == 0 || lacks))
+        status = read_lineage(table, diag);
+    lacks &= anchor->lineage != 0 && anchor->lineage != table->lineage;
     *same = status != STATUS_OK || anchor->columns != r.next.columns ||
-            !is_replaced(anchor->rows, r.old.rows);
-    if (status == STATUS_OK && *same && r.found)
+            !(lacks || is_replaced(anchor->rows, r.old.rows));
+    if (status != STATUS_OK || !*same)
+        return status;
+    if (r.found)
         *anchor = r.next;
-    return status;
+    anchor->lineage = table->lineage;
+    return STATUS_OK;
 }

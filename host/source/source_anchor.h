@@ -22,10 +22,12 @@ struct source_anchor {
     /* The row at `position`, and then the rows at the positions before it. */
     struct source_anchor_row rows[SOURCE_ANCHOR_ROWS];
     int64_t columns; /* a digest of the columns that `rows` was computed from */
+    int64_t lineage; /* a digest of the server that had the rows; 0: unknown */
 };
 
 /** Clears *same if the anchor's rows were replaced. Otherwise moves the anchor
- * to `mark`. Deleted rows do not count as replaced. */
+ * to `mark`. Missing rows count as replaced only if another server has taken
+ * over, because a replica may never have received them. */
 enum status source_anchor_move(struct source_anchor *anchor,
                                struct source_table *table, int64_t mark,
                                bool *same, struct diag *diag) MUST_CHECK;

@@ -1,6 +1,7 @@
 #include "source/source_chunk.h"
 
 #include "base/memory.h"
+#include "source/source_order.h"
 #include "source/source_piece.h"
 
 #include <stdlib.h>
@@ -17,6 +18,7 @@ struct reading {
     const struct source_declaration *declared;
     const struct source_request *request;
     const struct source_part *part;
+    size_t part_index;
     struct source_chunk *chunk;
     int partitions;
     bool keeps_rows;  /* for `map`, or until their values are complete */
@@ -52,7 +54,8 @@ static bool is_selected(const struct reading *r, enum source_role role)
 {
     return r->part->content[role] != NULL &&
            (!r->request->counting || r->declared->maps ||
-            (role != SOURCE_PAYLOAD && role != SOURCE_METADATA));
+            (role != SOURCE_PAYLOAD && role != SOURCE_METADATA &&
+             role != SOURCE_BINARY_PAYLOAD));
 }
 
 /* Copies the cells with one allocation, and returns their size. */
@@ -111,7 +114,12 @@ static enum status take_row(void *arg, const struct text *cells,
     r->bytes += copy_cells(r, cells, &row);
     if (!is_selected(r, SOURCE_PAYLOAD))
         row.cells[SOURCE_PAYLOAD] = TEXT_LITERAL("{}");
+    if (row.cells[SOURCE_BINARY_PAYLOAD].data != NULL) {
+        row.cells[SOURCE_PAYLOAD] = row.cells[SOURCE_BINARY_PAYLOAD];
+        row.payload_checked = false;
+    }
     entry = add_entry(chunk, row.position);
+    entry->turn = source_order_turn(&row, r->part_index);
     entry->is_event = source_row_is_event(r->declared, &row);
     if (entry->is_event && r->keeps_rows)
         entry->row = memcpy(arena_alloc(&chunk->arena, sizeof(row)), &row,
@@ -396,6 +404,7 @@ enum status source_chunk_read(struct source_table *table,
     chunk->through = request->range.upto;
     for (size_t i = 0; status == STATUS_OK && i < table->nparts; i++) {
         r.part = &table->parts[i];
+        r.part_index = i;
         status = request->totals ? count_part(table, &r, diag)
                                  : read_part(table, &r, diag);
     }
@@ -403,6 +412,8 @@ enum status source_chunk_read(struct source_table *table,
         status = merge(chunk, diag);
     if (status == STATUS_OK && recounts)
         status = check_whole(table, request->range.after, chunk, diag);
+    if (status == STATUS_OK && !request->counting && !request->any_order)
+        status = source_order_check(table, &request->range, chunk, diag);
     if (status == STATUS_OK && r.scan_end > 0 && r.scan_end == chunk->through)
         status = plan_scan(table, chunk->through, request->range.upto, diag);
     source_table_end(table);

@@ -17,6 +17,7 @@ struct source_request {
     size_t ntypes;
     struct text key; /* if .data is NULL, all keys */
     bool counting;   /* payloads are not needed */
+    bool any_order;  /* a row that is out of order gets no flaw */
     /* Only chunk.total is needed. If the database cannot filter the types,
      * chunk.through stays at the start of the range. */
     bool totals;
@@ -25,7 +26,15 @@ struct source_request {
     size_t nholes;
 };
 
+/** A row's place in its stream, as stored. */
+struct source_turn {
+    uint64_t stream;  /* a digest */
+    int64_t sequence; /* negative: unknown */
+    size_t part;      /* the row's table */
+};
+
 struct source_entry {
+    struct source_turn turn;
     struct message message; /* has only its position if `row` is set */
     /* The unmapped row, if the source has `map`. `map` runs when a page is
      * built from the chunk. */
@@ -37,8 +46,9 @@ struct source_chunk {
     struct arena arena;
     struct source_entry *entries; /* by position */
     size_t count, capacity;
-    int64_t through; /* the chunk has all wanted rows up to this position */
-    int64_t start;   /* the source's start after the rows were read */
+    int64_t through;   /* the chunk has all wanted rows up to this position */
+    int64_t start;     /* the source's start after the rows were read */
+    int64_t after_gap; /* a row whose stream lacks the event before it, or 0 */
     int64_t total; /* rows of the requested types, up to the limit per table */
 };
 

@@ -14,6 +14,8 @@ const char *const source_role_names[SOURCE_ROLES] = {
     [SOURCE_TENANT] = "tenant",
     [SOURCE_KIND] = "kind",
     [SOURCE_ARCHIVED] = "archived",
+    [SOURCE_SKIPPED] = "skipped",
+    [SOURCE_BINARY_PAYLOAD] = "binary_payload",
 };
 
 const char *const source_text_names[SOURCE_TEXTS] = {

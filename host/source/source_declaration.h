@@ -24,6 +24,8 @@ enum source_role {
     SOURCE_TENANT,
     SOURCE_KIND,
     SOURCE_ARCHIVED,
+    SOURCE_SKIPPED,
+    SOURCE_BINARY_PAYLOAD, /* replaces the payload unless it is NULL */
     SOURCE_ROLES
 };
 

@@ -17,6 +17,9 @@
 #define REST_FACTOR 4
 #define REST_MAX_US (30 * CLOCK_SECOND)
 
+/* A store can gain a tenant or a policy while it is being read. */
+#define INSPECT_US (10 * CLOCK_SECOND)
+
 #define CLOSE_WAIT_US (CLOCK_SECOND / 2)
 
 struct source_feed {
@@ -28,6 +31,7 @@ struct source_feed {
     struct source_table table;
     struct source_mark mark;
     int64_t pause_us;
+    int64_t inspected_at; /* monotonic */
 
     bool threaded;
     pthread_t thread;
@@ -44,15 +48,26 @@ struct source_feed {
 
 /* --- I/O, without the mutex ----------------------------------------------- */
 
+static enum status inspect(struct source_feed *f, struct diag *diag)
+{
+    f->inspected_at = clock_monotonic();
+    return source_inspect(&f->table, &f->mark.state.findings, diag);
+}
+
 static enum status connect_source(struct source_feed *f, struct diag *diag)
 {
     enum status status;
 
     if (f->table.declared != NULL)
-        return STATUS_OK;
+        return f->table.indexed &&
+                       clock_monotonic() - f->inspected_at > INSPECT_US
+                   ? inspect(f, diag)
+                   : STATUS_OK;
     f->mark.anchored = 0;
     status = source_table_open(&f->declared, &f->options.place, &f->table,
                                diag);
+    if (status == STATUS_OK)
+        status = inspect(f, diag);
     return status == STATUS_OK ? source_mark_check(&f->table, diag) : status;
 }
 
@@ -69,6 +84,8 @@ static enum status read_chunk(struct source_feed *f, struct source_job *job,
         (chunk->count == 0 ||
          chunk->entries[0].message.position - 1 > job->request.range.after))
         status = source_mark_poll_start(&f->mark, &f->table, diag);
+    if (chunk->after_gap > 0)
+        f->mark.state.after_gap = chunk->after_gap;
     job->chunk.start = f->mark.state.mark.start;
     return status;
 }
@@ -147,6 +164,7 @@ static void run_job(struct source_feed *f)
         job->status = perform(f, job, 0, &job->error);
         pthread_mutex_lock(&f->mutex);
     }
+    f->report.state.after_gap = f->mark.state.after_gap;
     job->done = true;
     if (job->abandoned)
         job_free(job);

@@ -16,6 +16,7 @@ static enum status take_sequence(void *arg, const struct text *cells,
     (void)source_reader_integer(cells[3], &sequence->increment);
     (void)source_reader_integer(cells[4], &sequence->cache);
     sequence->cycles = text_equal(cells[5], TEXT_LITERAL("1"));
+    sequence->guessed = text_equal(cells[6], TEXT_LITERAL("1"));
     return STATUS_OK;
 }
 
@@ -33,12 +34,28 @@ enum status source_holders_sequence(struct source_table *table,
                             take_sequence, sequence, diag);
 }
 
+enum status source_holders_check_blocks(const struct source_sequence *s,
+                                        struct diag *diag)
+{
+    if (s->id == 0 || (s->increment == 1 && s->cache == 1 && !s->cycles))
+        return STATUS_OK;
+    return diag_set(diag, STATUS_CONFIG,
+                    "sequence %s has INCREMENT %lld CACHE %lld%s, so several "
+                    "writers use positions out of order, and no waiting time "
+                    "makes up for that; alter it to INCREMENT 1 CACHE 1 NO "
+                    "CYCLE, and make the writers draw one position at a time",
+                    s->name, (long long)s->increment, (long long)s->cache,
+                    s->cycles ? " CYCLE" : "");
+}
+
 enum status source_holders_check(struct source_table *table,
                                  struct source_sequence *s, struct diag *diag)
 {
     const char *named = table->declared->text[SOURCE_POSITION_SEQUENCE];
     enum status status = source_holders_sequence(table, s, diag);
 
+    if (status == STATUS_OK)
+        status = source_holders_check_blocks(s, diag);
     if (status != STATUS_OK)
         return status;
     if (s->replica)
@@ -50,18 +67,11 @@ enum status source_holders_check(struct source_table *table,
         return diag_set(diag, STATUS_CONFIG,
                         "there is no sequence %s; correct `sequence`, " WEAKER,
                         named);
-    if (s->id == 0)
+    if (s->id == 0 || s->guessed)
         return diag_set(diag, STATUS_CONFIG,
                         "column %s of %s has no sequence of its own; name the "
                         "writers' sequence with sequence = \"NAME\", " WEAKER,
                         table->parts[0].position_column, table->parts[0].name);
-    if (s->increment != 1 || s->cache != 1 || s->cycles)
-        return diag_set(diag, STATUS_CONFIG,
-                        "sequence %s has INCREMENT %lld CACHE %lld%s, so "
-                        "writers can use positions out of order; alter it to "
-                        "INCREMENT 1 CACHE 1 NO CYCLE, " WEAKER,
-                        s->name, (long long)s->increment, (long long)s->cache,
-                        s->cycles ? " CYCLE" : "");
     return STATUS_OK;
 }
 

@@ -13,6 +13,7 @@ struct source_sequence {
     int64_t id; /* 0: none was found */
     int64_t increment, cache;
     bool cycles;
+    bool guessed; /* only its name connects it with the table */
     bool replica; /* the table is written by replication */
     char name[160];
 };
@@ -21,6 +22,10 @@ struct source_sequence {
 enum status source_holders_sequence(struct source_table *table,
                                     struct source_sequence *sequence,
                                     struct diag *diag) MUST_CHECK;
+
+/** CONFIG if the sequence hands out positions out of order. */
+enum status source_holders_check_blocks(const struct source_sequence *sequence,
+                                        struct diag *diag) MUST_CHECK;
 
 /** Like source_holders_sequence. CONFIG if the rule would be unsafe. */
 enum status source_holders_check(struct source_table *table,

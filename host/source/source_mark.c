@@ -39,7 +39,23 @@ static enum status take_bound(void *arg, const struct text *cells,
     return status;
 }
 
-/* Each branch has one aggregate, because SQLite scans the table for two. */
+/* PostgreSQL scans a view with a join for MIN or MAX, but not for LIMIT. */
+static void add_bound(struct source_table *table,
+                      const struct source_part *part, bool highest)
+{
+    const char *position = part->content[SOURCE_POSITION];
+
+    if (table->reader.limit == SOURCE_LIMIT)
+        buffer_printf(&table->sql,
+                      "SELECT p FROM (SELECT %s AS p FROM %s t WHERE %s IS NOT "
+                      "NULL ORDER BY %s%s LIMIT 1) b",
+                      position, part->name, position, position,
+                      highest ? " DESC" : "");
+    else
+        buffer_printf(&table->sql, "SELECT %s(%s) FROM %s t",
+                      highest ? "MAX" : "MIN", position, part->name);
+}
+
 static enum status read_bounds(struct source_table *table,
                                struct bounds *bounds, struct diag *diag)
 {
@@ -48,11 +64,8 @@ static enum status read_bounds(struct source_table *table,
     *bounds = (struct bounds){.found = false};
     buffer_clear(&table->sql);
     for (size_t i = 0; i < 2 * table->nparts; i++) {
-        const struct source_part *part = &table->parts[i / 2];
-
-        buffer_printf(&table->sql, "%sSELECT %s(%s) FROM %s t",
-                      i > 0 ? " UNION ALL " : "", i % 2 == 0 ? "MIN" : "MAX",
-                      part->content[SOURCE_POSITION], part->name);
+        buffer_append_string(&table->sql, i > 0 ? " UNION ALL " : "");
+        add_bound(table, &table->parts[i / 2], i % 2 == 1);
     }
     status = source_table_run(table, NULL, 0, take_bound, bounds, diag);
     if (status == STATUS_OK && bounds->found && bounds->lowest < 1)
@@ -61,6 +74,14 @@ static enum status read_bounds(struct source_table *table,
                         "at 1 or above; read a view that shifts them",
                         (long long)bounds->lowest);
     return status;
+}
+
+enum status source_mark_check_positions(struct source_table *table,
+                                        struct diag *diag)
+{
+    struct bounds rows;
+
+    return read_bounds(table, &rows, diag);
 }
 
 /* Reads one column of the topic's row in a HIGH_WATER_MARK_STORE. */
@@ -108,7 +129,7 @@ static enum status read_drawn(struct source_table *table, int64_t *drawn,
 
     if (source_table_has(table, SOURCE_QUERY_SEQUENCE)) {
         status = source_holders_sequence(table, &sequence, diag);
-        param = db_integer(sequence.id);
+        param = db_integer(sequence.guessed ? 0 : sequence.id);
     }
     if (status == STATUS_OK && source_table_has(table, SOURCE_QUERY_DRAWN))
         status = source_table_ask(table, SOURCE_QUERY_DRAWN, &param, 1,

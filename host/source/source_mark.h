@@ -8,6 +8,7 @@
 #define HOST_SOURCE_SOURCE_MARK_H
 
 #include "source/source_anchor.h"
+#include "source/source_inspect.h"
 #include "topic/high_water_mark.h"
 
 /** The result of a poll. */
@@ -25,7 +26,9 @@ struct source_state {
     bool complete;
     bool settles; /* the mark only waits for gaps to expire */
     bool indexed;
-    const char *rule; /* static name of the gap rule, for `status` */
+    struct source_findings findings;
+    int64_t after_gap; /* the latest one of struct source_chunk, or 0 */
+    const char *rule;  /* static name of the gap rule, for `status` */
     char blocked[MARK_BLOCKED_SIZE]; /* what keeps the mark below the end */
 };
 
@@ -60,6 +63,10 @@ struct source_mark {
  * readers from skipping a row. */
 enum status source_mark_check(struct source_table *table,
                               struct diag *diag) MUST_CHECK;
+
+/** CONFIG if a position is below 1. Each poll checks this too. */
+enum status source_mark_check_positions(struct source_table *table,
+                                        struct diag *diag) MUST_CHECK;
 
 /** Updates mark->state. `checkpoint` is the highest position that a consumer
  * has read, if known. */

@@ -24,6 +24,7 @@ struct cutting {
     struct event_page *page;
     size_t bytes;
     bool full;
+    bool any_order; /* see struct source_request */
 };
 
 static bool is_listed(const struct text *list, size_t count, struct text text)
@@ -174,6 +175,7 @@ static enum status read_alone(struct cutting *c, bool counting, int64_t wait_us,
         .ntypes = c->filter->ntypes,
         .key = c->filter->key,
         .counting = counting,
+        .any_order = c->any_order,
     };
     struct source_job *job = source_cache_job(&request);
     enum status status;
@@ -248,7 +250,7 @@ enum status source_page_read(void *self, const struct event_filter *filter,
                              const struct event_range *range,
                              struct event_page *page, struct diag *diag)
 {
-    struct cutting c = {self, filter, range, page, 0, false};
+    struct cutting c = {self, filter, range, page, 0, false, false};
     enum status status;
 
     page_reset(page, range->after);
@@ -305,7 +307,7 @@ enum status source_page_count(void *self, const struct event_filter *filter,
         status = count_there(source, filter, range, count, &page.through, diag);
     while (status == STATUS_OK && page.through < range->upto &&
            (size_t)*count < range->limit) {
-        struct cutting c = {self, filter, &rest, &page, 0, false};
+        struct cutting c = {self, filter, &rest, &page, 0, false, false};
 
         rest.limit = range->limit - (size_t)*count;
         page_reset(&page, page.through);
@@ -323,7 +325,7 @@ enum status source_read_one(struct source *source,
 {
     const struct event_range range = {position - 1, position, 1, 1};
     struct event_page page = {.through = range.after};
-    struct cutting c = {source, filter, &range, &page, 0, false};
+    struct cutting c = {source, filter, &range, &page, 0, false, true};
     enum status status = source_open(source, diag);
 
     if (status == STATUS_OK)
@@ -334,6 +336,26 @@ enum status source_read_one(struct source *source,
         message_keep(arena, message);
     }
     event_page_free(&page);
+    return status;
+}
+
+enum status source_find_gap(struct source *source, int64_t *position,
+                            struct diag *diag)
+{
+    const int64_t noted = source->notes.after_gap;
+    struct source_job *job;
+    enum status status;
+
+    *position = 0;
+    if (noted == 0 || source->feed == NULL)
+        return STATUS_OK;
+    job = source_cache_job(
+        &(struct source_request){.range = {noted - 1, noted, 1, 1}});
+    source_feed_submit(source->feed, job);
+    status = await(source, job, HOST_PATIENCE_US, diag);
+    if (status == STATUS_OK)
+        *position = job->chunk.after_gap;
+    source_feed_drop(source->feed, job);
     return status;
 }
 

@@ -7,6 +7,7 @@
 #include "base/clock.h"
 #include "source/source.h"
 #include "source/source_cache.h"
+#include "source/source_store.h"
 
 struct source {
     const struct source_env *env;
@@ -15,9 +16,10 @@ struct source {
     struct arena arena;                 /* holds `declared` */
     struct source_declaration declared; /* has no name if never declared */
 
-    struct source_feed *feed; /* NULL until the source is used */
-    bool borrows;             /* the feed uses the host's connection */
-    void (*wake)(void *arg);  /* set in a host */
+    struct source_feed *feed;  /* NULL until the source is used */
+    struct source_notes notes; /* as stored when the feed was created */
+    bool borrows;              /* the feed uses the host's connection */
+    void (*wake)(void *arg);   /* set in a host */
     void *wake_arg;
     struct source_report report; /* the latest report from the feed */
     int64_t unanswered_at; /* monotonic time of the last poll that timed out */

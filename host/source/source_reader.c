@@ -93,6 +93,8 @@ static struct text catalog(void *self, enum source_query which)
         [SOURCE_QUERY_SIBLINGS] = SQL_SOURCE_SIBLINGS,
         [SOURCE_QUERY_SEQUENCE] = SQL_SOURCE_SEQUENCE,
         [SOURCE_QUERY_HOLDERS] = SQL_SOURCE_HOLDERS,
+        [SOURCE_QUERY_LINEAGE] = SQL_SOURCE_LINEAGE,
+        [SOURCE_QUERY_OBSTACLES] = SQL_SOURCE_OBSTACLES,
     };
     const struct driver_reader *reader = self;
 

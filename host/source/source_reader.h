@@ -17,8 +17,10 @@ enum source_query {
     SOURCE_QUERY_COLUMNS,
     SOURCE_QUERY_DRAWN,    /* optional */
     SOURCE_QUERY_SIBLINGS, /* optional */
-    SOURCE_QUERY_SEQUENCE, /* optional, together with HOLDERS */
+    SOURCE_QUERY_LINEAGE,  /* optional */
+    SOURCE_QUERY_SEQUENCE, /* optional, together with the following ones */
     SOURCE_QUERY_HOLDERS,
+    SOURCE_QUERY_OBSTACLES,
 };
 
 /** How a query limits its rows. */

@@ -38,7 +38,8 @@ bool source_row_is_event(const struct source_declaration *d,
     if (tombstone != NULL &&
         text_equal(row->cells[SOURCE_TYPE], text_of(tombstone)))
         return false;
-    return !is_true(row->cells[SOURCE_ARCHIVED]);
+    return !is_true(row->cells[SOURCE_ARCHIVED]) &&
+           !is_true(row->cells[SOURCE_SKIPPED]);
 }
 
 /* Records a flaw in the message, unless the message already has one. */
@@ -108,20 +109,36 @@ static struct uuid id_of(const struct source_declaration *d,
     return id;
 }
 
+/* Parses a number since 1970, which may have a fraction. */
+static bool parse_epoch(struct text cell, int64_t *time_us)
+{
+    const char *point = memchr(cell.data, '.', cell.len);
+    const size_t whole = point != NULL ? (size_t)(point - cell.data) : cell.len;
+    int64_t number, unit, nanos = 0;
+
+    if (!source_reader_integer((struct text){cell.data, whole}, &number) ||
+        cell.data[0] == '-' || number >= CLOCK_MAX)
+        return false;
+    unit = number < SECONDS_MAX        ? CLOCK_SECOND
+           : number < MILLISECONDS_MAX ? 1000
+                                       : 1;
+    for (int64_t place = unit * 100, i = (int64_t)whole + 1;
+         i < (int64_t)cell.len; i++, place /= 10) {
+        if (cell.data[i] < '0' || cell.data[i] > '9')
+            return false;
+        nanos += place * (cell.data[i] - '0');
+    }
+    *time_us = number * unit + (nanos + 500) / 1000;
+    return true;
+}
+
 /* A time without an offset is in UTC. */
 static bool parse_time(struct text cell, int64_t *time_us)
 {
     char text[TIME_TEXT_MAX + 1];
-    int64_t number;
 
-    if (source_reader_integer(cell, &number)) {
-        if (number < 0 || number > CLOCK_MAX)
-            return false;
-        *time_us = number * (number < SECONDS_MAX        ? CLOCK_SECOND
-                             : number < MILLISECONDS_MAX ? 1000
-                                                         : 1);
+    if (parse_epoch(cell, time_us))
         return true;
-    }
     if (clock_parse(cell, time_us, NULL) == STATUS_OK)
         return true;
     if (cell.len > TIME_TEXT_MAX)
@@ -250,4 +267,6 @@ void source_row_message(const struct source_declaration *d,
     take_documents(d, row, arena, m);
     if (time.len > 0 && !parse_time(time, &m->occurred_at))
         add_flaw(m, arena, "occurred_at", "is not a time");
+    if (m->flaw.data == NULL)
+        m->flaw = text_of(row->disorder);
 }

@@ -14,10 +14,12 @@ struct source_row {
     struct text cells[SOURCE_ROLES]; /* by role; .data is NULL for SQL NULL */
     /* The database has checked that these cells are JSON. */
     bool payload_checked, metadata_checked;
-    const char *error; /* the failure of `map`, or NULL */
+    const char *error;    /* the failure of `map`, or NULL */
+    const char *disorder; /* see source_order.h; NULL if the row is in order */
 };
 
-/** Whether the row is an event, and not a tombstone, command or archived. */
+/** Whether the row is an event, and not a tombstone, command, archived or
+ * skipped. */
 bool source_row_is_event(const struct source_declaration *declared,
                          const struct source_row *row);
 

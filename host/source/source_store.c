@@ -1,6 +1,7 @@
 #include "source/source_store.h"
 
 #include "schema/schema.h"
+#include "schema/state_table.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -98,6 +99,67 @@ enum status source_store_write(struct db *db, const struct names *names,
 
     if (status == STATUS_OK)
         status = db_queue_bulk(db, DB_UPSERT, &table, values, 1, -1, diag);
+    if (status == STATUS_OK)
+        status = db_commit(db, NULL, diag);
+    db_rollback(db);
+    return status;
+}
+
+#define NOTE_KIND "source"
+
+enum status
+source_store_read_notes(struct db *db, const struct catalog *catalog,
+                        const struct names *names, const char *topic,
+                        struct source_notes *notes, struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    struct state_table state;
+    struct state_row *rows = NULL;
+    size_t count = 0;
+    enum status status = state_table_open(&state, db, catalog, names, diag);
+
+    *notes = (struct source_notes){.lineage = 0};
+    if (status == STATUS_OK)
+        status = state_table_list(&state, NOTE_KIND, topic, &arena, &rows,
+                                  &count, diag);
+    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
+        const struct text value = text_of(rows[i].value);
+
+        if (strcmp(rows[i].key, "lineage") == 0)
+            (void)source_reader_integer(value, &notes->lineage);
+        else if (strcmp(rows[i].key, "after-gap") == 0)
+            (void)source_reader_integer(value, &notes->after_gap);
+    }
+    arena_free(&arena);
+    return status;
+}
+
+static enum status put_note(const struct state_table *state, const char *topic,
+                            const char *key, int64_t value, struct diag *diag)
+{
+    char text[24];
+
+    (void)snprintf(text, sizeof(text), "%lld", (long long)value);
+    return value != 0
+               ? state_table_put(state, NOTE_KIND, topic, key, text, diag)
+               : STATUS_OK;
+}
+
+enum status
+source_store_write_notes(struct db *db, const struct catalog *catalog,
+                         const struct names *names, const char *topic,
+                         const struct source_notes *notes, struct diag *diag)
+{
+    struct state_table state;
+    enum status status = state_table_open(&state, db, catalog, names, diag);
+
+    if (status != STATUS_OK || !state.writable)
+        return status;
+    status = db_begin(db, diag);
+    if (status == STATUS_OK)
+        status = put_note(&state, topic, "lineage", notes->lineage, diag);
+    if (status == STATUS_OK)
+        status = put_note(&state, topic, "after-gap", notes->after_gap, diag);
     if (status == STATUS_OK)
         status = db_commit(db, NULL, diag);
     db_rollback(db);

@@ -5,7 +5,7 @@
 #ifndef HOST_SOURCE_SOURCE_STORE_H
 #define HOST_SOURCE_SOURCE_STORE_H
 
-#include "db/db.h"
+#include "db/catalog.h"
 #include "schema/names.h"
 #include "source/source_anchor.h"
 
@@ -25,5 +25,27 @@ enum status source_store_write(struct db *db, const struct names *names,
                                const char *topic,
                                const struct source_stored *stored,
                                struct diag *diag) MUST_CHECK;
+
+/** The values that are kept in the optional state table. 0 is unknown. */
+struct source_notes {
+    int64_t lineage;   /* see struct source_anchor */
+    int64_t after_gap; /* see struct source_chunk */
+};
+
+enum status source_store_read_notes(struct db *db,
+                                    const struct catalog *catalog,
+                                    const struct names *names,
+                                    const char *topic,
+                                    struct source_notes *notes,
+                                    struct diag *diag) MUST_CHECK;
+
+/** Writes the known values, in a transaction of its own. Does nothing if the
+ * state table cannot be written. */
+enum status source_store_write_notes(struct db *db,
+                                     const struct catalog *catalog,
+                                     const struct names *names,
+                                     const char *topic,
+                                     const struct source_notes *notes,
+                                     struct diag *diag) MUST_CHECK;
 
 #endif

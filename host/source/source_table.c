@@ -7,7 +7,7 @@ enum { FOUND_TABLE, FOUND_NAME, FOUND_CONTENT, FOUND_KIND, FOUND_INDEXED };
 
 struct found_column {
     const char *name, *content;
-    bool is_json, is_text, is_long, indexed;
+    bool is_json, is_text, is_long, is_object, indexed;
 };
 
 struct found_table {
@@ -51,6 +51,7 @@ static enum status take_column(void *arg, const struct text *cells,
         .is_json = text_equal(cells[FOUND_KIND], TEXT_LITERAL("json")),
         .is_text = text_equal(cells[FOUND_KIND], TEXT_LITERAL("text")),
         .is_long = text_equal(cells[FOUND_KIND], TEXT_LITERAL("long")),
+        .is_object = text_equal(cells[FOUND_KIND], TEXT_LITERAL("object")),
         .indexed = text_equal(cells[FOUND_INDEXED], TEXT_LITERAL("1")),
     };
     return STATUS_OK;
@@ -129,6 +130,41 @@ static enum status refuse_column(const struct found_table *found,
     return STATUS_CONFIG;
 }
 
+static const char *quote(struct arena *arena, const char *name)
+{
+    struct buffer text = BUFFER_EMPTY;
+    const char *quoted;
+
+    buffer_printf(&text, "\"%s\"", name);
+    quoted = arena_string(arena, buffer_text(&text));
+    buffer_free(&text);
+    return quoted;
+}
+
+/* A layout maps such columns itself, or the user has turned them off. */
+static const char *find_ignored(const struct source_declaration *d,
+                                const struct found_table *found)
+{
+    static const struct {
+        enum source_role role;
+        const char *names;
+    } telling[] = {
+        {SOURCE_TENANT, "tenant|tenant_id"},
+        {SOURCE_ARCHIVED, "archived|is_archived|deleted|is_deleted"},
+        {SOURCE_SKIPPED, "skipped|is_skipped"},
+    };
+
+    for (size_t i = 0; i < sizeof(telling) / sizeof(*telling); i++) {
+        const struct found_column *column = find_column(
+            found, text_of(telling[i].names));
+
+        if (column != NULL && d->text[SOURCE_LAYOUT] == NULL &&
+            d->columns[telling[i].role] == NULL)
+            return column->name;
+    }
+    return NULL;
+}
+
 static enum status add_part(struct source_table *table, struct text names,
                             struct diag *diag)
 {
@@ -150,6 +186,9 @@ static enum status add_part(struct source_table *table, struct text names,
         if (column == NULL)
             continue;
         part.content[role] = column->content;
+        part.quoted[role] = quote(&table->arena, column->name);
+        part.leads[role] = column->indexed;
+        part.has_objects |= column->is_object;
         part.checked_json[role] = column->is_json;
         part.plain_text[role] = column->is_text;
         part.unbounded[role] = column->is_long && role != SOURCE_POSITION;
@@ -158,6 +197,7 @@ static enum status add_part(struct source_table *table, struct text names,
             part.indexed = column->indexed;
         }
     }
+    part.ignored = find_ignored(d, &found);
     table->indexed &= part.indexed;
     table->parts = arena_grow(&table->arena, table->parts, table->nparts,
                               sizeof(part));
@@ -201,8 +241,19 @@ enum status source_table_open(const struct source_declaration *declared,
     return status;
 }
 
+void source_table_forget(struct source_table *table)
+{
+    struct source_memory *memory = &table->memory;
+
+    map_free(&memory->disorder);
+    map_free(&memory->streams);
+    arena_free(&memory->arena);
+    *memory = (struct source_memory){.checked = NULL};
+}
+
 void source_table_close(struct source_table *table)
 {
+    source_table_forget(table);
     source_reader_close(&table->reader);
     arena_free(&table->arena);
     buffer_free(&table->sql);
@@ -285,9 +336,16 @@ enum status source_table_run(struct source_table *table,
                              const struct db_value *params, size_t nparams,
                              source_row_fn fn, void *arg, struct diag *diag)
 {
-    return table->reader.ops->query(table->reader.self,
-                                    buffer_text(&table->sql), params, nparams,
-                                    fn, arg, diag);
+    enum status status = table->reader.ops->query(
+        table->reader.self, buffer_text(&table->sql), params, nparams, fn, arg,
+        diag);
+
+    if (status == STATUS_PERMANENT && table->parts[0].has_objects)
+        return diag_append(diag,
+                           "; SELECT on the table does not cover its large "
+                           "objects, so grant this user the role that owns "
+                           "them, or set lo_compat_privileges for it");
+    return status;
 }
 
 enum status source_table_position(struct text cell, int64_t *position,

@@ -5,6 +5,7 @@
 #ifndef HOST_SOURCE_SOURCE_TABLE_H
 #define HOST_SOURCE_SOURCE_TABLE_H
 
+#include "base/map.h"
 #include "source/source_declaration.h"
 #include "source/source_reader.h"
 
@@ -14,10 +15,24 @@ struct source_part {
     const char *position_column; /* as in the catalog */
     /* Expressions on the alias t. NULL if the table has no such column. */
     const char *content[SOURCE_ROLES];
-    bool checked_json[SOURCE_ROLES]; /* the column's type allows only JSON */
-    bool plain_text[SOURCE_ROLES];   /* it can be compared with any text */
-    bool unbounded[SOURCE_ROLES];    /* see source_piece.h */
-    bool indexed;                    /* an index starts with the position */
+    bool checked_json[SOURCE_ROLES];  /* the column's type allows only JSON */
+    bool plain_text[SOURCE_ROLES];    /* it can be compared with any text */
+    bool unbounded[SOURCE_ROLES];     /* see source_piece.h */
+    const char *quoted[SOURCE_ROLES]; /* the column's name */
+    bool leads[SOURCE_ROLES];         /* an index starts with the column */
+    bool indexed;                     /* an index starts with the position */
+    bool has_objects; /* a column refers to values with their own privileges */
+    /* An unread column whose name suggests that it changes an event's meaning,
+     * or NULL. */
+    const char *ignored;
+};
+
+/** The results of the lookups of source_order.c. */
+struct source_memory {
+    struct arena arena;
+    struct map streams; /* stream -> index in `checked` */
+    struct source_checked *checked;
+    struct map disorder; /* position -> lower position of a later event */
 };
 
 struct source_table {
@@ -31,6 +46,8 @@ struct source_table {
     bool found_any; /* a table exists, even if the opening failed */
     /* No table has more rows in this range than one query may scan. */
     int64_t scan_after, scan_upto;
+    struct source_memory memory;
+    int64_t lineage;   /* see struct source_anchor; 0: not read yet */
     struct buffer sql; /* the query that is being built */
 };
 
@@ -41,6 +58,8 @@ enum status source_table_open(const struct source_declaration *declared,
                               struct source_table *table,
                               struct diag *diag) MUST_CHECK;
 void source_table_close(struct source_table *table);
+/** Empties table->memory. */
+void source_table_forget(struct source_table *table);
 
 /** Makes the queries up to source_table_end share a snapshot, if the source
  * has several tables. A row that moves between them is then seen once. */

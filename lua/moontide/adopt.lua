@@ -12,7 +12,7 @@ local take = require "moontide.declare_take"
 
 ---@class AdoptSample
 ---@field types table<string, AdoptType>
----@field indexed boolean
+---@field findings string[] see host/source/source_inspect.h
 ---@field no_rule? string why the source needs `settle`
 ---@field omitted? string a table that has further events of this Moontide store
 

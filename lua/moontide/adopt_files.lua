@@ -201,13 +201,12 @@ end
 ---@return string[]
 local function warnings_of(store, problem)
   local sample, warnings = store.sample, moontide.array { problem }
-  if sample.no_rule and store.options.layout ~= "moontide" then
+  for _, finding in ipairs(sample.findings) do warnings[#warnings + 1] = finding end
+  if sample.no_rule and sample.no_rule == sample.findings[1] then
+    warnings[#warnings + 1] = 'until then, the source\'s settle = "5s" is safe only with a single writer'
+  elseif sample.no_rule and store.options.layout ~= "moontide" then
     warnings[#warnings + 1] = ('%s; the source has settle = "5s", which must exceed the writers\' longest transaction')
       :format(sample.no_rule:match "^[^;]*")
-  end
-  if not sample.indexed then
-    warnings[#warnings + 1] = ("%s has no index on its position, so every poll scans it; ask its owner to create one")
-      :format(store.table)
   end
   if (os.getenv "DATABASE_URL" or "") ~= "" then
     warnings[#warnings + 1] = "DATABASE_URL is set, so Moontide will create its own tables in that database; "

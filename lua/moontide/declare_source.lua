@@ -6,7 +6,7 @@ local fail, describe = take.fail, take.describe
 local KEYS = { "database", "layout", "table", "columns", "map", "sequence", "settle", "ordered", "counter", "marks",
   "topic" }
 local ROLES = { "position", "id", "key", "type", "payload", "metadata", "occurred_at", "revision", "aggregate_type",
-  "sequence", "tenant", "kind", "archived" }
+  "sequence", "tenant", "kind", "archived", "skipped", "binary_payload" }
 local ESSENTIAL = { position = true, type = true, payload = true }
 local NAME_MAX = take.NAME_MAX - #"table:"
 
@@ -51,7 +51,7 @@ local LAYOUTS = {
   marten = {
     tables = "mt_events",
     columns = [[position=seq_id id=id key=stream_id type=type payload=data metadata?=headers occurred_at=timestamp
-      sequence=version tenant?=tenant_id archived?=is_archived]],
+      sequence=version tenant?=tenant_id archived?=is_archived skipped?=is_skipped binary_payload?=bdata]],
     sequence = "mt_events_sequence",
     first_sequence = 1,
     default_tenant = "*DEFAULT*",

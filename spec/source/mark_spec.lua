@@ -51,6 +51,15 @@ dialect.only("postgres", function(database)
       app:await("A", "1 3")
     end)
 
+    it("does not wait for a report that reads pg_sequences", function()
+      app.shop:hold(("BEGIN READ ONLY; SELECT count(last_value) FROM pg_sequences WHERE schemaname = '%s';")
+        :format(app.shop.schema))
+      app.shop:execute "SELECT nextval('events_seq_seq')"
+      app:add { { "A", 3 } }
+      app:drain()
+      assert.same({ A = "1 3" }, app:seen())
+    end)
+
     it("makes a dead letter of a position from an earlier transaction, under settle", function()
       app:declare(app.fields .. 'settle = "50ms"')
       app.shop:execute "SELECT nextval('events_seq_seq')"
@@ -79,12 +88,12 @@ dialect.only("postgres", function(database)
     it("refuses a sequence that hands out positions ahead, and a view without one #slow", function()
       local function refused(sql, pattern)
         app.shop:execute(sql)
-        assert.matches(pattern .. ".*settle", app:moontide("run", "--until-idle").err)
+        assert.matches(pattern, app:moontide("run", "--until-idle").err)
       end
-      refused("ALTER SEQUENCE events_seq_seq CACHE 5", "has INCREMENT 1 CACHE 5")
-      refused("ALTER SEQUENCE events_seq_seq CACHE 1 INCREMENT 50", "has INCREMENT 50 CACHE 1")
+      refused("ALTER SEQUENCE events_seq_seq CACHE 5", "has INCREMENT 1 CACHE 5.*no waiting time")
+      refused("ALTER SEQUENCE events_seq_seq CACHE 1 INCREMENT 50", "has INCREMENT 50 CACHE 1.*no waiting time")
       refused([[ALTER SEQUENCE events_seq_seq INCREMENT 1; ALTER TABLE events RENAME TO stored;
-        CREATE VIEW events AS SELECT * FROM stored]], "has no sequence of its own")
+        CREATE VIEW events AS SELECT * FROM stored]], "has no sequence of its own.*settle")
       app:declare(app.fields .. 'sequence = "events_seq_seq"')
       app:drain()
       assert.same({ A = "1" }, app:seen())

@@ -4,7 +4,8 @@ local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 local source = require "spec.support.source"
 
-local PYTHON = "CREATE TABLE %s (originator_id TEXT, originator_version INTEGER, topic TEXT, state BLOB%s);"
+local PYTHON = [[CREATE TABLE %s (originator_id TEXT, originator_version INTEGER, topic TEXT, state BLOB%s,
+  PRIMARY KEY (originator_id, originator_version));]]
 
 local app
 after_each(function() app:close() end)

@@ -26,7 +26,8 @@ struct status_topic {
     /* Only for a source. */
     const char *rule;  /* the rule of its mark, if it was read */
     const char *error; /* why it cannot be read, or NULL */
-    bool lacks_index;
+    const char **warnings;
+    size_t nwarnings;
 };
 
 struct status_undelivered {

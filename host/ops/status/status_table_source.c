@@ -41,6 +41,35 @@ static const char *joined(struct arena *arena, const char *a, const char *b,
     return copy;
 }
 
+/* A gap that cannot be checked now is not reported. */
+static void add_warnings(struct application *app, struct arena *arena,
+                         struct status_topic *topic,
+                         const struct source_findings *findings)
+{
+    struct source *source = source_of(topics_find(&app->topics, topic->name));
+    struct buffer text = BUFFER_EMPTY;
+    struct diag ignored;
+    int64_t position;
+
+    topic->warnings = arena_alloc(arena, (SOURCE_FINDINGS + 1) *
+                                             sizeof(*topic->warnings));
+    for (int i = 0; i < SOURCE_FINDINGS; i++)
+        if (findings->text[i][0] != '\0')
+            topic->warnings[topic->nwarnings++] = joined(
+                arena, topic->name, ": ", findings->text[i]);
+    if (source_find_gap(source, &position, &ignored) != STATUS_OK ||
+        position == 0)
+        return;
+    buffer_printf(&text,
+                  "the stream of the row at position %lld lacks the event "
+                  "before that row; it was deleted, is hidden, or has not "
+                  "committed yet",
+                  (long long)position);
+    topic->warnings[topic->nwarnings++] = joined(arena, topic->name, ": ",
+                                                 text.data);
+    buffer_free(&text);
+}
+
 static void add_topic(struct application *app, struct status_report *report,
                       const char *source)
 {
@@ -65,10 +94,11 @@ static void add_topic(struct application *app, struct status_report *report,
                        ? joined(arena, name, ": ", state.blocked)
                        : NULL,
         .rule = state.rule,
-        .lacks_index = status == STATUS_OK && !state.indexed,
     };
     if (status != STATUS_OK)
         status_table_source_fail(report, name, &error);
+    else
+        add_warnings(app, arena, &topics[report->ntopics - 1], &state.findings);
 }
 
 void status_table_source_read(struct application *app,
@@ -105,8 +135,9 @@ void status_table_source_problems(struct status_report *report)
                              &report->nproblems, &sentence);
             status_word_classify(report, "source_unreadable", topic->name, 0,
                                  topic->error);
-        } else if (topic->lacks_index) {
-            buffer_printf(&sentence, "%s: " SOURCE_NO_INDEX, topic->name);
+        }
+        for (size_t k = 0; k < topic->nwarnings; k++) {
+            buffer_append_string(&sentence, topic->warnings[k]);
             status_word_keep(&report->arena, &report->notes, &report->nnotes,
                              &sentence);
         }

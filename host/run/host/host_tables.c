@@ -29,7 +29,9 @@ struct host_table {
     int64_t asked_at;    /* monotonic time of host_tables_ask */
     int64_t goal; /* the source's end at the first poll after `asked_at`; -1 if
                      unknown */
-    bool index_logged;
+    struct source_notes noted;
+    int64_t noted_at; /* monotonic */
+    bool logged[SOURCE_FINDINGS];
 };
 
 struct host_table *host_table_new(const char *topic)
@@ -49,6 +51,7 @@ void host_table_free(struct host_table *table)
 void host_table_forget(struct host_table *table)
 {
     table->saved = (struct source_stored){.mark = 0};
+    table->noted = (struct source_notes){.lineage = 0};
 }
 
 /* --- marks ---------------------------------------------------------------- */
@@ -116,6 +119,29 @@ static enum status save(struct host *host, struct host_topic *topic,
     return status;
 }
 
+static enum status save_notes(struct host *host, struct host_topic *topic,
+                              struct diag *diag)
+{
+    struct host_table *t = topic->table;
+    const struct source_notes now = {t->news.state.anchor.lineage,
+                                     t->news.state.after_gap};
+    enum status status;
+
+    /* One gap is enough for a warning. */
+    if (now.lineage == t->noted.lineage &&
+        (now.after_gap == t->noted.after_gap ||
+         (t->noted.after_gap != 0 &&
+          clock_monotonic() - t->noted_at < SAVE_PAUSE_US)))
+        return STATUS_OK;
+    status = source_store_write_notes(host->app->db, host->app->catalog,
+                                      host->env.names, topic->name, &now, diag);
+    if (status == STATUS_OK) {
+        t->noted = now;
+        t->noted_at = clock_monotonic();
+    }
+    return status;
+}
+
 /* Retries the source's stalled consumers in the next round. */
 static void end_stalls(struct host *host, const struct host_topic *topic)
 {
@@ -137,10 +163,14 @@ static void publish(struct host *host, struct host_topic *topic)
     mark_watch_log(&topic->watch, &host->app->log);
     if (t->goal < 0 && t->news.polled_at >= t->asked_at)
         t->goal = state->mark.end;
-    if (!state->indexed && !t->index_logged)
-        log_write(&host->app->log, LOG_WARN,
-                  &(struct log_about){.topic = topic->name}, SOURCE_NO_INDEX);
-    t->index_logged = !state->indexed;
+    for (int i = 0; i < SOURCE_FINDINGS; i++) {
+        const char *finding = state->findings.text[i];
+
+        if (finding[0] != '\0' && !t->logged[i])
+            log_write(&host->app->log, LOG_WARN,
+                      &(struct log_about){.topic = topic->name}, "%s", finding);
+        t->logged[i] = finding[0] != '\0';
+    }
 }
 
 enum status host_table_refresh(struct host *host, struct host_topic *topic,
@@ -166,6 +196,8 @@ enum status host_table_refresh(struct host *host, struct host_topic *topic,
     status = halt_readers(host, topic, diag);
     if (status == STATUS_OK)
         status = save(host, topic, diag);
+    if (status == STATUS_OK)
+        status = save_notes(host, topic, diag);
     if (status == STATUS_OK)
         publish(host, topic);
     else

@@ -1,7 +1,8 @@
 -- The columns of a source table: quoted table, name, an expression on the alias
--- t that reads an integer, text or bytes, the kind (json, text or other), and 1
--- if an index starts with the column. The indexes of a view are unknown, so its
--- columns count as indexed. Text is a type that can be compared with any text.
+-- t that reads an integer, text or bytes, the kind (json, text, object or
+-- other), and 1 if an index starts with the column. The indexes of a view are
+-- unknown, so its columns count as indexed. Text is a type that can be compared
+-- with any text.
 -- ?1 schema, or NULL  ?2 table
 SELECT a.attrelid::regclass::text, a.attname::text,
        CASE WHEN a.atttypid = 'oid'::regtype
@@ -12,6 +13,7 @@ SELECT a.attrelid::regclass::text, a.attname::text,
             THEN 't.' || quote_ident(a.attname)
             ELSE 't.' || quote_ident(a.attname) || '::text' END,
        CASE WHEN a.atttypid = ANY ('{json,jsonb}'::regtype[]) THEN 'json'
+            WHEN a.atttypid = 'oid'::regtype THEN 'object'
             WHEN y.typcategory IN ('S', 'E') OR a.atttypid = 'uuid'::regtype
             THEN 'text' ELSE 'other' END,
        CASE WHEN c.relkind IN ('v', 'f')
