@@ -67,6 +67,7 @@ class AssociationModel(SagaModel):
         self.ignoring = saga.ignoring
         self.owners: dict[str, Owner] = {}
         self.current = 0
+        self.may_yield = False
 
     def keys(self, event: Event) -> list[str]:
         alias = alias_of(event)
@@ -84,6 +85,16 @@ class AssociationModel(SagaModel):
 
     def is_awaited(self, alias: str) -> bool:
         return alias not in self.owners and alias.partition("=")[0] not in self.ignoring
+
+    def has_rival(self, alias: str, key: str) -> bool:
+        """Whether another saga's undelivered event may be the first to associate the value."""
+        parked = [entry.position for entry in self.entries if entry.key == PREFIX + alias]
+        before = min(self.current, max(parked, default=0))
+        value = int(alias.partition("=")[2])
+        return self.may_yield and any(
+            other.position < before and other.key != key and not other.key.startswith(PREFIX)
+            and value in (other.event.message.number, other.event.message.value)
+            for other in self.entries)
 
     def key_of(self, entry: Entry, alias: str) -> str:
         owner = self.owner(alias)
@@ -111,6 +122,8 @@ class AssociationModel(SagaModel):
 
     def attempt(self, entry: Entry) -> None:
         self.current = entry.position
+        self.may_yield = (self.reader.on_error != "skip" and not self.reader.decides
+                          or entry.failures + 1 < self.reader.retry.attempts)
         alias = alias_of(entry.event)
         key = self.key_of(entry, alias) if alias else entry.key
         if key != entry.key or key.startswith(PREFIX):
@@ -133,7 +146,7 @@ class AssociationModel(SagaModel):
             owner = changed.get(alias) or self.owner(alias)
             if owner and owner.key == key:
                 changed[alias] = Owner(key, owner.since, released=not holds)
-            elif holds and owner:
+            elif holds and (owner or self.is_awaited(alias) and self.has_rival(alias, key)):
                 raise Failure("unique")
             elif holds:
                 changed[alias] = Owner(key, 0 if self.is_awaited(alias) else self.current)

@@ -101,6 +101,20 @@ dialect.each(function(database)
         assert.same({ { A = "3 2 1 4 5 6", B = "7 8" }, {} }, { seen(), rig:waiting() })
       end)
 
+      it("keeps the turns of a value whose first claim fails, in batches of " .. batch, function()
+        start { batch = batch }
+        give {
+          { order = "A", take = "S", broken = true }, { shipment = "S", done = true }, { shipment = "T" },
+          { order = "B", take = "S" }, { shipment = "S" }, { order = "C", take = "T" },
+        }
+        assert.same({ C = "6 3" }, seen())
+        assert.matches("an earlier message of saga 'A' has that value", rig:undelivered()[3].reason)
+        repair {}
+        resolve("retry", 1)
+        resolve("retry", 4)
+        assert.same({ { A = "1 2", B = "4 5", C = "6 3" }, {} }, { seen(), rig:waiting() })
+      end)
+
       it("settles a failing early event before the next event, in batches of " .. batch, function()
         start { batch = batch, policy = "dead_letter" }
         give {

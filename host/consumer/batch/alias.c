@@ -44,6 +44,7 @@ void alias_begin(struct consumer *c, bool stored)
     for (size_t i = 0; i < c->batch.nunits; i++) {
         struct unit *unit = &c->batch.units[i];
 
+        unit->consumer = c;
         if (stored)
             unit->alias = alias_of_stored(c, unit, &c->arena);
         else if (unit->deadline == NULL && unit->recorded == NULL &&

@@ -28,6 +28,7 @@ struct parked {
     bool loaded;       /* `by_alias` has the stored rows */
     size_t entries;    /* and this many entries of the batch */
     struct map taken;  /* positions in the batch's source */
+    struct map applied; /* likewise */
     struct list queue; /* in order of delivery, from `next` on */
     size_t next;
     struct list moved, ownerless;
@@ -49,6 +50,7 @@ static struct text position_key(const int64_t *position)
 void parked_begin(struct consumer *c)
 {
     c->batch.parked = arena_alloc_zero(&c->arena, sizeof(struct parked));
+    c->batch.rivals = NULL;
 }
 
 /* --- finding the messages of an alias ------------------------------------- */
@@ -74,7 +76,8 @@ static struct item *new_item(struct consumer *c, struct consumer *source,
     struct item *item = arena_alloc(&c->arena, sizeof(*item));
 
     *item = (struct item){
-        .unit = {.alias = alias, .attempt = 1, .source = source->source},
+        .unit = {.alias = alias, .attempt = 1, .source = source->source,
+ .consumer = source == c ? c : NULL},
         .source = source,
         .position = position,
     };
@@ -141,6 +144,28 @@ static enum status find(struct consumer *c, struct text alias,
     return db_rows_each(c->env->db,
                         catalog_sql(c->env->catalog, SQL_ALIAS_PARKED), params,
                         2, take_row, c, diag);
+}
+
+enum status parked_last(struct consumer *c, struct text alias,
+                        int64_t *position, struct diag *diag)
+{
+    const struct parked *p = c->batch.parked;
+    enum status status = find(c, alias, diag);
+    int64_t index = map_get(&p->aliases, alias);
+
+    *position = 0;
+    for (size_t i = 0; index != MAP_ABSENT && i < p->by_alias[index].count; i++) {
+        const struct item *item = p->by_alias[index].items[i];
+
+        if (item->source == c && item->position > *position)
+            *position = item->position;
+    }
+    return status;
+}
+
+bool parked_was_applied(const struct consumer *c, int64_t position)
+{
+    return map_get(&c->batch.parked->applied, position_key(&position)) != MAP_ABSENT;
 }
 
 bool parked_is_taken(const struct consumer *c, const struct unit *unit)
@@ -222,7 +247,10 @@ enum status parked_claim(struct consumer *c, const struct unit *unit,
     struct text alias;
     int64_t since, index;
     size_t at = 0;
+    bool added;
 
+    if (unit->consumer != NULL && unit->deadline == NULL)
+        (void)map_put(&p->applied, position_key(&unit->message->position), 0, &added);
     while (status == STATUS_OK &&
            c->applier.ops->next_claim(c->applier.self, &at, &alias, &since)) {
         status = find(c, alias, diag);
@@ -360,6 +388,7 @@ void parked_end(struct consumer *c)
     c->batch.nentries = kept;
     map_free(&p->aliases);
     map_free(&p->taken);
+    map_free(&p->applied);
 }
 
 enum status parked_record(struct consumer *c, struct diag *diag)

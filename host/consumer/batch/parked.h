@@ -24,6 +24,12 @@ enum status parked_claim(struct consumer *consumer, const struct unit *unit,
  * entry must be its new row. */
 void parked_add_moved(struct consumer *consumer, const struct unit *unit);
 
+/** The position of the alias's last parked message in this source, or 0. */
+enum status parked_last(struct consumer *consumer, struct text alias,
+                        int64_t *position, struct diag *diag) MUST_CHECK;
+/** Whether the batch has applied this source's message at `position`. */
+bool parked_was_applied(const struct consumer *consumer, int64_t position);
+
 /** Whether a claim has taken the parked row of a retried unit. */
 bool parked_is_taken(const struct consumer *consumer, const struct unit *unit);
 /** Keeps claims from taking the unit's row, which the batch deletes. */

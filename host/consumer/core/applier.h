@@ -35,6 +35,8 @@ struct unit {
     /* The alias that determines `key` (consumer/batch/alias.h), if any. */
     struct text alias;
     const char *source; /* the message's topic; NULL: that of the batch */
+    /* The source that delivers the message, if its consumer has aliases. */
+    struct consumer *consumer;
 };
 
 /** The index of the unit that applier_ops.add received last. */

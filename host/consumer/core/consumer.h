@@ -211,6 +211,7 @@ struct consumer_batch {
     /* For aliases: the first undelivered position, or -1 until it is read. */
     int64_t blocker;
     struct parked *parked; /* consumer/batch/parked.h; NULL without aliases */
+    struct rivals *rivals; /* consumer/batch/rival.h; NULL until it is needed */
     size_t parked_listed, parked_tried, parked_done;
     bool halts;        /* `row` shows a halt that is not committed yet */
     bool met_recorded; /* some message already had a row */

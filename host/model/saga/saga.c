@@ -233,6 +233,7 @@ static enum status saga_apply(void *self, struct db *db, size_t index,
     size_t slot = saga_batch_add(&s->batch, unit->key);
 
     s->batch.slots[slot].partition = unit->partition;
+    s->batch.associations.unit = unit;
     return saga_batch_run(&s->batch, db, slot,
                           unit->deadline != NULL ? work_deadline : work_event,
                           (void *)unit, verdict, failure, diag);

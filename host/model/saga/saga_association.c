@@ -1,5 +1,6 @@
 #include "model/saga/saga_association.h"
 
+#include "consumer/batch/rival.h"
 #include "model/saga/saga_batch.h"
 #include "sql_statements.h"
 
@@ -216,13 +217,18 @@ static bool is_touched(const struct saga_associations *all, size_t index)
     return false;
 }
 
+static bool takes_early(const struct saga_association *a)
+{
+    return a->saga_id.data == NULL && !a->declared->ignores_unknown;
+}
+
 /* Only the first owner of a value receives the events that arrived early. After
  * a release, earlier events are late events of the former owner. */
 static void claim(struct saga_batch *b, size_t index,
                   const struct handler_call *call)
 {
     struct saga_association *a = &b->associations.items[index];
-    bool takes_early = a->saga_id.data == NULL && !a->declared->ignores_unknown;
+    int64_t since = takes_early(a) ? 0 : call->message->position;
 
     if (a->released && is_touched(&b->associations, index)) {
         a->released = false; /* the unit undoes its own release */
@@ -232,7 +238,7 @@ static void claim(struct saga_batch *b, size_t index,
     a->saga_id = call->key;
     a->released = false;
     a->since_source = text_of(call->declaration->source);
-    a->since_position = takes_early ? 0 : call->message->position;
+    a->since_position = since;
 }
 
 static enum status change_one(struct saga_batch *b,
@@ -241,6 +247,7 @@ static enum status change_one(struct saga_batch *b,
                               struct failure *failure, struct diag *diag)
 {
     const struct declaration *d = call->declaration;
+    struct text rival = TEXT_NONE;
     bool added, owned, own;
     size_t index = add(b, asked->declared,
                        alias_of(b, asked->declared, asked->value), &added);
@@ -248,8 +255,20 @@ static enum status change_one(struct saga_batch *b,
                                : STATUS_OK;
     struct saga_association *a = &b->associations.items[index];
 
+    if (status == STATUS_OK && !asked->releases && takes_early(a) &&
+        b->associations.unit != NULL)
+        status = rival_find(b->associations.unit, a->alias, a->value, &rival, diag);
     if (status != STATUS_OK)
         return status;
+    if (rival.data != NULL) {
+        failure_set(failure, false, "unique",
+                    "%s:%d: saga '%.*s' cannot take the waiting events of %.*s '%.*s' yet, "
+                    "because an earlier message of saga '%.*s' has that value and is undelivered; "
+                    "retry or delete that message first",
+                    d->file, d->line, TEXT_ARGS(call->key),
+                    TEXT_ARGS(asked->declared->name), TEXT_ARGS(a->value), TEXT_ARGS(rival));
+        return STATUS_FAILED;
+    }
     owned = is_owned(b, a);
     own = owned && text_equal(a->saga_id, call->key);
     if (asked->releases && own) {

@@ -26,6 +26,7 @@ struct saga_associations {
     size_t count;
     struct saga_association_change *changes; /* of the current unit */
     size_t nchanges;
+    const struct unit *unit; /* NULL unless a consumer delivers it */
 };
 
 /** Forgets the previous transaction, loads the aliases of the units, and adds
