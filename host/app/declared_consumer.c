@@ -56,6 +56,11 @@ struct aggregates_options declared_consumer_aggregates(struct application *app)
     return options;
 }
 
+static enum status connect_again(const void *settings, struct db **db, struct diag *diag)
+{
+    return application_connect(settings, false, db, diag);
+}
+
 struct effects_options declared_consumer_effects(struct application *app)
 {
     return (struct effects_options){
@@ -70,6 +75,8 @@ struct effects_options declared_consumer_effects(struct application *app)
         .http = app->http,
         .metrics = app->telemetry.metrics,
         .db = app->db,
+        .connect = connect_again,
+        .connect_arg = app->settings,
     };
 }
 

@@ -8,6 +8,10 @@
 #define KEEP_US        (INT64_C(30) * 86400 * CLOCK_SECOND)
 #define SWEEP_EVERY_US (3600 * CLOCK_SECOND)
 
+/* A full pool must not delay each blocking call. */
+#define SECOND_LIMIT_US CLOCK_SECOND
+#define SECOND_PAUSE_US (60 * CLOCK_SECOND)
+
 enum { COLUMN_ID, COLUMN_CALLS, COLUMN_SAVED_AT, COLUMNS };
 
 static const struct db_column columns[COLUMNS] = {
@@ -24,6 +28,10 @@ struct change {
 struct call_store {
     struct typed_env env;
     struct http_client *http;
+    enum status (*connect)(const void *arg, struct db **db, struct diag *diag);
+    const void *connect_arg;
+    struct db *second; /* NULL until the first blocking call */
+    int64_t second_at; /* monotonic; it is not tried again before */
     struct arena arena; /* holds the changes */
     struct change *changes;
     struct map places; /* id -> index in `changes` */
@@ -38,6 +46,8 @@ struct call_store *call_store_new(const struct effects_options *options)
 
     store->env = options->typed;
     store->http = options->http;
+    store->connect = options->connect;
+    store->connect_arg = options->connect_arg;
     return store;
 }
 
@@ -51,7 +61,10 @@ void call_store_discard(struct call_store *store)
 
 void call_store_free(struct call_store *store)
 {
+    if (store == NULL)
+        return;
     call_store_discard(store);
+    db_close(store->second);
     mem_free(store);
 }
 
@@ -126,7 +139,7 @@ void call_store_drop(struct call_store *store, const struct call_keys *keys)
         change(store, &keys->delivery_id, NULL);
 }
 
-static enum status write_changes(const struct call_store *store, int64_t now,
+static enum status write_changes(const struct call_store *store, struct db *db, int64_t now,
                                  struct arena *arena, struct diag *diag)
 {
     const struct db_table whole = table_of(store, COLUMN_SAVED_AT);
@@ -135,7 +148,6 @@ static enum status write_changes(const struct call_store *store, int64_t now,
     struct db_value *rows = arena_alloc(arena, count * COLUMNS * sizeof(*rows));
     struct text *ids = arena_alloc(arena, count * sizeof(*ids));
     struct db_value dropped;
-    struct db *db = store->env.db;
     enum status status = db_begin(db, diag);
 
     for (const struct change *c = store->changes; count > 0; c++, count--) {
@@ -167,7 +179,7 @@ static enum status write_changes(const struct call_store *store, int64_t now,
     return status;
 }
 
-static enum status save(struct call_store *store, struct diag *diag)
+static enum status save(struct call_store *store, struct db *db, struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
     enum status status;
@@ -176,7 +188,7 @@ static enum status save(struct call_store *store, struct diag *diag)
     if (!store->unsaved || !call_store_is_usable(store))
         return STATUS_OK;
     now = clock_now(store->env.clock);
-    status = write_changes(store, now, &arena, diag);
+    status = write_changes(store, db, now, &arena, diag);
     arena_free(&arena);
     if (status != STATUS_OK)
         return status;
@@ -184,6 +196,38 @@ static enum status save(struct call_store *store, struct diag *diag)
         store->sweep_at = now + SWEEP_EVERY_US;
     call_store_discard(store);
     return STATUS_OK;
+}
+
+static enum status save_on_second(struct call_store *store, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    if (store->second == NULL)
+        status = store->connect(store->connect_arg, &store->second, diag);
+    if (status != STATUS_OK)
+        return status;
+    db_deadline(store->second, clock_monotonic() + SECOND_LIMIT_US);
+    status = save(store, store->second, diag);
+    if (status != STATUS_OK) {
+        db_close(store->second);
+        store->second = NULL;
+    }
+    return status;
+}
+
+void call_store_save_early(struct call_store *store)
+{
+    struct diag ignored;
+    bool was_open;
+
+    if (!call_store_is_usable(store) || !store->unsaved || store->connect == NULL ||
+        (db_abilities(store->env.db) & DB_CAN_MANY_HOSTS) == 0 ||
+        clock_monotonic() < store->second_at)
+        return;
+    was_open = store->second != NULL; /* the server may have closed it */
+    if (save_on_second(store, &ignored) != STATUS_OK &&
+        (!was_open || save_on_second(store, &ignored) != STATUS_OK))
+        store->second_at = clock_monotonic() + SECOND_PAUSE_US;
 }
 
 void call_store_hold(struct call_store *store, struct http_request *request)
@@ -196,7 +240,7 @@ void call_store_hold(struct call_store *store, struct http_request *request)
 
 enum status call_store_save(struct call_store *store, struct diag *diag)
 {
-    enum status status = save(store, diag);
+    enum status status = save(store, store->env.db, diag);
 
     if (status == STATUS_OK && store->holds) {
         http_client_send_held(store->http, store);

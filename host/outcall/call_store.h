@@ -28,6 +28,10 @@ void call_store_drop(struct call_store *store, const struct call_keys *keys);
 /** Forgets the unsaved changes. The caller cancels the held requests. */
 void call_store_discard(struct call_store *store);
 
+/** Commits the changes on a second connection, while the handler's transaction
+ * is open. If the database cannot do that, they wait for call_store_save. */
+void call_store_save_early(struct call_store *store);
+
 /** Delays the request until its key is saved, since the worker could die. */
 void call_store_hold(struct call_store *store, struct http_request *request);
 

@@ -27,6 +27,15 @@ void journal_clear(struct journal *journal)
     *journal = (struct journal){.count = 0};
 }
 
+void journal_continue(struct journal *journal, struct call_store *store)
+{
+    for (size_t i = 0; i < journal->count; i++)
+        http_transfer_release(journal->calls[i].transfer);
+    journal->count = journal->next = 0;
+    journal->store = store;
+    journal->alone = true;
+}
+
 bool journal_needs_isolation(const struct journal *journal)
 {
     return journal->suspended && journal->reached > journal->count;
@@ -235,12 +244,18 @@ static enum status start(struct journal *journal, struct http_client *client,
     if (!call->named)
         keyed.headers[keyed.nheaders++] = (struct connector_pair){KEY_HEADER,
                                                                   key};
-    if (!site->blocks)
+    if (site->blocks)
+        keyed.holder = journal;
+    else
         call_store_hold(journal->store, &keyed);
     status = http_client_start(client, &keyed, &call->transfer, diag);
     if (status == STATUS_OK &&
         call_keys_use(site->keys, &call->identity, number))
         call_store_put(journal->store, site->keys);
+    if (status == STATUS_OK && site->blocks) {
+        call_store_save_early(journal->store);
+        http_client_send_held(client, journal);
+    }
     return status;
 }
 

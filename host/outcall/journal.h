@@ -42,6 +42,10 @@ struct journal_site {
 
 void journal_clear(struct journal *journal);
 
+/** Prepares the next call of a handler that is never suspended. It needs the
+ * keys of its earlier calls, but not their responses. */
+void journal_continue(struct journal *journal, struct call_store *store);
+
 /** Whether the response that suspended the handler is still outstanding. */
 bool journal_waits(const struct journal *journal);
 /** Whether a request may have reached its service. */

@@ -82,6 +82,18 @@ dialect.each(function(database)
         assert.equal("token v1-2 v2-2", sent())
       end)
 
+      if database.name ~= "sqlite" then
+        it("has stored its key when it is sent after a write", function()
+          open [[ctx:update "DELETE FROM ledger"
+            post "token"
+            post "charge"
+            local stored = ctx:query("SELECT calls FROM MOONTIDE_CALL_KEYS")[1]
+            assert(select(2, stored.calls:gsub("\n", "")) == 2)]]
+          say "a"
+          assert.same({ "token charge-2", "a" }, { sent(), rig.noted() })
+        end)
+      end
+
       it("keeps its key when a queued statement fails after the handler", function()
         open [[if ctx.attempt == 1 then post "token" end
           post "charge"
@@ -127,4 +139,32 @@ dialect.each(function(database)
       end)
     end)
   end
+end)
+
+dialect.each(function(database)
+  if database.name == "sqlite" then return end
+  it("a call of a saga's synchronous listener keeps its key on another branch", function()
+    local rig = jobs.rig(database, [[typed "Said", moontide.saga "s" {
+      id = moontide.by "n", starts = { "Log" }, source = "event-capture", start = "beginning",
+      on = { Log = function(_, _, ctx)
+        ctx:emit("Said", { n = tostring(ctx.attempt) })
+        assert(ctx.attempt > 1)
+      end },
+    }, moontide.listener "a" { delivery = "sync", on = { Said = function(event, ctx)
+      local function post(path) ctx:http { url = "https://pay.test/" .. path, json = {} } end
+      if event.payload.n == "1" then post "token" end
+      post "charge"
+      post "charge"
+    end } }]], { http = { allow = { "pay.test" } } })
+    finally(function() rig:close() end)
+    rig.host:mock_http("https://", {})
+    rig.say("a", "Log")
+    rig:run()
+    rig:restart()
+    rig.host:advance "2h"
+    rig:run()
+    local keys = {}
+    for i, request in ipairs(rig.host:requests()) do keys[i] = request.headers["idempotency-key"] end
+    assert.same({ keys[1], keys[1] .. "-2", keys[1] .. "-3", keys[1] .. "-2", keys[1] .. "-3" }, keys)
+  end)
 end)

@@ -11,7 +11,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#define SYNC_DEPTH_MAX 16
 
 struct effects {
     struct effects_options options;
@@ -72,6 +71,11 @@ const char *effects_delivery_name(const struct effects *effects,
 struct effects_scope *effects_scope(struct effects *effects)
 {
     return &effects->scope;
+}
+
+const struct effects_options *effects_options_of(const struct effects *effects)
+{
+    return &effects->options;
 }
 
 struct http_client *effects_http(const struct effects *effects)
@@ -243,11 +247,11 @@ static enum status run_listeners(struct effects *effects,
                                 .effects = effects};
     enum status status = STATUS_OK;
 
-    if (outer.depth == SYNC_DEPTH_MAX) {
+    if (outer.depth == EFFECTS_DEPTH_MAX) {
         failure_set(failure, true, "limit",
                     "synchronous listeners are nested more than %d deep at %s; "
                     "make one of them deferred",
-                    SYNC_DEPTH_MAX, message->type.data);
+                    EFFECTS_DEPTH_MAX, message->type.data);
         return STATUS_FAILED;
     }
     for (size_t i = 0; status == STATUS_OK && i < types->nlisteners; i++) {

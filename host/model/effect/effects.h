@@ -18,6 +18,8 @@
 
 struct effects; /* model/effect/effects.c */
 
+#define EFFECTS_DEPTH_MAX 16
+
 struct effects_options {
     /* Name used in delivery ids (consumer/store/delivery_name.h). If it is NULL
      * or empty, the declared name is used. */
@@ -30,6 +32,9 @@ struct effects_options {
     struct aggregates_options aggregates;
     struct outgoing_stage outgoing;
     struct db *db;
+    /* Opens another connection to `db`. Statuses as db_open. */
+    enum status (*connect)(const void *arg, struct db **db, struct diag *diag);
+    const void *connect_arg;
     struct typed_env typed;   /* its arena is not set */
     struct http_client *http; /* outcall/http_client.h */
     struct metrics *metrics;  /* may be NULL */
@@ -47,6 +52,7 @@ struct effects_scope {
 
 struct effects_scope *effects_scope(struct effects *effects);
 struct http_client *effects_http(const struct effects *effects);
+const struct effects_options *effects_options_of(const struct effects *effects);
 /** Returns the name to use in delivery ids for the handler named `declared`. */
 const char *effects_delivery_name(const struct effects *effects,
                                   const char *declared);

@@ -466,6 +466,21 @@ find_or_start(struct handler_code *code, lua_State *L, struct journal *journal,
     return NULL;
 }
 
+static struct journal *unscoped_journal(struct handler_code *code,
+                                        const struct effects_scope *scope)
+{
+    struct journal *journal = &code->unscoped[scope->depth];
+
+    if (code->unscoped_keys == NULL)
+        code->unscoped_keys = call_store_new(effects_options_of(code->call->effects));
+    /* Nothing saves these keys after the transaction. */
+    call_store_discard(code->unscoped_keys);
+    if (scope->calls == 1)
+        journal_clear(journal);
+    journal_continue(journal, code->unscoped_keys);
+    return journal;
+}
+
 int ctx_http(lua_State *L)
 {
     static const char *const names[] = {
@@ -510,11 +525,8 @@ int ctx_http(lua_State *L)
     left = limits_of(L)->deadline - clock_monotonic();
     if (site.blocks && request.timeout_us > left)
         request.timeout_us = left > 0 ? left : 0;
-    if (journal == NULL) {
-        journal = &code->unscoped;
-        journal_clear(journal);
-        journal->alone = true;
-    }
+    if (journal == NULL)
+        journal = unscoped_journal(code, scope);
     transfer = find_or_start(code, L, journal, &request, site);
     if (journal->suspended)
         return suspend(L);

@@ -597,7 +597,9 @@ void handler_call_close(struct handler_code *code)
     }
     mem_free(code->asked);
     buffer_free(&code->scratch);
-    journal_clear(&code->unscoped);
+    for (size_t i = 0; i <= EFFECTS_DEPTH_MAX; i++)
+        journal_clear(&code->unscoped[i]);
+    call_store_free(code->unscoped_keys);
     sql_text_free(&code->texts);
     mem_free(code);
 }

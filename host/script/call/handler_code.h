@@ -80,7 +80,10 @@ struct handler_code {
     struct db_value parameters[HANDLER_CODE_PARAMETERS];
     struct buffer scratch; /* used by ctx.log */
     struct sql_texts texts;
-    struct journal unscoped; /* the last HTTP call of a synchronous listener */
+    /* The HTTP calls of synchronous listeners whose emitter has no journal, by
+     * their depth. */
+    struct journal unscoped[EFFECTS_DEPTH_MAX + 1];
+    struct call_store *unscoped_keys;
     /* why the running handler's last HTTP response had no `json`, or "" */
     char json_error[200];
     struct handler_failure_asked *asked;
