@@ -56,7 +56,8 @@ struct aggregates_options declared_consumer_aggregates(struct application *app)
     return options;
 }
 
-static enum status connect_again(const void *settings, struct db **db, struct diag *diag)
+static enum status connect_again(const void *settings, struct db **db,
+                                 struct diag *diag)
 {
     return application_connect(settings, false, db, diag);
 }

@@ -204,6 +204,15 @@ static enum status run_handler(struct pass *p, size_t i,
     return status;
 }
 
+/* A batch that cannot yield at once would hold one job's locks while it waits
+ * for those of another job. */
+static bool may_deadlock(const struct job_batch *batch)
+{
+    return (db_abilities(batch->env->db) & DB_ALWAYS_WAITS) != 0 &&
+           batch->declaration->delivery.batch == 0 &&
+           listener_may_lock(batch->listener);
+}
+
 static enum status run_handlers(struct pass *p, struct diag *diag)
 {
     struct job_batch *batch = p->batch;
@@ -229,7 +238,7 @@ static enum status run_handlers(struct pass *p, struct diag *diag)
         batch->room -= fresh && task->journal.suspended &&
                        task->journal.count > 0;
         batch->blocked |= task->journal.blocks;
-        batch->isolates |= task->journal.blocks;
+        batch->isolates |= task->journal.blocks || may_deadlock(batch);
         if (status != STATUS_OK)
             return status;
         p->explained = verdict == APPLY_STUCK ||

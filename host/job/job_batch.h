@@ -52,7 +52,7 @@ struct job_batch {
     struct tracer *tracer; /* may be NULL */
     int64_t time_limit;    /* time limit of queued statements */
     int64_t room;          /* how many more jobs may be suspended */
-    bool isolates;         /* a handler blocks: one transaction per job */
+    bool isolates;         /* one transaction per job */
     /* Monotonic time until which lock waits are kept short. */
     int64_t *wary_until;
     /* Results of job_batch_run. */

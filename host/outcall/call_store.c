@@ -30,8 +30,8 @@ struct call_store {
     struct http_client *http;
     enum status (*connect)(const void *arg, struct db **db, struct diag *diag);
     const void *connect_arg;
-    struct db *second; /* NULL until the first blocking call */
-    int64_t second_at; /* monotonic; it is not tried again before */
+    struct db *second;  /* NULL until the first blocking call */
+    int64_t second_at;  /* monotonic; it is not tried again before */
     struct arena arena; /* holds the changes */
     struct change *changes;
     struct map places; /* id -> index in `changes` */
@@ -139,8 +139,9 @@ void call_store_drop(struct call_store *store, const struct call_keys *keys)
         change(store, &keys->delivery_id, NULL);
 }
 
-static enum status write_changes(const struct call_store *store, struct db *db, int64_t now,
-                                 struct arena *arena, struct diag *diag)
+static enum status write_changes(const struct call_store *store, struct db *db,
+                                 int64_t now, struct arena *arena,
+                                 struct diag *diag)
 {
     const struct db_table whole = table_of(store, COLUMN_SAVED_AT);
     const struct db_value oldest = db_timestamp(now - KEEP_US);
@@ -179,7 +180,8 @@ static enum status write_changes(const struct call_store *store, struct db *db, 
     return status;
 }
 
-static enum status save(struct call_store *store, struct db *db, struct diag *diag)
+static enum status save(struct call_store *store, struct db *db,
+                        struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
     enum status status;
@@ -220,7 +222,8 @@ void call_store_save_early(struct call_store *store)
     struct diag ignored;
     bool was_open;
 
-    if (!call_store_is_usable(store) || !store->unsaved || store->connect == NULL ||
+    if (!call_store_is_usable(store) || !store->unsaved ||
+        store->connect == NULL ||
         (db_abilities(store->env.db) & DB_CAN_MANY_HOSTS) == 0 ||
         clock_monotonic() < store->second_at)
         return;

@@ -16,12 +16,13 @@ DIALECTS = ("sqlite", "postgres", "mysql")
 FAULT_CASES = ("flow", "delivery", "hosts", "sagas", "compaction", "outage", "messaging", "jobs",
                "shadow", "changes", "decisions", "forget")
 MYSQL_SPECS = ("spec/storage/mysql_spec.lua", "spec/storage/guard_spec.lua")
-# The specs, by file, that run the other statements which sql/mysql8 overrides.
+# The specs, by file, that run the other statements and rules that differ on MySQL 8.
 MYSQL_OVERRIDES = {
     "spec/consumer/interrupted_attempt_spec.lua": "a stall undoes",
     "spec/consumer/rebuild_keys_spec.lua": "every state of a single key",
     "spec/erasure/indexes_spec.lua": "the printed statements",
     "spec/job/delivery_spec.lua": "runs when its handler returns",
+    "spec/job/lock_spec.lua": "MySQL always waits",
     "spec/model/saga_steps_spec.lua": "keeps its correlation id",
     "spec/storage/compaction_spec.lua": "keeps the latest message",
 }

@@ -15,15 +15,19 @@ dialect.each(function(database)
     process.wait_until(function() return app:count(rows) == count end, 60, rows)
   end
 
+  local function declare(balance)
+    app:write("handlers/a.lua", ([[local moontide = require "moontide"
+      return { moontide.event_type "Credit" { store = "typed", fields = { id = moontide.types.integer() } },
+        moontide.listener "credit" { delivery = "deferred", on = { Credit = function(event, ctx)
+          ctx:execute("UPDATE account SET n = %s WHERE id = ?", event.payload.id)
+        end } } }]]):format(balance))
+  end
+
   before_each(function()
     app = application.new { database = database, config = 'retry = { attempts = 2, delay = "1h" },' }
     app.db:command "CREATE TABLE account (id INT PRIMARY KEY, n INT)"
     app.db:command "INSERT INTO account VALUES (1, 0), (2, 0), (3, 0), (4, 0)"
-    app:write("handlers/a.lua", [[local moontide = require "moontide"
-      return { moontide.event_type "Credit" { store = "typed", fields = { id = moontide.types.integer() } },
-        moontide.listener "credit" { delivery = "deferred", on = { Credit = function(event, ctx)
-          ctx:execute("UPDATE account SET n = n + 1 WHERE id = ?", event.payload.id)
-        end } } }]])
+    declare "n + 1"
   end)
 
   after_each(function() app:close() end)
@@ -38,6 +42,16 @@ dialect.each(function(database)
     assert.same({ 1, 5 },
       { app:count "account WHERE n = 12", app:count "MOONTIDE_JOBS WHERE attempts = 1 AND last_error IS NULL" })
   end)
+
+  if database.oracle then
+    it("gives each job that writes its own transaction, since MySQL always waits", function()
+      declare("(SELECT event_id FROM performance_schema.events_transactions_current " ..
+        "WHERE thread_id = ps_current_thread_id())")
+      credit "1 2 3 4"
+      app:ok("run", "--until-idle")
+      assert.equal(4, app:count "(SELECT DISTINCT n FROM account WHERE n > 0) AS transactions")
+    end)
+  end
 
   it("holds no other job's lock while it waits for a row #slow", function()
     credit "2 1"

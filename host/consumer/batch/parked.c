@@ -25,11 +25,11 @@ struct list {
 struct parked {
     struct map aliases; /* alias -> index in `by_alias` */
     struct list *by_alias;
-    bool loaded;       /* `by_alias` has the stored rows */
-    size_t entries;    /* and this many entries of the batch */
-    struct map taken;  /* positions in the batch's source */
+    bool loaded;        /* `by_alias` has the stored rows */
+    size_t entries;     /* and this many entries of the batch */
+    struct map taken;   /* positions in the batch's source */
     struct map applied; /* likewise */
-    struct list queue; /* in order of delivery, from `next` on */
+    struct list queue;  /* in order of delivery, from `next` on */
     size_t next;
     struct list moved, ownerless;
     size_t bytes; /* of the payloads that were read */
@@ -76,8 +76,10 @@ static struct item *new_item(struct consumer *c, struct consumer *source,
     struct item *item = arena_alloc(&c->arena, sizeof(*item));
 
     *item = (struct item){
-        .unit = {.alias = alias, .attempt = 1, .source = source->source,
- .consumer = source == c ? c : NULL},
+        .unit = {.alias = alias,
+                 .attempt = 1,
+                 .source = source->source,
+                 .consumer = source == c ? c : NULL},
         .source = source,
         .position = position,
     };
@@ -154,7 +156,8 @@ enum status parked_last(struct consumer *c, struct text alias,
     int64_t index = map_get(&p->aliases, alias);
 
     *position = 0;
-    for (size_t i = 0; index != MAP_ABSENT && i < p->by_alias[index].count; i++) {
+    for (size_t i = 0; index != MAP_ABSENT && i < p->by_alias[index].count;
+         i++) {
         const struct item *item = p->by_alias[index].items[i];
 
         if (item->source == c && item->position > *position)
@@ -165,7 +168,8 @@ enum status parked_last(struct consumer *c, struct text alias,
 
 bool parked_was_applied(const struct consumer *c, int64_t position)
 {
-    return map_get(&c->batch.parked->applied, position_key(&position)) != MAP_ABSENT;
+    return map_get(&c->batch.parked->applied, position_key(&position)) !=
+           MAP_ABSENT;
 }
 
 bool parked_is_taken(const struct consumer *c, const struct unit *unit)
@@ -250,7 +254,8 @@ enum status parked_claim(struct consumer *c, const struct unit *unit,
     bool added;
 
     if (unit->consumer != NULL && unit->deadline == NULL)
-        (void)map_put(&p->applied, position_key(&unit->message->position), 0, &added);
+        (void)map_put(&p->applied, position_key(&unit->message->position), 0,
+                      &added);
     while (status == STATUS_OK &&
            c->applier.ops->next_claim(c->applier.self, &at, &alias, &since)) {
         status = find(c, alias, diag);

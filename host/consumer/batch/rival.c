@@ -89,8 +89,7 @@ static bool competes(const struct unit *unit, struct text key, int64_t position,
         if (c->batch.skipping[i].message->position == position)
             return false;
     return position < before && !applier_is_alias(key) &&
-           !text_equal(key, unit->key) &&
-           !parked_was_applied(c, position);
+           !text_equal(key, unit->key) && !parked_was_applied(c, position);
 }
 
 /* A rival is only a guess, which must not cause a message to be skipped. */
@@ -98,8 +97,9 @@ static bool may_yield(const struct unit *unit)
 {
     const struct failure_policy *policy = &unit->consumer->options.policy;
 
-    return unit->deadline == NULL && ((policy->on_error != ON_ERROR_SKIP && !policy->decides) ||
-           retry_policy_allows(&policy->retry, unit->attempt));
+    return unit->deadline == NULL &&
+           ((policy->on_error != ON_ERROR_SKIP && !policy->decides) ||
+            retry_policy_allows(&policy->retry, unit->attempt));
 }
 
 enum status rival_find(const struct unit *unit, struct text alias,

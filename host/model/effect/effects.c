@@ -11,7 +11,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-
 struct effects {
     struct effects_options options;
     struct arena arena; /* reset for each batch */

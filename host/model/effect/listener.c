@@ -3,6 +3,7 @@
 #include "base/memory.h"
 #include "model/effect/effects_unit.h"
 #include "model/projection/sql_projection.h"
+#include "model/sql/handler_sql.h"
 
 struct listener {
     struct listener_options options;
@@ -137,6 +138,11 @@ void listener_free(struct listener *l)
 struct applier listener_applier(struct listener *l)
 {
     return (struct applier){.ops = &listener_ops, .self = l};
+}
+
+bool listener_may_lock(const struct listener *l)
+{
+    return handler_sql_may_lock(sql_projection_sql(l->handlers));
 }
 
 const struct effects *listener_effects(const struct listener *l)

@@ -26,6 +26,8 @@ struct listener *listener_new(const struct listener_options *options);
 void listener_free(struct listener *listener); /* NULL is allowed */
 struct applier listener_applier(struct listener *listener);
 const struct effects *listener_effects(const struct listener *listener);
+/** See handler_sql_may_lock. */
+bool listener_may_lock(const struct listener *listener);
 
 /** Sets the scope in which the next unit runs. */
 void listener_set_scope(struct listener *listener, struct effects_scope scope);

@@ -257,16 +257,20 @@ static enum status change_one(struct saga_batch *b,
 
     if (status == STATUS_OK && !asked->releases && takes_early(a) &&
         b->associations.unit != NULL)
-        status = rival_find(b->associations.unit, a->alias, a->value, &rival, diag);
+        status = rival_find(b->associations.unit, a->alias, a->value, &rival,
+                            diag);
     if (status != STATUS_OK)
         return status;
     if (rival.data != NULL) {
         failure_set(failure, false, "unique",
-                    "%s:%d: saga '%.*s' cannot take the waiting events of %.*s '%.*s' yet, "
-                    "because an earlier message of saga '%.*s' has that value and is undelivered; "
+                    "%s:%d: saga '%.*s' cannot take the waiting events of %.*s "
+                    "'%.*s' yet, "
+                    "because an earlier message of saga '%.*s' has that value "
+                    "and is undelivered; "
                     "retry or delete that message first",
                     d->file, d->line, TEXT_ARGS(call->key),
-                    TEXT_ARGS(asked->declared->name), TEXT_ARGS(a->value), TEXT_ARGS(rival));
+                    TEXT_ARGS(asked->declared->name), TEXT_ARGS(a->value),
+                    TEXT_ARGS(rival));
         return STATUS_FAILED;
     }
     owned = is_owned(b, a);

@@ -113,6 +113,11 @@ bool handler_sql_call_ran(const struct handler_sql *sql)
     return sql->call_ran;
 }
 
+bool handler_sql_may_lock(const struct handler_sql *sql)
+{
+    return sql->count > 0 || sql->call_wrote;
+}
+
 bool handler_sql_ever_ran(const struct handler_sql *sql)
 {
     return sql->ever_ran || sql->call_ran;

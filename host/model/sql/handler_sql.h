@@ -100,6 +100,8 @@ bool handler_sql_call_undo(struct handler_sql *sql);
 void handler_sql_call_forget(struct handler_sql *sql);
 /** Whether the call has run a statement immediately instead of queueing it. */
 bool handler_sql_call_ran(const struct handler_sql *sql);
+/** Whether the batch has queued or sent a statement that writes or locks. */
+bool handler_sql_may_lock(const struct handler_sql *sql);
 /** Whether any call so far has run a statement immediately. */
 bool handler_sql_ever_ran(const struct handler_sql *sql);
 /** Whether the call has sent a statement that writes or locks, judging by the

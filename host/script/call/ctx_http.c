@@ -472,7 +472,8 @@ static struct journal *unscoped_journal(struct handler_code *code,
     struct journal *journal = &code->unscoped[scope->depth];
 
     if (code->unscoped_keys == NULL)
-        code->unscoped_keys = call_store_new(effects_options_of(code->call->effects));
+        code->unscoped_keys = call_store_new(
+            effects_options_of(code->call->effects));
     /* Nothing saves these keys after the transaction. */
     call_store_discard(code->unscoped_keys);
     if (scope->calls == 1)
