@@ -180,6 +180,20 @@ static enum status add_unit(struct walk *w, struct key_reader *reader,
     return status == STATUS_FAILED ? STATUS_OK : status;
 }
 
+/* A source's row without a time would count as older than any given time. */
+static enum status check_time(const struct key_history *h,
+                              const struct message *message, struct diag *diag)
+{
+    if (h->until_us == INT64_MAX || message->occurred_at != 0 ||
+        message->flaw.data != NULL ||
+        topic_table_source(h->declaration->source) == NULL)
+        return STATUS_OK;
+    return diag_set(diag, STATUS_REFUSED,
+                    "the event at position %" PRId64
+                    " of %s has no time; give --at a position",
+                    message->position, h->declaration->source);
+}
+
 /* Passes the key's messages to `fn`, up to the history's bounds. */
 static enum status each_unit(struct walk *w, units_fn fn, struct diag *diag)
 {
@@ -201,6 +215,8 @@ static enum status each_unit(struct walk *w, units_fn fn, struct diag *diag)
             size_t count = reader.nunits;
 
             status = add_unit(w, &reader, &reader.page.messages[i], diag);
+            if (status == STATUS_OK && reader.nunits > count)
+                status = check_time(h, &reader.page.messages[i], diag);
             if (reader.nunits == count ||
                 reader.page.messages[i].occurred_at <= h->until_us)
                 continue;

@@ -25,6 +25,7 @@ dialect.each(function(database)
       app:expect(2, "diff", "seen")
       app:ok("rebuild", "seen", "--key", "A")
       assert.same({ A = "9 4", B = "2 5" }, app:seen())
+      assert.matches("has no time", app:moontide("read", "seen", "B", "--at", "2001-01-01T00:00:00Z").err)
       local entries = app:json("read", "seen", "B", "--history").entries
       assert.same({ 2, 2, 8 }, { #entries, entries[1].event.position, entries[2].event.position })
       assert.equal(4, app:json("rebuild", "seen", "--key", "A", "--key", "B").messages)
