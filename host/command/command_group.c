@@ -101,6 +101,7 @@ static void run_alone(struct member *member)
     member->command->fresh_id = false;
     member->command->preloaded = NULL;
     member->command->selection = NULL;
+    member->command->retried = true;
     if (status == STATUS_OK)
         status = tries_run(group->app->db, try_alone, member, &diag);
     if (backoff_helps(status) && status != STATUS_BUSY)

@@ -50,6 +50,7 @@ static enum status run_once(void *arg, struct diag *diag)
         return status;
     status = aggregate_dispatch(running->aggregates, app->db, &running->command,
                                 running->outcome, &failure, diag);
+    running->command.retried = true;
     if (status == STATUS_FAILED)
         diag_set(diag, STATUS_FAILED, "%s", failure.reason);
     if (status == STATUS_OK && !running->outcome->repeated)

@@ -90,12 +90,15 @@ static enum status run_index(struct op_call *call, struct diag *diag)
 static enum status run_prune(struct op_call *call, struct diag *diag)
 {
     struct application *app = call->context.app;
+    char swept[TAG_DIGEST_LEN + 1] = "";
     size_t changed = 0;
-    bool has;
+    bool has = false;
     enum status status = has_rules(app, &has, diag);
 
     if (status == STATUS_OK && has)
         status = tagging_change(app, app->script, TAGS_PRUNE, &changed, diag);
+    for (bool more = has; status == STATUS_OK && more; more = *swept != '\0')
+        status = event_tags_sweep(app->store, app->db, swept, diag);
     return status == STATUS_OK ? answer(call, changed, diag) : status;
 }
 

@@ -4,6 +4,7 @@
 #include "sql_statements.h"
 #include "topic/append_call.h"
 #include "topic/event_store_parts.h"
+#include "topic/high_water_mark.h"
 
 #include <stdlib.h>
 
@@ -164,7 +165,7 @@ enum status event_tags_compare(struct event_store *store, struct db *db,
 }
 
 enum status event_tags_lock(struct event_store *store, struct db *db,
-                            const struct text *tags, size_t count,
+                            const struct text *tags, size_t count, bool alone,
                             struct diag *diag)
 {
     const struct db_value param = db_texts(tags, count);
@@ -172,8 +173,10 @@ enum status event_tags_lock(struct event_store *store, struct db *db,
     bool found;
 
     if (event_tags_by_trigger(db))
-        return db_queue(db, sql_of(store, SQL_TAG_HEADS_LOCK), &param, 1,
-                        DB_ANY_ROWS, 0, diag);
+        return db_queue(db,
+                        sql_of(store, alone ? SQL_TAG_HEADS_LOCK_ALONE
+                                            : SQL_TAG_HEADS_LOCK),
+                        &param, 1, DB_ANY_ROWS, 0, diag);
     return db_query_int64(db, sql_of(store, SQL_TAG_APPENDS_LOCK), NULL, 0,
                           &end, &found, diag);
 }
@@ -189,6 +192,39 @@ enum status event_tags_decided(struct event_store *store, struct db *db,
         return STATUS_OK;
     return db_queue(db, sql_of(store, SQL_TAG_HEADS_DECIDED), params, 2,
                     DB_ANY_ROWS, 0, diag);
+}
+
+static enum status take_last(void *arg, struct db_rows *row, struct diag *diag)
+{
+    (void)diag;
+    text_clean(db_get_text(row, 0), arg, TAG_DIGEST_LEN + 1);
+    return STATUS_OK;
+}
+
+enum status event_tags_sweep(struct event_store *store, struct db *db,
+                             char after[TAG_DIGEST_LEN + 1], struct diag *diag)
+{
+    char last[TAG_DIGEST_LEN + 1] = "";
+    struct high_water_mark mark;
+    enum status status;
+
+    if (!event_tags_by_trigger(db))
+        return STATUS_OK;
+    status = high_water_mark_read(db, store->topic.catalog, TOPIC_EVENT_STORE,
+                                  &mark, diag);
+    if (status == STATUS_OK)
+        status = db_begin(db, diag);
+    if (status == STATUS_OK)
+        status = db_rows_each(
+            db, sql_of(store, SQL_TAG_HEADS_SWEEP),
+            (struct db_value[]){db_string(after), db_integer(mark.mark)}, 2,
+            take_last, last, diag);
+    if (status == STATUS_OK)
+        status = db_commit(db, NULL, diag);
+    db_rollback(db);
+    if (status == STATUS_OK)
+        memcpy(after, last, sizeof(last));
+    return status;
 }
 
 static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)

@@ -75,10 +75,18 @@ bool event_tags_are_trusted(const struct event_store *store);
 enum status event_tags_compare(struct event_store *store, struct db *db,
                                struct diag *diag) MUST_CHECK;
 
-/** Excludes appends with these tags until the transaction ends. */
+/** Excludes appends with these tags until the transaction ends, and with
+ * `alone` all other decisions. Without it, a wait for any later lock soon fails
+ * with CONFLICT, and the caller should repeat the transaction alone. */
 enum status event_tags_lock(struct event_store *store, struct db *db,
-                            const struct text *tags, size_t count,
+                            const struct text *tags, size_t count, bool alone,
                             struct diag *diag) MUST_CHECK;
+
+/** Deletes a page of the locks of tags without events, in its own transaction.
+ * `after` is "" before the first page and after the last. */
+enum status event_tags_sweep(struct event_store *store, struct db *db,
+                             char after[TAG_DIGEST_LEN + 1],
+                             struct diag *diag) MUST_CHECK;
 
 /** Records that decisions read these distinct, locked tags, and saw or wrote
  * `position`. Appends with a lower position then fail and are repeated. */

@@ -114,6 +114,54 @@ dialect.each(function(database)
       slow.commit()
     end)
 
+    local DECISIONS = "SELECT count(*) FROM pg_locks WHERE mode = 'ExclusiveLock' AND granted AND objid = 2 "
+      .. "AND classid = 'moontide_tag_rules'::regclass"
+
+    local function await_alone()
+      process.wait_until(function() return tonumber(app.db:value(DECISIONS)) == 1 end, 15, "the lock")
+    end
+
+    it("gives up its tags and runs alone if it must wait for a tag outside its query", function()
+      app:write("handlers/spec.lua", tagged.HEAD .. tagged.users 'tags = { "email", "team" }')
+      app:ok("tags", "index")
+      local slow = app.db:hold("BEGIN;" .. tagged.append_sql(database, "slow", "Registered", '{"team": "t"}'))
+      local decision = app:start("decide", "register", '{"email": "a", "team": "t"}')
+      await_alone()
+      slow.commit()
+      assert.matches("^accepted", decision:wait(30).out)
+    end)
+
+    it("runs alone if a listener dispatches it", function()
+      app:write("handlers/enrol.lua", tagged.HEAD .. [[return moontide.listener "enrol" { start = "beginning",
+        on = { Asked = function(event, ctx) ctx:dispatch("join", event.payload) end } }]])
+      app:append { { type = "Asked", payload = joined("a", 1) } }
+      app:ok("run", "--until-idle")
+      app:append { { type = "Asked", payload = joined("a", 2) } }
+      local slow = app.db:hold "BEGIN; SELECT count(*) FROM (SELECT FROM moontide_tag_heads FOR UPDATE) AS heads;"
+      local host = app:start("run", "--until-idle")
+      await_alone()
+      slow.commit()
+      host:wait(30)
+      assert.equal(2, #positions("--tag", "course=a"))
+    end)
+
+    it("leaves no lock rows for tags without events", function()
+      local function heads() return tonumber(app.db:value "SELECT count(*) FROM moontide_tag_heads") end
+      app:ok("decide", "join", joined("first", 1))
+      local before = heads()
+      app:fails(3, "decide", "join", joined("first", 2))
+      app:ok("tags", "prune")
+      assert.equal(before + 1, heads()) -- above the mark, a writer may still have an earlier position
+      app:ok("run", "--until-idle")
+      app.db:execute "INSERT INTO moontide_tag_heads SELECT md5(n::text), 0 FROM generate_series(1, 2500) AS n"
+      app:ok("tags", "prune")
+      assert.equal(before, heads())
+      app:fails(3, "decide", "join", joined("first", 3))
+      local host = app:start "run"
+      process.wait_until(function() return heads() == before end, 15, "the sweep")
+      host:stop()
+    end)
+
     it("makes a writer repeat that drew an earlier position without the locks", function()
       -- Student 99 has a head already, and the trigger leaves a fraction to the scripts.
       for i, student in ipairs { 99, 11.5, 13 } do

@@ -76,6 +76,7 @@ struct aggregate_command {
     const struct event_stream *preloaded; /* NULL if not preloaded */
     bool by_tags;                         /* the command is for a decision */
     struct tag_selection *selection;      /* NULL if not preloaded */
+    bool retried; /* a decision then excludes all others */
     bool has_expected;
     int64_t expected; /* expected last sequence number; -1: no events */
 };

@@ -138,6 +138,8 @@ enum status aggregate_tags_load(struct dispatch *d, struct diag *diag)
     enum status status = STATUS_OK;
 
     index.brief = d->command->has_cause;
+    /* A consumer's transaction may run many decisions, in any order of tags. */
+    index.alone = d->command->has_cause || d->command->retried;
     d->selection = d->command->selection;
     if (d->selection == NULL) {
         status = run_query(d);

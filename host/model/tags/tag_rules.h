@@ -19,6 +19,7 @@ struct tag_index {
     const struct event_types *types;
     struct handler handler;
     bool brief;            /* the caller is a handler, which has a time limit */
+    bool alone;            /* see event_tags_lock */
     int64_t pending_after; /* where tag_index_update continues; initially 0 */
 };
 

@@ -192,7 +192,7 @@ enum status tag_selections_open(const struct tag_index *index,
     locked = all_digests(selections, count, arena);
     event_tags_expect(index->store);
     status = event_tags_lock(index->store, index->db, locked.items,
-                             locked.count, diag);
+                             locked.count, index->alone, diag);
     if (status == STATUS_OK)
         status = tag_index_complete(index, o.tags, o.ntags, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)

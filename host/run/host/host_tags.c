@@ -5,6 +5,7 @@
 
 #define POLL_US   CLOCK_SECOND
 #define REPAIR_US (2 * CLOCK_SECOND)
+#define SWEEP_US  (3600 * CLOCK_SECOND)
 #define SLICE_US  (CLOCK_SECOND / 50) /* consumers run between two slices */
 
 /* A migration may hold the event table, so a failure only delays the repair. */
@@ -20,6 +21,24 @@ static enum status repair(struct host *host, const struct tag_index *index,
               "cannot repair the trigger of the tag index yet: %s",
               diag->message);
     return STATUS_OK;
+}
+
+/* A sweep takes one slice per poll, so it never keeps the host busy. */
+static enum status sweep(struct host_tags *tags, const struct tag_index *index,
+                         struct diag *diag)
+{
+    const int64_t until = clock_monotonic() + SLICE_US;
+    enum status status;
+
+    do
+        status = event_tags_sweep(index->store, index->db, tags->swept, diag);
+    while (status == STATUS_OK && *tags->swept != '\0' &&
+           clock_monotonic() < until);
+    if (status != STATUS_OK || *tags->swept == '\0')
+        tags->sweep_at = until + SWEEP_US;
+    /* Unused locks are harmless, so a missing grant must not stop the host. */
+    return status == STATUS_PERMANENT || status == STATUS_CONFLICT ? STATUS_OK
+                                                                   : status;
 }
 
 enum status host_tags_step(struct host *host, bool *worked, struct diag *diag)
@@ -48,6 +67,8 @@ enum status host_tags_step(struct host *host, bool *worked, struct diag *diag)
     if (!done) {
         tags->poll_at = 0;
         *worked |= status == STATUS_OK;
+    } else if (now >= tags->sweep_at) {
+        status = sweep(tags, &index, diag);
     }
     return status;
 }
