@@ -32,6 +32,11 @@ class EmitJob(Action):
     options: Options
     from_sql: bool
 
+    @property
+    def cancels(self) -> bool:
+        """A third of the requests with a unique text cancel its jobs instead."""
+        return self.from_sql and self.options.unique is not None and self.kind == 2
+
 
 @dataclasses.dataclass(frozen=True)
 class Operate(Action):

@@ -48,6 +48,8 @@ class CaseModel:
             return model.act(action.name, action.key) if model else []
         if not isinstance(model, jobs.JobModel):
             return []
+        if action.cancels:
+            return model.request_cancel(action.key, action.options, self.dialect)
         return model.emit(action.key, Message(action.kind, number, action.value), action.options,
                           self.dialect if action.from_sql else None)
 

@@ -134,7 +134,7 @@ class JobModel(Model):
     def __init__(self, listener: JobListener, world: World) -> None:
         super().__init__(listener, world)
         self.listener = listener
-        self.requests: list[tuple[str, Message, Options, int]] = []
+        self.requests: list[tuple[str, Message | None, Options, int]] = []
         self.paused = self.awaits_requests = False
 
     def emit(self, key: str, message: Message, options: Options, dialect: str | None) -> list[Step]:
@@ -149,6 +149,13 @@ class JobModel(Model):
         options.enqueue(self.data.setdefault(key, Data()), message, self.world.now)
         return self.request("emit", event_type, payload, table)
 
+    def request_cancel(self, key: str, options: Options, dialect: str) -> list[Step]:
+        """Cancels the jobs with the options' unique text from SQL."""
+        self.requests.append((key, None, options, self.world.now))
+        payload = {"unique": options.table(self.name + key)["unique"]}
+        without_options = "NULL".join(REQUESTS[dialect].rsplit("?", 1))
+        return self.request("query", without_options, "moontide.cancel_jobs", json.dumps(payload))
+
     def before(self, tick: str) -> list[Step]:
         """A due job could start before a request of its key is taken. A pause fixes the order."""
         self.awaits_requests = tick in ("run", "redeliver") and any(
@@ -160,7 +167,11 @@ class JobModel(Model):
 
     def run(self) -> list[Event]:
         for key, message, options, time in self.requests:
-            options.enqueue(self.data.setdefault(key, Data()), message, time - LEAD)
+            data = self.data.setdefault(key, Data())
+            if message is None:
+                cancel(data, options.unique)
+            else:
+                options.enqueue(data, message, time - LEAD)
         self.requests = []
         for key in self.data:
             while (index := self.next_job(key)) is not None:
