@@ -3,6 +3,7 @@
 #include "base/backoff.h"
 #include "base/clock.h"
 #include "base/system.h"
+#include "consumer/operate/operation.h"
 #include "db/db_yield.h"
 
 #define TRY_FOR (10 * CLOCK_SECOND)
@@ -12,8 +13,8 @@
 #define FIRST_PAUSE (CLOCK_SECOND / 200)
 #define PAUSE_CAP   (CLOCK_SECOND / 4)
 
-enum status tries_run(struct db *db, tries_fn *once, void *arg,
-                      struct diag *diag)
+static enum status repeat(struct db *db, tries_fn *once, void *arg,
+                          bool reconnects, struct diag *diag)
 {
     struct backoff backoff = backoff_make(FIRST_PAUSE, PAUSE_CAP);
     int64_t started = clock_monotonic();
@@ -28,6 +29,8 @@ enum status tries_run(struct db *db, tries_fn *once, void *arg,
             lost = status == STATUS_LOST;
             limit = db_is_fenced(db) ? FENCED_FOR : TRY_FOR;
         }
+        if (lost && !reconnects && !db_is_fenced(db))
+            return diag_wrap(diag, OPERATION_OUTCOME_UNKNOWN);
         if (!lost && status != STATUS_CONFLICT)
             return status;
         ever_lost |= lost;
@@ -39,4 +42,16 @@ enum status tries_run(struct db *db, tries_fn *once, void *arg,
             return status;
         system_sleep(backoff_next(&backoff));
     }
+}
+
+enum status tries_run(struct db *db, tries_fn *once, void *arg,
+                      struct diag *diag)
+{
+    return repeat(db, once, arg, true, diag);
+}
+
+enum status tries_change(struct db *db, tries_fn *once, void *arg,
+                         struct diag *diag)
+{
+    return repeat(db, once, arg, false, diag);
 }

@@ -28,4 +28,9 @@ typedef enum status tries_fn(void *arg, struct diag *diag);
 enum status tries_run(struct db *db, tries_fn *once, void *arg,
                       struct diag *diag) MUST_CHECK;
 
+/** Like tries_run, for a change that cannot detect an earlier try. A lost
+ * connection therefore ends it with LOST. */
+enum status tries_change(struct db *db, tries_fn *once, void *arg,
+                         struct diag *diag) MUST_CHECK;
+
 #endif

@@ -205,7 +205,7 @@ static enum status change(struct op_call *call, enum db_bulk how,
         if (call->context.stop != NULL && *call->context.stop)
             return diag_set(diag, STATUS_STOPPED,
                             "stopped after %" PRId64 " requests", *changed);
-        status = tries_run(w.env.db, change_page, &w, diag);
+        status = tries_change(w.env.db, change_page, &w, diag);
         *changed += (int64_t)w.changed;
         more = status == STATUS_OK && w.page.count == PAGE &&
                !selection_is_done(w.selection, *changed);

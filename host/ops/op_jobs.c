@@ -440,7 +440,7 @@ static enum status change_jobs(struct op_call *call, struct change *c,
     if (status == STATUS_OK)
         status = c->op.selection.dry_run
                      ? change_once(c, diag)
-                     : tries_run(c->env.db, change_once, c, diag);
+                     : tries_change(c->env.db, change_once, c, diag);
     *(int64_t *)op_data(call, sizeof(int64_t)) = c->op.changed;
     return status;
 }

@@ -270,7 +270,7 @@ static enum status run_delete(struct op_call *call, struct diag *diag)
     /* A repeated dry run would report its messages twice. */
     return call->env.selection.dry_run
                ? delete_delayed(&deleting, diag)
-               : tries_run(call->env.db, delete_delayed, &deleting, diag);
+               : tries_change(call->env.db, delete_delayed, &deleting, diag);
 }
 
 static enum status set_paused(struct op_call *call, bool paused,

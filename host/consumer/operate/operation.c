@@ -221,9 +221,7 @@ static enum status run_once(struct operation *op, const char *consumer,
     if (status == STATUS_OK) {
         status = db_commit(db, NULL, diag);
         if (status == STATUS_LOST)
-            (void)diag_wrap(
-                diag,
-                "the outcome is unknown; it is safe to run the command again");
+            (void)diag_wrap(diag, OPERATION_OUTCOME_UNKNOWN);
     }
     if (status != STATUS_OK)
         db_rollback(db);

@@ -9,6 +9,10 @@
 #include "consumer/operate/operate.h"
 #include "consumer/store/transition.h"
 
+#define OPERATION_OUTCOME_UNKNOWN                                              \
+    "the outcome is unknown; it is safe to run the command again, unless it "  \
+    "has --limit or repeats completed work"
+
 /** One source that a consumer reads. */
 struct operation_source {
     const char *name;
