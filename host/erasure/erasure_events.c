@@ -198,6 +198,7 @@ static enum status take(struct candidates *c, size_t index,
         return STATUS_OK;
     erasure_checks_note(work, event);
     work->report->events++;
+    work->covered |= c->known[index];
     work->event_ids = arena_grow(&work->arena, work->event_ids,
                                  work->nevent_ids, sizeof(*work->event_ids));
     work->event_ids[work->nevent_ids++] = c->ids[index];

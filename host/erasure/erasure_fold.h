@@ -39,8 +39,9 @@ struct erasure_fold {
     /* The topic's messages of these keys. The fold sets after.payload. */
     struct erasure_topic records;
     bool *others; /* by record: another subject's message caused it */
-    /* A forced erasure has skipped the rows, or the states in the topic. */
+    /* An earlier run may have missed the rows, or the states in the topic. */
     bool missed_rows, missed_records;
+    bool same_code; /* no other code is known to have written the rows */
 };
 
 /** FAILED if the handlers do not accept the replacements, or if a row cannot

@@ -200,6 +200,16 @@ static bool is_copy(const struct erasure_merge *merge, struct member v)
              strncasecmp(stored.data, original.data, stored.len) == 0));
 }
 
+/* Whether a member that no fold explains may be a transformed value, which the
+ * search by value misses. A number that the code still writes is a total. */
+static bool may_derive(const struct erasure_merge *merge, struct member v,
+                       struct text redacted)
+{
+    return !merge->foreign && v.stored.kind != JSON_NULL &&
+           !text_equal(redacted, TEXT_LITERAL("\"***\"")) &&
+           (v.stored.kind == JSON_STRING || v.erased.raw.data == NULL);
+}
+
 static struct text merge_leaf(struct merging *m, struct member v)
 {
     struct erasure_merge *merge = m->merge;
@@ -217,6 +227,12 @@ static struct text merge_leaf(struct merging *m, struct member v)
     if (!text_equal(out, v.stored.raw) && merge->blind &&
         v.erased.raw.data != NULL)
         return v.erased.raw;
+    if (may_derive(merge, v, out)) {
+        if (v.stored.kind == JSON_STRING &&
+            (m->earlier || (merge->blind && merge->same_code)))
+            return v.erased.raw;
+        m->result.doubtful = true;
+    }
     m->result.doubtful |= erased_values_in_json(&merge->shared, out);
     return out;
 }

@@ -19,7 +19,9 @@ struct erasure_merge {
     struct erased_values own, shared;
     struct text original, erased; /* TEXT_NONE if the fold has no state */
     bool sole;                    /* no other person's message was folded */
-    bool blind; /* the original messages are gone, after a forced erasure */
+    bool blind;     /* the row has missed the erasure of its messages */
+    bool foreign;   /* nothing shows that the subject's data reached the row */
+    bool same_code; /* no other code is known to have written the row */
     struct map steps; /* path and original value -> index in `became` */
     struct text *became;
     size_t nbecame;
@@ -30,7 +32,7 @@ struct erasure_merged {
     /* The path of a member that depends on an erased value, and that the
      * original fold does not reproduce. NULL if there is none. */
     const char *conflict;
-    bool doubtful; /* an erased value stays, because it may be another's */
+    bool doubtful; /* a member stays that may hold the subject's data */
 };
 
 /** Notes an intermediate state of both folds, for erasing earlier states. */

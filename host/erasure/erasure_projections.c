@@ -10,9 +10,11 @@
 #include "topic/topic_mark.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 
-#define PLACE "read-models"
+#define PLACE  "read-models"
+#define MERGED "merged"
 
 /* --- finding the keys ----------------------------------------------------- */
 
@@ -115,33 +117,42 @@ static enum status find_holders(struct erasure_fold *fold, bool scans,
 
 /* --- what a run leaves to the next ---------------------------------------- */
 
-/* A line "read-models CONSUMER-ID EPOCH NAME" records that a forced erasure has
- * skipped a projection. The id survives a rename, and the name a side-by-side
- * rebuild. */
+/* A line "merged CONSUMER-ID EPOCH" records that a projection has received the
+ * erasure. Without it, the rows may stem from events that are erased by now:
+ * after --force, a rollback, or a run with other scripts. */
 static void read_missed(struct erasure_fold *fold,
                         const struct consumer_row *row)
 {
     const char *lines = fold->work->request.copies.data, *line;
 
-    while ((line = erasure_work_next_line(&lines, PLACE)) != NULL) {
-        const bool same = strncmp(line, row->id, UUID_TEXT_LEN) == 0;
-        char *name;
-        const int64_t epoch = strtoll(line + strcspn(line, " \n"), &name, 10);
-
-        name += *name == ' ';
-        fold->missed_rows |= same && epoch == row->epoch;
-        fold->missed_records |= same ||
-                                text_equal(
-                                    (struct text){name, strcspn(name, "\n")},
-                                    text_of(fold->declaration->name));
+    fold->missed_rows = fold->missed_records = fold->work->covered;
+    while ((line = erasure_work_next_line(&lines, MERGED)) != NULL) {
+        if (strncmp(line, row->id, UUID_TEXT_LEN) != 0)
+            continue;
+        fold->missed_records = false;
+        fold->missed_rows &= strtoll(line + UUID_TEXT_LEN, NULL, 10) !=
+                             row->epoch;
     }
 }
 
-static void keep_missed(struct erasure_fold *fold,
-                        const struct consumer_row *row)
+static void keep_merged(struct erasure_work *work, struct text rest)
 {
-    buffer_printf(&fold->work->copies, PLACE " %s %" PRId64 " %s\n", row->id,
-                  row->epoch, fold->declaration->name);
+    struct buffer line = BUFFER_EMPTY;
+
+    buffer_printf(&line, MERGED " %.*s\n", (int)rest.len, rest.data);
+    if (work->copies.len == 0 || strstr(work->copies.data, line.data) == NULL)
+        buffer_append_text(&work->copies, buffer_text(&line));
+    buffer_free(&line);
+}
+
+/* The lines of earlier runs hold until further events are erased. */
+static void keep_earlier(struct erasure_work *work)
+{
+    const char *lines = work->request.copies.data, *line;
+
+    while (work->fresh == 0 &&
+           (line = erasure_work_next_line(&lines, MERGED)) != NULL)
+        keep_merged(work, (struct text){line, strcspn(line, "\n")});
 }
 
 static void keep_values(void *arg, struct text key, struct text state)
@@ -165,6 +176,7 @@ static void report_unsure(struct erasure_fold *fold,
                   "hold the subject's data; rebuild these keys",
         .count = 1,
     };
+    char merged[UUID_TEXT_LEN + 32];
     size_t count = 0;
 
     for (size_t i = 0; i < fold->count; i++) {
@@ -178,8 +190,9 @@ static void report_unsure(struct erasure_fold *fold,
             keep_values(fold, model->key, model->state);
     }
     work->partial |= count > 0;
-    if (count > 0 && fold->missed_rows)
-        keep_missed(fold, row);
+    (void)snprintf(merged, sizeof(merged), "%s %" PRId64, row->id, row->epoch);
+    if (count == 0 || !fold->missed_rows)
+        keep_merged(work, text_of(merged));
 }
 
 /* --- one keyed projection ------------------------------------------------- */
@@ -235,6 +248,13 @@ static enum status check(struct erasure_fold *fold,
     return status;
 }
 
+static bool has_other_code(const struct declaration *d,
+                           const struct consumer_row *row)
+{
+    return code_mark_is_set(text_of(row->fingerprint)) ||
+           registry_verdict(row, &d->fingerprint) > FINGERPRINT_NEW;
+}
+
 static enum status rewrite(struct erasure_fold *fold, struct consumer_row *row,
                            bool moves, struct diag *diag)
 {
@@ -244,6 +264,7 @@ static enum status rewrite(struct erasure_fold *fold, struct consumer_row *row,
     if (status != STATUS_OK)
         return status;
     read_missed(fold, row);
+    fold->same_code = !has_other_code(fold->declaration, row);
     status = check(fold, row, moves, diag);
     if (status == STATUS_OK)
         status = erasure_models_rewrite(fold, row, diag);
@@ -260,7 +281,6 @@ static enum status rewrite(struct erasure_fold *fold, struct consumer_row *row,
         return status;
     erasure_work_obstacle(fold->work, PLACE, fold->declaration->name, "%s",
                           diag->message);
-    keep_missed(fold, row);
     for (size_t i = 0; i < fold->count && i < ERASURE_RECALL_ROWS; i++)
         keep_values(fold, fold->models[i].key, fold->models[i].stored);
     return db_rollback_to(db, diag);
@@ -295,9 +315,7 @@ static bool needs_scan(struct erasure_fold *fold,
 
     return may_miss_keys(fold->work, d) ||
            erasure_recall_has_rows(fold->work, d->table) ||
-           (d->own_key &&
-            (code_mark_is_set(text_of(row->fingerprint)) ||
-             registry_verdict(row, &d->fingerprint) > FINGERPRINT_NEW));
+           (d->own_key && has_other_code(d, row));
 }
 
 static enum status lock_and_rewrite(struct erasure_fold *fold, bool moves,
@@ -437,6 +455,7 @@ enum status erasure_projections_update(struct erasure_work *work,
     bool *done = arena_alloc(&work->arena, count + 1);
     enum status status = STATUS_OK;
 
+    keep_earlier(work);
     for (size_t i = 0; i < count; i++)
         done[i] = !declaration_is_projection(&list[i]);
     while (status == STATUS_OK && (next = next_of(list, count, done)) < count) {

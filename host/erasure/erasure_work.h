@@ -48,6 +48,7 @@ struct erasure_work {
     size_t nevent_ids;
     bool announces;       /* a new handler has missed subject.Forgotten */
     int64_t fresh;        /* events that no earlier run covered */
+    bool covered;         /* an earlier run has erased some of the events */
     bool changed;         /* a row was written */
     bool partial;         /* a later run may reach more */
     struct buffer copies; /* the new value of request.copies */

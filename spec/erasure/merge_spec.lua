@@ -68,6 +68,43 @@ dialect.each(function(database)
     assert.is_true(rig.app:json("forget", "--resume").complete)
   end)
 
+  it("reports a transformed value that the code no longer writes, until its key is rebuilt #slow", function()
+    rig = erasure.start(database, shop "state.label = p.name:upper()")
+    order("C-1", "Ann")
+    erasure.deploy(rig, shop "")
+    assert.same({ "read-models shops 1" }, summary(rig.host:forget("C-1").remaining))
+    assert.is_false(rig.app:json("forget", "--resume").complete)
+    rig.app:ok("rebuild", "shops", "--key", "S")
+    assert.is_true(rig.app:json("forget", "--resume").complete)
+    assert.same({}, holders(rig, "ANN"))
+  end)
+
+  it("erases or reports the rows that a run with other scripts has missed", function()
+    local LABELS = 'add(moontide.projection "labels" { on = { Named = function(s, e) s.name = e.payload.name end } })'
+    local scripts = LABELS .. shop "state.fees = #p.name"
+    rig = erasure.start(database, scripts)
+    order("C-1", "Ann")
+    erasure.deploy(rig, "")
+    rig.host:forget "C-1"
+    erasure.deploy(rig, scripts)
+    assert.same({ "read-models shops 1" }, summary(rig.host:forget("C-1").remaining))
+    assert.same({}, holders(rig, "Ann"))
+  end)
+
+  it("reports the rows of a forced request that does not list its projections #slow", function()
+    rig = erasure.start(database, 'add(moontide.projection "labels" { on = {'
+      .. 'Named = function(s, e) s.name = assert(e.payload.name:match "^%a.*") end } })')
+    order("C-1", "Ann")
+    rig.app:expect(1, "forget", "C-1", "--force")
+    rig.app.db:execute "UPDATE MOONTIDE_ERASURES SET copies = ''" -- as 0.3.0 leaves it
+    erasure.deploy(rig, 'add(moontide.projection "labels" { on = {'
+      .. "Named = function(s, e) s.name = e.payload.name end } })")
+    assert.same({ "read-models labels 1" }, summary(rig.app:json("forget", "--resume").remaining))
+    rig.app:ok("rebuild", "labels", "--key", "C-1")
+    assert.is_true(rig.app:json("forget", "--resume").complete)
+    assert.same({}, holders(rig, "Ann"))
+  end)
+
   it("keeps another person's equal state and metadata in the topic", function()
     rig = erasure.start(database, shop "state.last = p.name")
     local orders = { { "C-2", "Ann" }, { "C-3", "Cyd" }, { "C-1", "Ann" }, { "C-3", "Cyd" }, { "C-2", "Ann" } }

@@ -160,6 +160,25 @@ dialect.each(function(database)
     assert.matches("kept%-tables 'labels'", app:ok("forget", "C-1"))
   end)
 
+  it("erases the rows that a forced rollback has restored #slow", function()
+    app = application.new { database = database, handlers = { ["spec.lua"] = script "" } }
+    local function switch(...)
+      app:ok("rebuild", "people", ...)
+      process.wait_until(function()
+        app:ok("run", "--until-idle")
+        return app.db:value "SELECT phase FROM MOONTIDE_REBUILDS" == "KEPT"
+      end, 60, "the tables are switched")
+    end
+    app:append { named("C-1", "Ann") }
+    app:ok("run", "--until-idle")
+    switch "--side-by-side"
+    app:ok("forget", "C-1")
+    switch("--rollback", "--force")
+    app:ok("rebuild", "people", "--finish")
+    assert.is_true(app:json("forget", "--resume").complete)
+    assert.equal("(erased)", app.db:value "SELECT name FROM people")
+  end)
+
   it("sends subject.Forgotten again to a handler that was added later #slow", function()
     force()
     app:write("handlers/spec.lua", script(LABELS:format(HANDLER)))
