@@ -109,10 +109,9 @@ dialect.only("postgres", function(database)
   local app
   after_each(function() app:close() end)
 
-  -- Projections wait only briefly for locks, so they are not counted.
   local function waiting()
     return tonumber(app.db:value [[SELECT count(*) FROM pg_stat_activity
-      WHERE datname = current_database() AND wait_event_type = 'Lock' AND now() - query_start > '1s']])
+      WHERE datname = current_database() AND wait_event_type = 'Lock']])
   end
 
   it("fences a batch that has read the old event #slow", function()
@@ -120,8 +119,11 @@ dialect.only("postgres", function(database)
       on = { Named = function(event, ctx) ctx:emit("Copied", event.payload) end } })]],
       'workers = 0, lease = { duration = "5m" }')
     app:append { named("C-2", "Bob") }
+    app:ok("run", "--until-idle")
+    app:ok("pause", "people") -- then only the listener can wait for the erasure
+    app:append { named("C-3", "Cyd") }
     local host = app:start "run"
-    process.wait_until(function() return app:count "EVENT_CAPTURE_RECORDS" == 1 end, 30, "the host runs")
+    process.wait_until(function() return app:count "EVENT_CAPTURE_RECORDS" == 2 end, 30, "the host runs")
     local held = app.db:hold "BEGIN; LOCK TABLE AGGREGATE_SNAPSHOTS;"
     -- A host that was stopped inside a transaction would block the erasure.
     process.wait_until(function()
@@ -132,12 +134,12 @@ dialect.only("postgres", function(database)
     end, 30, "the host is stopped while it is idle")
     app:append { named("C-1", "Ann Lee") }
     local forget = app:start("forget", "C-1")
-    process.wait_until(function() return waiting() > 0 end, 30, "the erasure waits")
+    process.wait_until(held.blocks, 30, "the erasure waits")
     host:signal_all "CONT"
-    process.wait_until(function() return held.blocks() and waiting() > 1 end, 30, "the host waits for the erasure")
+    process.wait_until(function() return waiting() > 1 end, 30, "the host waits for the erasure")
     held.release()
     assert.equal(0, forget:wait(60).code)
-    process.wait_until(function() return app:count "EVENT_CAPTURE_RECORDS" == 2 end, 30, "the event is applied")
+    process.wait_until(function() return app:count "EVENT_CAPTURE_RECORDS" == 3 end, 30, "the event is applied")
     assert.equal(0, count_marked(app, "EVENT_CAPTURE_RECORDS", "payload"))
     host:signal "TERM"
     local log = host:wait(60).err
