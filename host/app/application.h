@@ -50,6 +50,7 @@ struct application {
     struct typed_names typed_names;
     bool tables_surveyed;    /* see optional_tables_survey */
     bool has_failure_traces; /* their optional table is usable */
+    bool has_job_routes;     /* see struct typed_env */
     bool has_job_details;    /* see struct typed_env */
     /** Set by the testing kit: replaces every destination. */
     const struct sender_function *stand_in;

@@ -27,6 +27,8 @@ struct typed_env typed_events_env(struct application *app,
         .clock = &app->clock,
         .notify = app->settings->notify,
         .has_details = &app->has_job_details,
+        .has_routes = &app->has_job_routes,
+        .version = script != NULL ? script_version(script) : "",
         .keeps_traces = &app->has_failure_traces,
         .arena = arena,
     };
@@ -258,6 +260,9 @@ enum status typed_events_prepare(struct application *app,
         status = optional_tables_require(app, TABLES, diag);
     if (status == STATUS_OK && review.types > 0)
         status = prepare_details(app, types, diag);
+    if (status == STATUS_OK && review.types > 0)
+        status = optional_tables_try(app, TABLE_BIT(TABLE_STATE),
+                                     &app->has_job_routes, diag);
     /* Subcommands run synchronous listeners too, and those may publish. */
     if (status == STATUS_OK && script_publishers(script)->count > 0)
         status = optional_tables_try(app, TABLE_BIT(TABLE_OUTBOX_DELAYS),

@@ -1,10 +1,15 @@
 #include "deploy/deployment.h"
 
+#include "app/tries.h"
+#include "app/typed_events.h"
 #include "consumer/store/checkpoint.h"
 #include "consumer/store/owner.h"
 #include "deploy/key_change.h"
 #include "deploy/plan.h"
+#include "deploy/script_record.h"
 #include "model/saga/saga_declared.h"
+#include "model/typed/job_routes.h"
+#include "model/typed/job_store.h"
 #include "rebuild/side_by_side.h"
 #include "schedule/schedules.h"
 #include "sql_statements.h"
@@ -131,6 +136,38 @@ enum status deployment_check(const struct deployment *deployment,
     return status;
 }
 
+static enum status deploy_routes(void *arg, struct diag *diag)
+{
+    const struct typed_env *env = arg;
+    enum status status = db_begin(env->db, diag);
+
+    if (status == STATUS_OK)
+        status = job_routes_deploy(env, diag);
+    return job_store_end(env, status, diag);
+}
+
+/* Makes the scripts the owner of their typed events and schedules. */
+static enum status claim_jobs(const struct deployment *deployment,
+                              struct diag *diag)
+{
+    struct application *app = deployment->app;
+    const struct script *script = deployment->script;
+    struct arena arena = ARENA_EMPTY;
+    struct typed_env env = typed_events_env(app, script, &arena);
+    bool alone = false;
+    enum status status = STATUS_OK;
+
+    /* Hosts that start together can deadlock on the routes. */
+    if (app->has_job_routes)
+        status = tries_run(app->db, deploy_routes, &env, diag);
+    arena_free(&arena);
+    if (status == STATUS_OK && script_schedules(script)->count > 0)
+        status = script_record_is_alone(app, script, &alone, diag);
+    if (status != STATUS_OK)
+        return status;
+    return schedules_deploy(app, script, deployment->accept, alone, diag);
+}
+
 enum status deployment_claim(const struct deployment *deployment,
                              struct diag *diag)
 {
@@ -154,8 +191,7 @@ enum status deployment_claim(const struct deployment *deployment,
     db_rollback(db);
     if (status != STATUS_OK)
         return status;
-    return schedules_deploy(deployment->app, deployment->script,
-                            deployment->accept, diag);
+    return claim_jobs(deployment, diag);
 }
 
 /* The live instances that run some consumers. */
@@ -189,15 +225,57 @@ static enum status add_runners(struct application *app,
                         params, 2, take_runners, runners, diag);
 }
 
-/* The consumers of the running scripts that another version owns. */
+/* The declarations of the running scripts that another version owns. */
 struct rivals {
-    const struct declaration *first;
+    const char *kind, *name; /* of the first one */
     size_t count;
     struct runners runners;
     /* A projection that these scripts can own again only after a rollback. It
      * is not counted among the rivals. */
     const struct declaration *switched;
 };
+
+static void count_rival(struct rivals *rivals, const char *kind,
+                        const char *name)
+{
+    if (rivals->count++ > 0)
+        return;
+    rivals->kind = kind;
+    rivals->name = name;
+}
+
+/* Adds the schedules that a later deployment has removed, and the typed events
+ * that it has given further listeners. They have no leases, so *alone tells
+ * whether its hosts are gone. */
+static enum status add_job_rivals(struct application *app,
+                                  struct rivals *rivals, bool *alone,
+                                  struct diag *diag)
+{
+    const struct schedule_declarations *list = script_schedules(app->script);
+    const size_t before = rivals->count;
+    struct arena arena = ARENA_EMPTY;
+    const struct typed_env env = typed_events_env(app, app->script, &arena);
+    struct schedule_rows rows = {.count = 0};
+    struct job_routes routes;
+    int64_t now;
+    enum status status = job_routes_read(&env, &routes, &now, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < routes.count; i++)
+        if (i == 0 ||
+            strcmp(routes.items[i].type, routes.items[i - 1].type) != 0)
+            count_rival(
+                rivals, "event type",
+                typed_find(env.types, text_of(routes.items[i].type))->name);
+    if (status == STATUS_OK && list->count > 0)
+        status = schedule_store_list(&env, &rows, diag);
+    for (size_t i = 0; status == STATUS_OK && i < list->count; i++)
+        if (schedule_store_find(&rows, list->items[i].name) == NULL)
+            count_rival(rivals, "schedule", list->items[i].name);
+    arena_free(&arena);
+    if (status != STATUS_OK || rivals->count == before)
+        return status;
+    return script_record_is_alone(app, app->script, alone, diag);
+}
 
 static enum status add_rival(struct application *app,
                              const struct declaration *d, struct rivals *rivals,
@@ -214,8 +292,7 @@ static enum status add_rival(struct application *app,
         side_by_side_is_previous(&shadow, d)) {
         rivals->switched = d;
     } else if (status == STATUS_OK && !owner_allows(&owner, d->version)) {
-        if (rivals->count++ == 0)
-            rivals->first = d;
+        count_rival(rivals, declaration_consumer_type(d), d->name);
         status = add_runners(app, d, &rivals->runners, diag);
     }
     shadow_free(&shadow);
@@ -229,9 +306,9 @@ static void write_note(const struct rivals *rivals,
     struct buffer note = BUFFER_EMPTY;
 
     if (rivals->count > 0) {
-        buffer_printf(
-            &note, "%s %s '%s'", takes ? "took back" : "other hosts run",
-            declaration_consumer_type(rivals->first), rivals->first->name);
+        buffer_printf(&note, "%s %s '%s'",
+                      takes ? "took back" : "other hosts run", rivals->kind,
+                      rivals->name);
         if (rivals->count > 1)
             buffer_printf(&note, " (and %zu more)", rivals->count - 1);
         buffer_append_string(
@@ -278,14 +355,17 @@ enum status deployment_contest(struct application *app, bool force,
     size_t count;
     const struct declaration *list = script_declarations(app->script, &count);
     struct rivals rivals = {.count = 0};
+    bool alone = true;
     enum status status = db_begin_read(app->db, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         status = add_rival(app, &list[i], &rivals, diag);
+    if (status == STATUS_OK)
+        status = add_job_rivals(app, &rivals, &alone, diag);
     db_rollback(app->db);
     if (status != STATUS_OK)
         return status;
-    if (rivals.count == 0)
+    if (rivals.count == 0 || (!alone && !force))
         contest->verdict = DEPLOYMENT_LEAVE;
     else
         contest->verdict = force ? DEPLOYMENT_TAKE

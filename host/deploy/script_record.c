@@ -144,3 +144,23 @@ enum status script_record_seen(struct application *app, const struct uuid *host,
     db_rollback(app->db);
     return status;
 }
+
+enum status script_record_is_alone(struct application *app,
+                                   const struct script *script, bool *alone,
+                                   struct diag *diag)
+{
+    struct db_value params[] = {db_string(script_version(script)), db_null()};
+    int64_t now = 0, others = 0;
+    bool found;
+    enum status status = db_now(app->db, &now, diag);
+
+    params[1] = db_timestamp(now - SCRIPT_RECORD_MISSED *
+                                       script_record_interval(app));
+    if (status == STATUS_OK)
+        status = db_query_int64(
+            app->db, catalog_sql(app->catalog, SQL_SCRIPT_VERSION_OTHERS),
+            params, 2, &others, &found, diag);
+    /* The hosts of the testing kit write no records. */
+    *alone = others == 0 && app->stand_in == NULL;
+    return status;
+}

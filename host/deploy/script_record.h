@@ -1,8 +1,8 @@
 /*
  * Script record -- the SCRIPT_VERSIONS table: the script version that each host
- * runs, since when, what changed, and the versions that it refused. These rows
- * only inform operators. consumer/store/owner.h keeps other rows in the same
- * table.
+ * runs, since when, what changed, and the versions that it refused. A
+ * deployment learns from them whether other hosts run. consumer/store/owner.h
+ * keeps other rows in the same table.
  */
 #ifndef HOST_DEPLOY_SCRIPT_RECORD_H
 #define HOST_DEPLOY_SCRIPT_RECORD_H
@@ -47,5 +47,10 @@ int64_t script_record_interval(const struct application *app);
  */
 enum status script_record_seen(struct application *app, const struct uuid *host,
                                bool ended, struct diag *diag) MUST_CHECK;
+
+/** Whether no recorded host runs other scripts than these. */
+enum status script_record_is_alone(struct application *app,
+                                   const struct script *script, bool *alone,
+                                   struct diag *diag) MUST_CHECK;
 
 #endif

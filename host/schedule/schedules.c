@@ -117,6 +117,7 @@ struct change {
     const struct script *script;
     const struct schedule_declaration *schedule;
     const char *stored_as; /* the row's name, which differs during a rename */
+    bool alone;            /* no host runs other scripts */
     bool claimed;          /* this host has counted an attempt */
     struct arena arena;
     struct typed_env env;
@@ -204,6 +205,24 @@ static enum status define(struct change *c, bool takes_over, struct diag *diag)
                       &row->next_at, diag);
 }
 
+/* An update of tzdata can move due times. The stored one then gives way to the
+ * nearest one under the current rules, so that it fires once. */
+static enum status align(struct change *c, struct diag *diag)
+{
+    struct schedule_row *row = c->row;
+    int64_t later, after;
+    enum status status;
+
+    if (row->next_at == CLOCK_MAX)
+        return STATUS_OK;
+    status = next_after(c, row->next_at - 1, &later, diag);
+    if (status != STATUS_OK || later == row->next_at)
+        return status;
+    after = row->next_at - (later - row->next_at);
+    return next_after(c, after > row->last_at ? after : row->last_at,
+                      &row->next_at, diag);
+}
+
 /* Whether the row has waited a whole lease for a host with its definition. A
  * host whose emit fails writes the row only at each retry. */
 static bool is_abandoned(const struct application *app,
@@ -269,10 +288,13 @@ static enum status deploy_one(struct change *c,
     }
     if (has_digest(c->row->definition, s)) {
         c->row->wanted = NULL;
+        status = align(c, diag);
     } else if (!accept && has_digest(c->row->former, s) &&
                !has_yielded(c->row, s) &&
                !has_digest(c->row->definition, running)) {
         ask_for_turn(c);
+        if (c->alone)
+            return end(c, DB_UPDATE, define(c, true, diag), diag);
         log_write(
             &c->app->log, LOG_WARN, NULL,
             "schedule '%s' was changed by newer scripts; this host's version "
@@ -287,7 +309,7 @@ static enum status deploy_one(struct change *c,
 static enum status deploy_list(struct application *app,
                                const struct script *script,
                                const struct schedule_declarations *list,
-                               bool accept, struct diag *diag)
+                               bool accept, bool alone, struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
     const struct typed_env env = typed_events_env(app, script, &arena);
@@ -299,7 +321,8 @@ static enum status deploy_list(struct application *app,
     for (size_t i = 0; status == STATUS_OK && i < list->count; i++)
         status = deploy_one(&(struct change){.app = app,
                                              .script = script,
-                                             .schedule = &list->items[i]},
+                                             .schedule = &list->items[i],
+                                             .alone = alone},
                             &rows, accept, diag);
     arena_free(&arena);
     return status;
@@ -319,11 +342,11 @@ static enum status withdraw(struct change *c, struct diag *diag)
 
 enum status schedules_deploy(struct application *app,
                              const struct script *script, bool accept,
-                             struct diag *diag)
+                             bool alone, struct diag *diag)
 {
     const struct schedule_declarations *old = script_schedules(app->script);
     enum status status = deploy_list(app, script, script_schedules(script),
-                                     accept, diag);
+                                     accept, alone, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < old->count; i++)
         if (schedules_find(script, old->items[i].name) == NULL)
@@ -344,7 +367,7 @@ enum status schedules_register(struct application *app,
         return status;
     return deploy_list(app, app->script,
                        &(struct schedule_declarations){schedule, 1}, false,
-                       diag);
+                       false, diag);
 }
 
 /* --- firing --------------------------------------------------------------- */
@@ -514,6 +537,10 @@ static enum status advance(struct change *c, bool *advances, struct diag *diag)
         c->row = NULL;
         return end(c, DB_UPDATE, status, diag);
     }
+    if (has_digest(row->definition, c->schedule))
+        status = align(c, diag);
+    if (status != STATUS_OK)
+        return end(c, DB_UPDATE, status, diag);
     if (!has_digest(row->definition, c->schedule)) {
         status = contend(c, advances, diag);
     } else if (row->paused_at != 0 || row->next_at > c->now) {

@@ -27,11 +27,11 @@ enum status schedules_prepare(struct application *app,
                               struct diag *diag) MUST_CHECK;
 
 /** Stores the schedules of `script`, which replaces app->script in a reload.
- * With `accept`, an earlier version also applies at once. No transaction may be
- * open. */
+ * An earlier version also applies at once with `accept`, or if no host runs
+ * other scripts (`alone`). No transaction may be open. */
 enum status schedules_deploy(struct application *app,
                              const struct script *script, bool accept,
-                             struct diag *diag) MUST_CHECK;
+                             bool alone, struct diag *diag) MUST_CHECK;
 
 /** Stores one schedule of app->script, as the start of a host would. */
 enum status schedules_register(struct application *app,

@@ -185,6 +185,63 @@ dialect.each(function(database)
     assert.equal("failing", rig.host:schedules()[1].state)
   end)
 
+  it("gives the jobs of an older host's events to a new listener, and to a renamed one once", function()
+    start(with(schedule("s", 'every = "5m"')))
+    local older = rig.host
+    finally(function() older:close() end)
+    rig:script(jobs.HEAD .. 'return { typed "Said", listen("b", { renamed_from = "a" }), listen("c", {}) }')
+    rig:open()
+    older:emit("Said", { n = "x" })
+    older:emit("Said", { n = "y" }, { unique = "u" })
+    older:emit("Said", { n = "z" }, { unique = "u" })
+    rig:run()
+    assert.same({ "x y", "x y" }, { rig.noted "b", rig.noted "c" })
+    older:restart()
+    older:emit("Said", { n = "back" })
+    rig:run()
+    assert.equal("x y", rig.noted "c")
+  end)
+
+  it("fires and delivers without MOONTIDE_STATE", function()
+    start(with(schedule("s", 'every = "5m"')))
+    rig:query "DROP TABLE MOONTIDE_STATE"
+    rig.app:configure "partitions = 12, schema = { create = false }"
+    rig.app:ok("run", "--until-idle")
+    assert.equal("s", rig.noted "a")
+  end)
+
+  it("takes a removed schedule back with a reload of unchanged scripts", function()
+    start(with(schedule("s", 'every = "5m"')))
+    local host = rig.app:start("run", "--workers", "1")
+    finally(function() host:signal "TERM"; host:wait() end)
+    process.wait_until(function() return host:err():find "running" end, 30)
+    rig:query "DELETE FROM MOONTIDE_SCHEDULES"
+    assert.matches("took back schedule 's'", rig.app:ok "reload")
+    assert.equal(1, rig.count "MOONTIDE_SCHEDULES")
+  end)
+
+  it("fires a reverted schedule in the first run if no other host exists", function()
+    start 'typed "Said", listen("a", {})'
+    for _, hour in ipairs { 3, 4, 3 } do
+      rig:script(jobs.HEAD .. "return {" .. with(schedule("s", ('cron = "0 %d * * *"'):format(hour))) .. "}")
+      rig.app:ok("run", "--until-idle")
+    end
+    assert.matches("^0 3 ", rig:value "SELECT timing AS value FROM MOONTIDE_SCHEDULES")
+  end)
+
+  it("fires once, at the new time, after the rules of its zone have changed", function()
+    start(with(schedule("s", 'cron = "0 9 * * *", zone = "Europe/Oslo"')))
+    for _, stored in ipairs { "2026-01-01T07:00:00.000000Z", "2026-01-02T09:00:00.000000Z" } do
+      rig:query(("UPDATE MOONTIDE_SCHEDULES SET next_at = '%s'"):format(
+        database.name == "mysql" and stored:gsub("Z", "") or stored))
+      after "7h"
+      rig:restart()
+      after "1h"
+      after "16h"
+    end
+    assert.equal("08:00 08:00", fired "s")
+  end)
+
   it("applies a reload at once, also back to an earlier version", function()
     start(with(schedule("s", 'every = "5m"')))
     rig.declare(with(schedule("s", 'every = "1h"')))

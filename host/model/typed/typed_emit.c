@@ -2,6 +2,7 @@
 
 #include "base/map.h"
 #include "model/typed/job_detail.h"
+#include "model/typed/job_routes.h"
 #include "model/typed/job_unique.h"
 #include "topic/capture.h"
 #include "topic/erased_events.h"
@@ -164,38 +165,49 @@ enum status typed_emit_compare(const struct typed_env *env,
     return status;
 }
 
-static void add_jobs(const struct typed_env *env,
-                     const struct typed_event *event, int64_t now,
-                     struct job_uniques *uniques, struct jobs *jobs)
+static void add_job(const struct typed_env *env,
+                    const struct typed_event *event,
+                    const struct declaration *listener, int64_t now,
+                    struct job_uniques *uniques, struct jobs *jobs)
 {
     const struct message *m = &event->message;
     const struct typed_entry entry = {
         m->id, now, m->key, (int64_t)(m->payload.len + m->metadata.len)};
+    struct job job = job_make(env, listener->name, event->type, &entry, now);
 
+    job.created_at = append_job_due(&event->job, now);
+    job.priority = event->job.priority;
+    job.unique = event->job.unique.data;
+    job_set(&job, job.created_at > now ? JOB_SCHEDULED : JOB_PENDING,
+            job.created_at);
+    if (job.unique != NULL)
+        job_unique_add(env, uniques, listener, &job, event->job.replace);
+    else
+        job_add(jobs, &job, env->arena);
+}
+
+static void add_jobs(const struct typed_env *env,
+                     const struct typed_event *event,
+                     const struct job_routes *routes, int64_t now,
+                     struct job_uniques *uniques, struct jobs *jobs)
+{
     for (size_t i = 0; i < env->types->nlisteners; i++) {
         const struct declaration *d = &env->types->listeners[i];
-        struct job job;
 
-        if (d->delivery.mode != DELIVERY_DEFERRED ||
-            !declaration_reads(d, m->type))
-            continue;
-        job = job_make(env, d->name, event->type, &entry, now);
-        job.created_at = append_job_due(&event->job, now);
-        job.priority = event->job.priority;
-        job.unique = event->job.unique.data;
-        job_set(&job, job.created_at > now ? JOB_SCHEDULED : JOB_PENDING,
-                job.created_at);
-        if (job.unique != NULL)
-            job_unique_add(env, uniques, d, &job, event->job.replace);
-        else
-            job_add(jobs, &job, env->arena);
+        if (d->delivery.mode == DELIVERY_DEFERRED &&
+            declaration_reads(d, event->message.type))
+            add_job(env, event, d, now, uniques, jobs);
     }
+    for (size_t i = 0; i < routes->count; i++)
+        if (strcmp(routes->items[i].type, event->type->name) == 0)
+            add_job(env, event, &routes->items[i].listener, now, uniques, jobs);
 }
 
 /* Appends the jobs to insert, and deletes the replaced and cancelled ones. */
 static enum status plan_jobs(const struct typed_env *env,
                              const struct typed_event *events, size_t count,
-                             int64_t now, struct jobs *jobs, struct diag *diag)
+                             const struct job_routes *routes, int64_t now,
+                             struct jobs *jobs, struct diag *diag)
 {
     struct job_uniques uniques = {.count = 0};
     enum status status;
@@ -210,7 +222,7 @@ static enum status plan_jobs(const struct typed_env *env,
         if (events[i].cancels)
             job_unique_cancel(env, &uniques, events[i].job.unique);
         else if (!events[i].repeated)
-            add_jobs(env, &events[i], now, &uniques, jobs);
+            add_jobs(env, &events[i], routes, now, &uniques, jobs);
     }
     return job_unique_close(env, &uniques, now, jobs, diag);
 }
@@ -220,15 +232,16 @@ enum status typed_emit_write(const struct typed_env *env,
                              struct diag *diag)
 {
     struct jobs jobs = {.count = 0};
+    struct job_routes routes;
     int64_t now;
     /* Read the database's clock, because an estimate could reorder the jobs of
      * consecutive emitters. */
-    enum status status = db_now(env->db, &now, diag);
+    enum status status = job_routes_read(env, &routes, &now, diag);
 
     if (status != STATUS_OK)
         return status;
     now = clock_shift(env->clock, now);
-    status = plan_jobs(env, events, count, now, &jobs, diag);
+    status = plan_jobs(env, events, count, &routes, now, &jobs, diag);
     if (status == STATUS_OK)
         status = typed_store_insert(env, events, count, now, diag);
     if (status == STATUS_OK)

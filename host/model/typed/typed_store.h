@@ -23,6 +23,8 @@ struct typed_env {
     bool notify;
     /* Whether the tables of job_detail.h and job_unique.h can be used. */
     const bool *has_details;
+    const bool *has_routes;   /* see job_routes.h */
+    const char *version;      /* of the scripts */
     const bool *keeps_traces; /* see consumer/store/failure_trace.h */
     struct arena *arena;
 };

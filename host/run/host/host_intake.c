@@ -114,7 +114,7 @@ static enum status check_row(struct host *host, const struct typed_env *env,
         log_write(
             &app->log, LOG_WARN, &(struct log_about){.alike = s->name},
             "schedule '%s' does not fire, because the database no longer has "
-            "it; unless a later deployment has removed it, restart this host",
+            "it; unless a later deployment has removed it, reload this host",
             s->name);
     return status;
 }
