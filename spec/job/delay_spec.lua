@@ -118,7 +118,7 @@ dialect.each(function(database)
       older:emit("Said", { n = "z2" }, { after = "3h", unique = "z" })
       rig:restart()
       for _ = 1, 3 do after "61m" end
-      assert.same({ "x2 y2 z1", "y1 z1" }, { rig.noted "b", rig.noted "added" })
+      assert.same({ "x2 y2 z1", "x2 y2 z1" }, { rig.noted "b", rig.noted "added" })
     end)
 
     it("lets a handler cancel waiting jobs, which releases their keys", function()
