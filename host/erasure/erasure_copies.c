@@ -4,6 +4,7 @@
 #include "erasure/erasure_recall.h"
 #include "erasure/erasure_streams.h"
 #include "erasure/json_splice.h"
+#include "model/aggregate/aggregate.h"
 #include "schema/rights.h"
 #include "sql_statements.h"
 
@@ -311,8 +312,8 @@ static void take_name(void *arg, struct json_value leaf)
                            n->subject);
 }
 
-/* A value such as a city also occurs in the rows of other people. A place
- * without links has rows that belong to nobody. */
+/* A value such as a city also occurs in the rows of other people. A row without
+ * a stream, such as the rejection of a decision, belongs to nobody. */
 static enum status is_own(const struct search *s, const struct copy *copy,
                           bool *own, struct diag *diag)
 {
@@ -322,6 +323,8 @@ static enum status is_own(const struct search *s, const struct copy *copy,
     if (is_json(s->place, 0, copy->columns[0]))
         json_splice_leaves(json_first(copy->columns[0]), take_name, &naming);
     *own = s->place->nlinks == 0 || naming.found ||
+           (s->place->table == TABLE_COMMAND_RESULTS &&
+            text_equal(copy->links[0], aggregate_decision(copy->name).id)) ||
            origin_of(s, copy) != ORIGIN_NONE;
     for (size_t i = 0; status == STATUS_OK && !*own && i < LINKS_MAX; i++)
         if (copy->links[i].data != NULL)

@@ -79,6 +79,17 @@ dialect.each(function(database)
     assert.equal("try *** later", rig:value "SELECT outage AS value FROM MOONTIDE_OUTBOX_PUBLISHERS")
   end)
 
+  it("redacts the rejection of a decision", function()
+    rig = erasure.start(database, [[add(moontide.decision "claim" {
+      apply = { Named = function(state, event) state.name = event.payload.name end },
+      query = function(args) return { tags = args } end,
+      run = function(state) return moontide.reject("taken by " .. state.name) end })]])
+    erasure.name(rig, "C-1", "Ann")
+    rig.host:decide("claim", { customer = "C-1" }, { id = "00000000-0000-7000-8000-000000000001" })
+    assert.is_true(rig.host:forget("C-1").complete)
+    assert.matches("taken by ***", erasure.dump(rig).command_results, 1, true)
+  end)
+
   it("changes no rejection and no message of another person", function()
     rig = erasure.start(database, [[
       add(moontide.publisher "mail" { to = "stdout:" })
