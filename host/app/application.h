@@ -22,7 +22,7 @@ enum application_need {
     APPLICATION_DATABASE = 1 << 0,  /* connect; schema_prepare */
     APPLICATION_READ_ONLY = 1 << 1, /* connect; schema_verify, no writes */
     APPLICATION_SCRIPTS = 1 << 2,   /* load the handlers */
-    APPLICATION_TABLES = 1 << 3,    /* see deploy_tables_reach */
+    APPLICATION_TABLES = 1 << 3,    /* a deployment will follow */
     APPLICATION_ROWS = 1 << 4, /* connect; schema_verify; only rows change */
     APPLICATION_EVENT_TYPES = 1 << 5, /* load the handlers, if there are any */
     /* use a host's timeouts, as APPLICATION_TABLES and APPLICATION_ROWS do */

@@ -106,6 +106,22 @@ enum status declared_table_fault(struct application *app,
                                                             : status;
 }
 
+enum status declared_table_check(struct application *app,
+                                 const struct declaration *d, struct diag *diag)
+{
+    bool missing;
+    enum status status;
+
+    if (!app->settings->schema_create)
+        return declared_table_prepare(app, d, diag);
+    status = declared_table_fault(app, d, &missing, diag);
+    if (!missing)
+        return status;
+    return query_table_check_new(
+        app->db, &app->settings->names,
+        &(struct query_table){.projection = d->name, .name = d->table}, diag);
+}
+
 enum status declared_table_change(struct application *app,
                                   const struct declaration *declaration,
                                   struct query_table_change *change,

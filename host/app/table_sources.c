@@ -95,7 +95,7 @@ static struct topic *find_previewed(void *arg, const char *topic)
 
 enum status table_sources_preview(struct application *app,
                                   struct script *script, table_sources_fn fn,
-                                  struct diag *diag)
+                                  void *arg, struct diag *diag)
 {
     struct preview p = {*app, *app};
     enum status status;
@@ -104,7 +104,7 @@ enum status table_sources_preview(struct application *app,
     table_sources_open(&p.next);
     table_sources_hurry(&p.next);
     app->topics.tables = (struct topic_finder){find_previewed, &p};
-    status = fn(app, script, diag);
+    status = fn(arg, diag);
     app->topics.tables = p.running.topics.tables;
     table_sources_close(&p.next);
     return status;

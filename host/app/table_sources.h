@@ -13,15 +13,13 @@ void table_sources_close(struct application *app);
 /** See source_list_hurry. */
 void table_sources_hurry(struct application *app);
 
-typedef enum status (*table_sources_fn)(struct application *app,
-                                        const struct script *script,
-                                        struct diag *diag);
+typedef enum status (*table_sources_fn)(void *arg, struct diag *diag);
 
 /** Calls `fn` while app->topics has the sources of `script`, which is not
  * running yet. The sources of the running consumers do not change. */
 enum status table_sources_preview(struct application *app,
                                   struct script *script, table_sources_fn fn,
-                                  struct diag *diag) MUST_CHECK;
+                                  void *arg, struct diag *diag) MUST_CHECK;
 
 /** Does not connect. CONFIG if a URL in `databases` needs a missing module. */
 enum status table_sources_check(const struct application *app,

@@ -57,11 +57,7 @@ enum status tagging_change(struct application *app, const struct script *script,
 {
     struct changing c = {rules_of(app, script), how, 0};
     bool seals;
-    enum status status = optional_tables_require(
-        app,
-        TABLE_BIT(TABLE_EVENT_TAGS) | TABLE_BIT(TABLE_TAG_RULES) |
-            TABLE_BIT(TABLE_TAG_HEADS),
-        diag);
+    enum status status = optional_tables_require(app, TAGGING_TABLES, diag);
 
     if (status == STATUS_OK && event_tags_by_trigger(app->db))
         status = optional_tables_try(app, TABLE_BIT(TABLE_STATE), &seals, diag);

@@ -7,6 +7,7 @@
 #include "app/table_sources.h"
 #include "app/tagging.h"
 #include "app/typed_events.h"
+#include "consumer/store/former.h"
 #include "deploy/contracts.h"
 #include "deploy/needed_rights.h"
 #include "outcall/http_client.h"
@@ -58,12 +59,11 @@ static enum status prepare_tables(struct application *app,
     if (declaration_is_projection(declaration) && former == script)
         return STATUS_OK;
     if (declaration_is_projection(declaration)) {
-        bool skips;
-        enum status status = old_rows_check(app, script, declaration, &skips,
-                                            diag);
-
-        skips = status != STATUS_OK || skips ||
-                has_shape_of(former, declaration);
+        struct old_rows found;
+        enum status status = old_rows_check(app, script, declaration, true,
+                                            &found, diag);
+        bool skips = status != STATUS_OK || found.renamed ||
+                     has_shape_of(former, declaration);
         /* The tables file of another version may not fit the live tables. */
         if (!skips && declaration->kind == DECLARATION_SQL_PROJECTION)
             status = side_by_side_read_defers(app, declaration, &skips, diag);
@@ -75,11 +75,25 @@ static enum status prepare_tables(struct application *app,
     return declared_table_script(app, declaration, diag);
 }
 
-enum status deploy_tables_of(struct application *app,
-                             const struct declaration *declaration,
-                             struct diag *diag)
+enum status deploy_tables_restore(struct application *app,
+                                  const struct declaration *d, bool *lost,
+                                  struct diag *diag)
 {
-    return prepare_tables(app, app->script, NULL, declaration, diag);
+    const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
+    const char *successor = NULL;
+    struct arena arena = ARENA_EMPTY;
+    struct consumer_row row;
+    enum status status = db_begin_read(app->db, diag);
+
+    if (status == STATUS_OK)
+        status = registry_read(app->db, app->catalog, &name, &row, diag);
+    if (status == STATUS_OK && !row.exists)
+        status = former_read(app->db, app->catalog, d->name, &arena, &successor,
+                             diag);
+    db_rollback(app->db);
+    *lost = status == STATUS_OK && !row.exists && successor == NULL;
+    arena_free(&arena);
+    return *lost ? prepare_tables(app, app->script, NULL, d, diag) : status;
 }
 
 static enum status prepare_call_keys(struct application *app, struct diag *diag)
@@ -112,9 +126,8 @@ static enum status prepare_all(struct application *app,
         status = typed_events_prepare(app, script, diag);
     if (status == STATUS_OK)
         status = schedules_prepare(app, script, diag);
-    if (status == STATUS_OK)
-        status = former == script ? tagging_add(app, script, diag)
-                                  : tagging_prepare(app, script, diag);
+    if (status == STATUS_OK && tagging_is_used(script))
+        status = optional_tables_require(app, TAGGING_TABLES, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         if (declarations[i].nassociations > 0)
             status = optional_tables_require(
@@ -138,7 +151,31 @@ static enum status prepare_all(struct application *app,
             return diag_wrap(diag, "%s:%d", declaration->file,
                              declaration->line);
     }
-    status = needed_rights_read_models(app, script, diag);
+    return needed_rights_read_models(app, script, diag);
+}
+
+enum status deploy_tables_create(struct application *app,
+                                 const struct script *script,
+                                 const struct script *former, struct diag *diag)
+{
+    enum status status = needed_rights_host(app, script, diag);
+
+    app->typed_version[0] = '\0'; /* a failover may have lost those tables */
+    if (status == STATUS_OK)
+        status = optional_tables_survey(app, diag);
+    if (status == STATUS_OK)
+        status = prepare_all(app, script, former, diag);
+    app->tables_surveyed = false;
+    return status;
+}
+
+enum status deploy_tables_record(struct application *app,
+                                 const struct script *script,
+                                 const struct script *former, struct diag *diag)
+{
+    enum status status = former == script ? tagging_add(app, script, diag)
+                                          : tagging_prepare(app, script, diag);
+
     if (status == STATUS_OK)
         status = typed_names_update(app, script, diag);
     if (status == STATUS_OK)
@@ -153,25 +190,8 @@ enum status deploy_tables_prepare(struct application *app,
                                   const struct script *former,
                                   struct diag *diag)
 {
-    enum status status = needed_rights_host(app, script, diag);
+    enum status status = deploy_tables_create(app, script, former, diag);
 
-    app->typed_version[0] = '\0'; /* a failover may have lost those tables */
-    if (status == STATUS_OK)
-        status = optional_tables_survey(app, diag);
-    if (status == STATUS_OK)
-        status = prepare_all(app, script, former, diag);
-    app->tables_surveyed = false;
-    return status;
-}
-
-enum status deploy_tables_reach(struct application *app, unsigned needs,
-                                struct diag *diag)
-{
-    enum status status = application_reach(app, needs, diag);
-
-    if (status == STATUS_OK && (needs & APPLICATION_TABLES) != 0)
-        status = deploy_tables_prepare(app, app->script, NULL, diag);
-    if (status != STATUS_OK)
-        application_disconnect(app);
-    return status;
+    return status == STATUS_OK ? deploy_tables_record(app, script, former, diag)
+                               : status;
 }

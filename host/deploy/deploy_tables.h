@@ -12,18 +12,26 @@
  * table does not match. REFUSED, before anything is created, if the user lacks
  * a privilege that a host needs.
  */
+enum status deploy_tables_create(struct application *app,
+                                 const struct script *script,
+                                 const struct script *former,
+                                 struct diag *diag) MUST_CHECK;
+/** Stores the tags and event types of `script`. This affects running hosts. */
+enum status deploy_tables_record(struct application *app,
+                                 const struct script *script,
+                                 const struct script *former,
+                                 struct diag *diag) MUST_CHECK;
+/** Calls both functions above. */
 enum status deploy_tables_prepare(struct application *app,
                                   const struct script *script,
                                   const struct script *former,
                                   struct diag *diag) MUST_CHECK;
-/** Prepares the tables of one declaration of the running scripts, as if it were
- * new. */
-enum status deploy_tables_of(struct application *app,
-                             const struct declaration *declaration,
-                             struct diag *diag) MUST_CHECK;
-/** Calls application_reach, and with APPLICATION_TABLES prepares the tables of
- * the loaded scripts. After a failure the call may be repeated. */
-enum status deploy_tables_reach(struct application *app, unsigned needs,
-                                struct diag *diag) MUST_CHECK;
+
+/** Sets *lost if a projection of the running scripts is unknown to the
+ * database, and was neither renamed nor unsubscribed: a failover has lost its
+ * registration. Its tables are then prepared, so that it can start. */
+enum status deploy_tables_restore(struct application *app,
+                                  const struct declaration *declaration,
+                                  bool *lost, struct diag *diag) MUST_CHECK;
 
 #endif

@@ -5,7 +5,7 @@
 #include "consumer/store/checkpoint.h"
 #include "consumer/store/owner.h"
 #include "deploy/key_change.h"
-#include "deploy/plan.h"
+#include "deploy/manifest.h"
 #include "deploy/script_record.h"
 #include "model/saga/saga_declared.h"
 #include "model/typed/job_routes.h"
@@ -107,33 +107,6 @@ static enum status claim(const struct deployment *deployment,
         return status;
     /* Two key functions must never run at the same time. */
     return fence(deployment, &name, rekeys, diag);
-}
-
-enum status deployment_check(const struct deployment *deployment,
-                             struct diag *diag)
-{
-    struct application *app = deployment->app;
-    struct plan plan = {.app = app,
-                        .script = deployment->script,
-                        .occasion = deployment->script == app->script
-                                        ? PLAN_START
-                                        : PLAN_RELOAD,
-                        .accept = deployment->accept};
-    enum status status = plan_make(&plan, diag);
-
-    if (status == STATUS_OK)
-        status = plan_refusal(&plan, diag);
-    for (size_t i = 0; status == STATUS_OK && i < plan.count; i++) {
-        const struct finding *f = &plan.findings[i];
-
-        /* A consumer reports its own halt. */
-        if (plan_verdict(f->change, PLAN_START) == VERDICT_WARN)
-            log_write(&app->log, LOG_WARN,
-                      &(struct log_about){.consumer = f->name, .every = true},
-                      "%s", f->message);
-    }
-    plan_free(&plan);
-    return status;
 }
 
 static enum status deploy_routes(void *arg, struct diag *diag)

@@ -16,13 +16,9 @@ struct deployment {
      * they can finish their batches and sends. */
     const struct text *instances;
     size_t ninstances;
-    bool accept; /* `reload --accept` */
+    bool accept;     /* `reload --accept` */
+    bool has_tables; /* the testing kit has called deploy_tables_prepare */
 };
-
-/** Makes the plan (deploy/plan.h), and returns its refusal or logs its
- * warnings. */
-enum status deployment_check(const struct deployment *deployment,
-                             struct diag *diag) MUST_CHECK;
 
 /** Takes over all registered consumers of the scripts in one transaction, and
  * fences the hosts that ran another version. Writes nothing if the scripts

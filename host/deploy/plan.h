@@ -1,7 +1,7 @@
 /*
  * Plan -- compares scripts with the database, and lists each change with its
  * verdict (deploy/verdicts.h). Making a plan only reads. A start, a reload and
- * `moontide plan` make the same plan; deploy/deployment.h applies it.
+ * `moontide plan` make the same plan; deploy/plan_apply.h applies it.
  */
 #ifndef HOST_DEPLOY_PLAN_H
 #define HOST_DEPLOY_PLAN_H

@@ -1,13 +1,18 @@
 #include "deploy/plan_consumer.h"
 
 #include "app/declared_consumer.h"
+#include "app/declared_table.h"
 #include "base/json.h"
 #include "consumer/operate/table_readers.h"
+#include "consumer/run/rebuild.h"
+#include "consumer/store/dropped_source.h"
 #include "deploy/key_change.h"
 #include "model/saga/saga_association_store.h"
 #include "model/saga/saga_declared.h"
+#include "rebuild/old_rows.h"
 #include "rebuild/projection_rename.h"
 #include "rebuild/side_by_side.h"
+#include "schema/table_swap.h"
 
 /* One declaration, and what the database holds about it. */
 struct subject {
@@ -16,6 +21,10 @@ struct subject {
     const char *title; /* "FILE:LINE: KIND 'NAME'" */
     struct owner owner;
     bool rekeys;
+    /* projections */
+    struct declaration stored; /* see projection_rename_stored */
+    bool defers;               /* see side_by_side_defers */
+    bool starts_rebuild;
 };
 
 /* A release that stores no manifest may have deployed other scripts since. */
@@ -66,8 +75,21 @@ static enum status check_totals(struct application *app,
                                 const struct fingerprint_change *change,
                                 struct diag *diag)
 {
+    const char *dropped = NULL;
+    struct state_table state;
     enum status status = fingerprint_check_accept(change, d->name, diag);
 
+    if (status == STATUS_OK)
+        status = state_table_open(&state, app->db, app->catalog,
+                                  &app->settings->names, diag);
+    if (status == STATUS_OK)
+        status = dropped_source_find(&state, row, d->sources, &dropped, diag);
+    if (dropped != NULL)
+        return diag_set(diag, STATUS_REFUSED,
+                        "projection '%s' was unsubscribed from %s, so keeping "
+                        "its read models would apply those messages twice; run "
+                        "`moontide rebuild %s`",
+                        d->name, dropped, d->name);
     return status == STATUS_OK ? check_sources(app, row->id, d, diag) : status;
 }
 
@@ -98,7 +120,7 @@ static bool waits(const struct consumer_row *row)
            row->halt_reason == HALT_MISSING_HISTORY;
 }
 
-static enum status judge_projection(const struct subject *s,
+static enum status judge_projection(struct subject *s,
                                     const struct shadow *shadow,
                                     const struct declaration *stored,
                                     struct diag *diag)
@@ -114,12 +136,15 @@ static enum status judge_projection(const struct subject *s,
 
     fingerprint_describe(&change, &what);
     if (side_by_side_defers(shadow, stored)) {
+        s->starts_rebuild = shadow->phase != SHADOW_BUILDING &&
+                            !side_by_side_is_previous(shadow, stored);
         if (!side_by_side_is_previous(shadow, stored))
             plan_add(plan, CHANGE_SIDE_BY_SIDE, d->name,
                      "%s is rebuilt side by side: %s changed", s->title,
                      what.data);
     } else if (d->rebuild_on_change && !waits(row) &&
                (changed || change.verdict == FINGERPRINT_REBUILD_DUE)) {
+        s->starts_rebuild = true;
         plan_add(plan, CHANGE_REBUILD, d->name,
                  "%s is rebuilt because of on_change: %s changed", s->title,
                  what.data);
@@ -140,28 +165,90 @@ static enum status judge_projection(const struct subject *s,
     return status;
 }
 
-static enum status inspect_projection(const struct subject *s,
-                                      struct diag *diag)
+static enum status inspect_projection(struct subject *s, struct diag *diag)
 {
-    struct application *app = s->plan->app;
-    struct shadow shadow = shadow_step_of(app, s->d->name);
-    struct declaration stored = *s->d;
-    const char *former = NULL;
-    enum status status = projection_rename_fingerprint(
-        app, s->plan->script, s->d, &stored.fingerprint, diag);
+    struct plan *plan = s->plan;
+    struct shadow shadow;
+    enum status status = projection_rename_stored(
+        plan->app, plan->script, s->d, &plan->arena, &s->stored, diag);
 
+    if (status != STATUS_OK)
+        return plan_take(plan, CHANGE_NO_RENAME, s->d->name, status, diag);
+    if (strcmp(s->stored.name, s->d->name) != 0)
+        plan_add(plan, CHANGE_RENAMED, s->d->name,
+                 "%s continues the work of '%s'", s->title, s->stored.name);
+    shadow = shadow_step_of(plan->app, s->stored.name);
+    status = shadow_read(&shadow, diag);
+    s->defers = shadow.phase == SHADOW_SWITCHING ||
+                side_by_side_defers(&shadow, &s->stored);
     if (status == STATUS_OK)
-        status = projection_rename_pending(app, s->d, &former, diag);
-    if (former != NULL)
-        plan_add(s->plan, CHANGE_RENAMED, s->d->name,
-                 "%s continues the work of '%s'", s->title, former);
-
-    if (status == STATUS_OK)
-        status = shadow_read(&shadow, diag);
-    if (status == STATUS_OK)
-        status = judge_projection(s, &shadow, &stored, diag);
+        status = judge_projection(s, &shadow, &s->stored, diag);
     shadow_free(&shadow);
     return status;
+}
+
+/* The refusals that need no trial; see deploy/plan_apply.c. */
+static enum status check_rebuild(const struct subject *s, struct diag *diag)
+{
+    struct application *app = s->plan->app;
+    const struct declaration *d = &s->stored;
+    enum status status = STATUS_OK;
+
+    if (!s->defers && !d->passes_gaps)
+        status = rebuild_check_history(&app->topics, app->db, app->catalog,
+                                       d->name, d->sources, d->nsources, diag);
+    if (s->defers && d->kind == DECLARATION_PROJECTION)
+        status = table_swap_check(&(struct table_swap){app->db, app->catalog,
+                                                       d->table, d->table,
+                                                       NULL},
+                                  diag);
+    if (status == STATUS_REFUSED)
+        diag_wrap(diag, "%s:%d: on_change", d->file, d->line);
+    return status;
+}
+
+/* A reload keeps a table that the running scripts already use. */
+static bool keeps_table(const struct subject *s)
+{
+    const struct declaration *running;
+    struct diag ignored;
+
+    return s->defers ||
+           (s->plan->occasion == PLAN_RELOAD &&
+            declared_consumer_find(s->plan->app, s->d->name, &running,
+                                   &ignored) == STATUS_OK &&
+            strcmp(running->fingerprint.part[FINGERPRINT_SHAPE],
+                   s->d->fingerprint.part[FINGERPRINT_SHAPE]) == 0);
+}
+
+/* Outside a transaction. */
+static enum status inspect_tables(const struct subject *s, struct diag *diag)
+{
+    struct plan *plan = s->plan;
+    const struct declaration *d = s->d;
+    enum change change = CHANGE_OLD_ROWS;
+    struct old_rows found;
+    bool recreates = false;
+    enum status status = old_rows_check(plan->app, plan->script, d, false,
+                                        &found, diag);
+
+    if (status == STATUS_OK && found.rebuilds)
+        plan_add(plan, CHANGE_UNSUBSCRIBED, d->name,
+                 "%s was unsubscribed, and is rebuilt", s->title);
+    if (status == STATUS_OK && d->kind == DECLARATION_PROJECTION &&
+        !found.renamed && !keeps_table(s)) {
+        change = CHANGE_TABLE;
+        status = declared_table_on_change(plan->app, d, &recreates, diag);
+        if (status == STATUS_OK && !recreates)
+            status = declared_table_check(plan->app, d, diag);
+    }
+    if (status == STATUS_CONFIG)
+        diag_wrap(diag, "%s:%d", d->file, d->line);
+    if (status == STATUS_OK && s->starts_rebuild) {
+        change = CHANGE_NO_REBUILD;
+        status = check_rebuild(s, diag);
+    }
+    return plan_take(plan, change, d->name, status, diag);
 }
 
 static enum status inspect_key(struct subject *s, struct diag *diag)
@@ -263,8 +350,10 @@ static enum status inspect(struct subject *s, struct diag *diag)
     const struct declaration *d = s->d;
     const struct consumer_name name = {declaration_consumer_type(d), d->name};
     const size_t before = plan->count;
-    enum status status = owner_read(app->db, app->catalog, &name, &s->owner,
-                                    diag);
+    enum status status = db_begin_read(app->db, diag);
+
+    if (status == STATUS_OK)
+        status = owner_read(app->db, app->catalog, &name, &s->owner, diag);
 
     if (status == STATUS_OK && declaration_is_projection(d))
         status = inspect_projection(s, diag);
@@ -272,6 +361,9 @@ static enum status inspect(struct subject *s, struct diag *diag)
         status = inspect_key(s, diag);
     if (status == STATUS_OK && d->kind == DECLARATION_SAGA)
         status = inspect_saga(s, diag);
+    db_rollback(app->db);
+    if (status == STATUS_OK && declaration_is_projection(d))
+        status = inspect_tables(s, diag);
     if (status != STATUS_OK || plan->count > before)
         return status;
     if (s->owner.consumer_id[0] == '\0')
@@ -285,7 +377,6 @@ static enum status inspect(struct subject *s, struct diag *diag)
 
 enum status plan_consumers(struct plan *plan, struct diag *diag)
 {
-    struct db *db = plan->app->db;
     size_t count;
     const struct declaration *list = script_declarations(plan->script, &count);
     struct buffer title = BUFFER_EMPTY;
@@ -296,12 +387,8 @@ enum status plan_consumers(struct plan *plan, struct diag *diag)
         buffer_clear(&title);
         buffer_printf(&title, "%s:%d: %s '%s'", d->file, d->line,
                       declaration_kind_word(d->kind), d->name);
-        status = db_begin_read(db, diag);
-        if (status == STATUS_OK)
-            status = inspect(
-                &(struct subject){.plan = plan, .d = d, .title = title.data},
-                diag);
-        db_rollback(db);
+        status = inspect(
+            &(struct subject){.plan = plan, .d = d, .title = title.data}, diag);
         status = plan_take(plan, CHANGE_ENVIRONMENT, d->name, status, diag);
     }
     buffer_free(&title);

@@ -25,6 +25,11 @@ enum verdict {
     X(STOPPED, "stopped", WARN, WARN)                                          \
     X(REBUILD, "rebuild", REBUILD, REBUILD)                                    \
     X(SIDE_BY_SIDE, "side-by-side", REBUILD, REBUILD)                          \
+    X(NO_REBUILD, "cannot-rebuild", REFUSE, REFUSE)                            \
+    X(NO_RENAME, "cannot-rename", REFUSE, REFUSE)                              \
+    X(TABLE, "table", REFUSE, REFUSE)                                          \
+    X(OLD_ROWS, "old-rows", REFUSE, REFUSE)                                    \
+    X(UNSUBSCRIBED, "unsubscribed", REBUILD, REBUILD)                          \
     X(KEY, "key", REFUSE, REFUSE)                                              \
     X(KEY_CODE, "key-code", WARN, WARN)                                        \
     X(RETRACTIONS, "retractions", REFUSE, ACCEPT)                              \

@@ -3,11 +3,24 @@
 #include "base/memory.h"
 #include "command/emit.h"
 #include "deploy/deploy_tables.h"
+#include "deploy/plan_apply.h"
 #include "kit/test_http.h"
 #include "kit/test_mock.h"
 #include "kit/test_probe.h"
 #include "kit/test_source.h"
-#include "rebuild/old_rows.h"
+
+/* The tables exist already, because a spec may append before the host starts.
+ */
+static enum status start(struct test_host *host, struct diag *diag)
+{
+    struct application *app = &host->app;
+    struct deployment deployment = {
+        .app = app, .script = app->script, .has_tables = true};
+    enum status status = plan_apply(&deployment, diag);
+
+    return status == STATUS_OK ? host_open(app, NULL, &host->host, diag)
+                               : status;
+}
 
 enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
                            bool late, struct test_host **host_out,
@@ -30,12 +43,15 @@ enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
     test_http_install(host->app.http);
     host->app.stand_in = &host->publisher.function;
     host->app.stages_only = true;
-    status = deploy_tables_reach(
-        &host->app, APPLICATION_DATABASE | APPLICATION_TABLES, diag);
+    status = application_reach(&host->app,
+                               APPLICATION_DATABASE | APPLICATION_TABLES, diag);
+    if (status == STATUS_OK)
+        status = deploy_tables_prepare(&host->app, host->app.script, NULL,
+                                       diag);
     if (status == STATUS_OK)
         status = test_source_prepare(&host->app, &host->sources, diag);
     if (status == STATUS_OK && !late)
-        status = host_open(&host->app, NULL, &host->host, diag);
+        status = start(host, diag);
     if (status != STATUS_OK)
         goto fail_host;
     *host_out = host;
@@ -109,22 +125,6 @@ enum status test_host_emit(struct test_host *host, struct append_event *events,
                            struct diag *diag)
 {
     return write_events(host, true, events, count, results, diag);
-}
-
-/* Like a real start, this lets an unsubscribed projection return. */
-static enum status start(struct test_host *host, struct diag *diag)
-{
-    struct application *app = &host->app;
-    size_t count;
-    const struct declaration *list = script_declarations(app->script, &count);
-    bool renamed;
-    enum status status = STATUS_OK;
-
-    for (size_t i = 0; status == STATUS_OK && i < count; i++)
-        if (declaration_is_projection(&list[i]))
-            status = old_rows_check(app, app->script, &list[i], &renamed, diag);
-    return status == STATUS_OK ? host_open(app, NULL, &host->host, diag)
-                               : status;
 }
 
 enum status test_host_run(struct test_host *host,

@@ -1,6 +1,7 @@
 #include "rebuild/old_rows.h"
 
 #include "consumer/store/checkpoint.h"
+#include "consumer/store/dropped_source.h"
 #include "consumer/store/former.h"
 #include "consumer/store/shadow.h"
 #include "db/shape.h"
@@ -21,6 +22,9 @@ struct search {
     bool shared;       /* another declaration's script names that table too */
     const char *owner; /* the other projection, or NULL */
     bool own;
+    bool writes; /* false: only the refusals and `rebuilds` are determined */
+    bool rebuilds;
+    struct state_table state;
     bool was_used; /* the name was renamed or unsubscribed before */
 };
 
@@ -225,7 +229,7 @@ static enum status find_lost_checkpoints(struct search *s,
 {
     struct application *app = s->app;
     const struct declaration *d = s->declaration;
-    const char *successor;
+    const char *successor, *dropped = NULL;
     struct checkpoints stored;
     struct checkpoint_lock lock;
     enum status status = former_read(app->db, app->catalog, d->name, &s->arena,
@@ -237,12 +241,18 @@ static enum status find_lost_checkpoints(struct search *s,
     *lost = !row->exists;
     if (*lost || registry_verdict(row, &d->fingerprint) == FINGERPRINT_CHANGED)
         return STATUS_OK;
+    status = state_table_open(&s->state, app->db, app->catalog,
+                              &app->settings->names, diag);
+    if (status == STATUS_OK)
+        status = dropped_source_find(&s->state, row, d->sources, &dropped,
+                                     diag);
     checkpoints_init(&stored, app->settings->partitions);
     for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
         status = checkpoint_read(app->db, app->catalog, row->id, d->sources[i],
                                  &stored, &lock, diag);
     checkpoints_free(&stored);
-    *lost = status == STATUS_REFUSED;
+    *lost = status == STATUS_REFUSED ||
+            (status == STATUS_OK && dropped != NULL);
     return *lost ? STATUS_OK : status;
 }
 
@@ -252,16 +262,23 @@ static enum status find_lost_checkpoints(struct search *s,
  * that led to this call; if the epoch has changed since, another host has done
  * the reset.
  */
-static enum status subscribe(struct application *app,
-                             const struct declaration *d,
+static enum status subscribe(struct search *s,
                              const struct consumer_row *before, bool rebuild,
                              struct diag *diag)
 {
+    struct application *app = s->app;
+    const struct declaration *d = s->declaration;
     const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
     int64_t now = clock_now(&app->clock);
     struct consumer_row row;
-    enum status status = db_begin(app->db, diag);
+    enum status status;
 
+    s->rebuilds = rebuild;
+    if (!s->writes)
+        return STATUS_OK;
+    status = db_begin(app->db, diag);
+    for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
+        status = dropped_source_clear(&s->state, before, d->sources[i], diag);
     for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
         status = registry_subscribe(app->db, app->catalog, &name, d->sources[i],
                                     app->settings->partitions, &app->ids, now,
@@ -291,12 +308,12 @@ static enum status return_sql(struct search *s, const struct consumer_row *row,
                         "still holds rows, and their events would count twice; "
                         "empty its tables, or add a reset function",
                         d->name, s->table);
-    if (!d->resettable && !empty)
+    if (s->writes && !d->resettable && !empty)
         log_write(&s->app->log, LOG_WARN,
                   &(struct log_about){.consumer = d->name},
                   "was unsubscribed and has no reset, so it applies all events "
                   "again to the rows that remain");
-    return subscribe(s->app, d, row, d->resettable && !empty, diag);
+    return subscribe(s, row, d->resettable && !empty, diag);
 }
 
 /* --- the check ------------------------------------------------------------ */
@@ -316,11 +333,12 @@ static enum status refuse_owner(const struct search *s, struct diag *diag)
 }
 
 enum status old_rows_check(struct application *app, const struct script *script,
-                           const struct declaration *d, bool *renamed,
-                           struct diag *diag)
+                           const struct declaration *d, bool writes,
+                           struct old_rows *found, struct diag *diag)
 {
     const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
-    struct search s = {.app = app, .script = script, .declaration = d};
+    struct search s = {
+        .app = app, .script = script, .declaration = d, .writes = writes};
     struct consumer_row row = {.exists = false};
     const char *former = NULL;
     bool keyed = d->kind == DECLARATION_PROJECTION, lost = false;
@@ -335,19 +353,20 @@ enum status old_rows_check(struct application *app, const struct script *script,
     if (status == STATUS_OK && former == NULL && (lost || !row.exists))
         status = keyed ? search_keyed(&s, diag) : search_sql(&s, diag);
     db_rollback(app->db);
-    *renamed = former != NULL;
+
     if (status == STATUS_OK && former == NULL && !row.exists)
         status = projection_rename_check_former(app, script, d, diag);
     if (status == STATUS_REFUSED)
         status = diag->status = STATUS_CONFIG;
     if (status == STATUS_OK && s.own)
-        status = subscribe(app, d, &row, true, diag);
+        status = subscribe(&s, &row, true, diag);
     else if (status == STATUS_OK && s.owner != NULL && !row.exists)
         status = refuse_owner(&s, diag);
     else if (status == STATUS_OK && lost && !keyed)
         status = return_sql(&s, &row, diag);
     else if (status == STATUS_OK && s.was_used && (lost || !row.exists))
-        status = subscribe(app, d, &row, false, diag);
+        status = subscribe(&s, &row, false, diag);
+    *found = (struct old_rows){former != NULL, s.rebuilds};
     arena_free(&s.arena);
     return status;
 }

@@ -8,15 +8,21 @@
 
 #include "app/application.h"
 
+struct old_rows {
+    bool renamed;  /* its renamed_from is pending, so nothing was checked */
+    bool rebuilds; /* it was unsubscribed, and starts with a rebuild */
+};
+
 /**
  * CONFIG if the projection is new and another projection has filled its tables,
  * or if it has a former name. If the rows are the projection's own, from before
  * an `unsubscribe`, the projection starts with a rebuild; without a `reset`,
- * the result is CONFIG. If its renamed_from is still pending, the function sets
- * *renamed and checks nothing. Only this check registers a former name again.
+ * the result is CONFIG. With `writes`, it subscribes such a projection.
+ * Nothing else registers a former name again.
  */
 enum status old_rows_check(struct application *app, const struct script *script,
-                           const struct declaration *declaration, bool *renamed,
+                           const struct declaration *declaration, bool writes,
+                           struct old_rows *found,
                            struct diag *diag) MUST_CHECK;
 
 /** Finds a non-empty table that is named in this SQL projection's tables file

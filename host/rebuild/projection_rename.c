@@ -15,10 +15,9 @@
 /* The effect of the pending renames on one declaration. */
 struct rename {
     const struct declaration *declaration;
-    const char *former;      /* former name; NULL if not renamed */
-    struct consumer_row row; /* stored under the consumer's current name */
-    /* the declaration's fingerprint with the former names */
-    struct fingerprint before;
+    const char *former;        /* former name; NULL if not renamed */
+    struct consumer_row row;   /* stored under the consumer's current name */
+    struct declaration before; /* the declaration with the former names */
     char table[TABLE_NAME_MAX + 1]; /* the table to rename, or "" */
 };
 
@@ -113,22 +112,22 @@ static const char *prefixed(struct arena *arena, const char *prefix,
     return name;
 }
 
-enum status projection_rename_fingerprint(struct application *app,
-                                          const struct script *script,
-                                          const struct declaration *d,
-                                          struct fingerprint *fingerprint,
-                                          struct diag *diag)
+/* Gives the sources of `before` the names that they have until the pending
+ * renames are applied. */
+static enum status restore_sources(struct application *app,
+                                   const struct script *script,
+                                   struct declaration *before,
+                                   struct arena *arena, struct diag *diag)
 {
     size_t count;
     const struct declaration *list = script_declarations(script, &count);
-    struct arena arena = ARENA_EMPTY;
-    const char **sources = arena_alloc(&arena,
-                                       (d->nsources + 1) * sizeof(*sources));
-    struct declaration before = *d;
+    const char **sources = arena_alloc_zero(arena, (before->nsources + 1) *
+                                                       sizeof(*sources));
+    bool differs = false;
     enum status status = STATUS_OK;
 
-    for (size_t s = 0; s < d->nsources; s++) {
-        const char *read = read_model_topic_projection(d->sources[s]),
+    for (size_t s = 0; s < before->nsources; s++) {
+        const char *read = read_model_topic_projection(before->sources[s]),
                    *former = NULL;
 
         for (size_t i = 0; status == STATUS_OK && read != NULL && i < count;
@@ -136,17 +135,15 @@ enum status projection_rename_fingerprint(struct application *app,
             if (strcmp(list[i].name, read) == 0)
                 status = projection_rename_pending(app, &list[i], &former,
                                                    diag);
-        sources[s] = former != NULL ? prefixed(&arena, TOPIC_READ_MODEL, former)
-                                    : d->sources[s];
-        if (former != NULL)
-            before.sources = sources;
+        sources[s] = former != NULL ? prefixed(arena, TOPIC_READ_MODEL, former)
+                                    : before->sources[s];
+        differs |= former != NULL;
     }
-    if (before.sources == sources) {
-        before.source = sources[0];
-        fingerprint_compute_sources(&before);
+    if (differs) {
+        before->sources = sources;
+        before->source = sources[0];
+        fingerprint_compute_sources(before);
     }
-    *fingerprint = before.fingerprint;
-    arena_free(&arena);
     return status;
 }
 
@@ -154,24 +151,26 @@ enum status projection_rename_fingerprint(struct application *app,
 
 static struct fingerprint_change compare(const struct rename *r)
 {
-    return fingerprint_compare(registry_fingerprint(&r->row), &r->before);
+    return fingerprint_compare(registry_fingerprint(&r->row),
+                               &r->before.fingerprint);
 }
 
 static enum status plan(struct application *app, const struct script *script,
-                        struct rename *r, struct diag *diag)
+                        struct rename *r, struct arena *arena,
+                        struct diag *diag)
 {
     const struct declaration *d = r->declaration;
     struct consumer_name name = {declaration_consumer_type(d), d->name};
-    struct declaration before = *d;
     enum status status = projection_rename_pending(app, d, &r->former, diag);
 
     r->table[0] = '\0';
     name.name = r->former != NULL ? r->former : d->name;
+    r->before = *d;
+    r->before.name = name.name;
     if (status == STATUS_OK)
         status = registry_read(app->db, app->catalog, &name, &r->row, diag);
     if (status == STATUS_OK)
-        status = projection_rename_fingerprint(app, script, d, &r->before,
-                                               diag);
+        status = restore_sources(app, script, &r->before, arena, diag);
     if (status != STATUS_OK || r->former == NULL ||
         d->kind != DECLARATION_PROJECTION ||
         !compare(r).part[FINGERPRINT_SHAPE] ||
@@ -179,25 +178,10 @@ static enum status plan(struct application *app, const struct script *script,
             STATUS_OK)
         return status;
     /* A table that is named after the projection is renamed with it. */
-    before.table = r->table;
-    fingerprint_compute_table(&before, r->before.part[FINGERPRINT_SHAPE]);
+    r->before.table = arena_string(arena, text_of(r->table));
+    fingerprint_compute_table(&r->before,
+                              r->before.fingerprint.part[FINGERPRINT_SHAPE]);
     return STATUS_OK;
-}
-
-enum status projection_rename_rebuild_due(struct application *app,
-                                          const struct script *script,
-                                          const struct declaration *d,
-                                          bool *due, struct diag *diag)
-{
-    struct rename r = {.declaration = d};
-    enum status status = db_begin_read(app->db, diag);
-
-    if (status == STATUS_OK)
-        status = plan(app, script, &r, diag);
-    db_rollback(app->db);
-    *due = status == STATUS_OK && r.former != NULL &&
-           compare(&r).verdict == FINGERPRINT_REBUILD_DUE;
-    return status;
 }
 
 static enum status check_table(struct application *app, struct rename *r,
@@ -214,6 +198,7 @@ static enum status check_table(struct application *app, struct rename *r,
     /* If only the new name exists, the table was renamed before a crash. */
     if (status != STATUS_OK || (taken && !exists)) {
         r->table[0] = '\0';
+        r->before.table = r->declaration->table;
         return status;
     }
     status = generated_ddl_read(
@@ -288,6 +273,20 @@ static enum status check(struct application *app, struct rename *r,
         diag_wrap(diag, "%s:%d: projection '%s' cannot be renamed to '%s'",
                   r->declaration->file, r->declaration->line, r->former,
                   r->declaration->name);
+    return status;
+}
+
+enum status
+projection_rename_stored(struct application *app, const struct script *script,
+                         const struct declaration *d, struct arena *arena,
+                         struct declaration *stored, struct diag *diag)
+{
+    struct rename r = {.declaration = d};
+    enum status status = plan(app, script, &r, arena, diag);
+
+    if (status == STATUS_OK && r.former != NULL)
+        status = check(app, &r, arena, diag);
+    *stored = r.before;
     return status;
 }
 
@@ -370,7 +369,8 @@ static enum status store_fingerprint(struct application *app,
 {
     char text[FINGERPRINT_MAX + 1];
 
-    if (!fingerprint_rename(registry_fingerprint(&r->row), &r->before,
+    if (!fingerprint_rename(registry_fingerprint(&r->row),
+                            &r->before.fingerprint,
                             &r->declaration->fingerprint, text))
         return STATUS_OK;
     return db_queue(app->db,
@@ -389,14 +389,14 @@ static enum status prepare(struct application *app, const struct script *script,
 
     for (struct rename *r = list; status == STATUS_OK && r < list + count;
          r++) {
-        status = plan(app, script, r, diag);
+        status = plan(app, script, r, arena, diag);
         if (status == STATUS_OK && r->former != NULL)
             status = checkpoint_lock_all(app->db, app->catalog, r->row.id,
                                          diag);
     }
     for (struct rename *r = list; status == STATUS_OK && r < list + count;
          r++) {
-        status = plan(app, script, r, diag);
+        status = plan(app, script, r, arena, diag);
         if (status == STATUS_OK && r->former != NULL)
             status = check(app, r, arena, diag);
     }

@@ -21,21 +21,15 @@ enum status projection_rename_check_former(
     struct application *app, const struct script *script,
     const struct declaration *declaration, struct diag *diag) MUST_CHECK;
 
-/** The fingerprint of a declaration with the names that its sources have until
- * the pending renames are applied. Needs a transaction. */
-enum status projection_rename_fingerprint(struct application *app,
-                                          const struct script *script,
-                                          const struct declaration *declaration,
-                                          struct fingerprint *fingerprint,
-                                          struct diag *diag) MUST_CHECK;
-
-/** Sets *due if the declaration has a pending rename and a raised revision.
- * Call it outside of a transaction. */
-enum status projection_rename_rebuild_due(struct application *app,
-                                          const struct script *script,
-                                          const struct declaration *declaration,
-                                          bool *due,
-                                          struct diag *diag) MUST_CHECK;
+/** Copies the declaration with the name, table and sources that it has until
+ * the pending renames are applied. The copy lives in `arena`. REFUSED if its
+ * own rename would be refused. Needs a transaction, and only reads. */
+enum status projection_rename_stored(struct application *app,
+                                     const struct script *script,
+                                     const struct declaration *declaration,
+                                     struct arena *arena,
+                                     struct declaration *stored,
+                                     struct diag *diag) MUST_CHECK;
 
 /** Applies all pending renames, or none if one is REFUSED. */
 enum status projection_rename(struct application *app,

@@ -20,6 +20,7 @@ struct request {
     struct rebuild_report *report;
     bool automatic;
     struct shadow shadow;
+    bool trial; /* leaves everything unchanged */
 };
 
 static bool is_sql(const struct declaration *d)
@@ -176,8 +177,9 @@ static enum status probe_swap(struct request *r, struct diag *diag)
     struct diag ignored;
     enum status status;
 
-    if (s->phase == SHADOW_NONE ||
-        !side_by_side_check_kind(s, r->declaration) ||
+    if ((s->phase == SHADOW_NONE
+             ? !r->trial
+             : !side_by_side_check_kind(s, r->declaration)) ||
         (db_abilities(s->db) & DB_CAN_UNDO_DDL) != 0)
         return STATUS_OK;
     s->live_table = live_table_of(r->declaration);
@@ -222,6 +224,8 @@ static enum status start(struct request *r, struct diag *diag)
     status = side_by_side_check_start(&check, diag);
     if (status == STATUS_OK && !r->order->rollback)
         status = probe_swap(r, diag);
+    if (r->trial && (db_abilities(s->db) & DB_CAN_UNDO_DDL) == 0)
+        return status;
     if (status == STATUS_OK)
         status = r->order->rollback ? shadow_lock(s, diag)
                                     : create_table(r, diag);
@@ -288,7 +292,7 @@ static enum status with_schema_lock(struct request *r,
                           "projection '%s' is switching tables", s->projection);
     if (status == STATUS_OK)
         status = fn(r, diag);
-    if (status == STATUS_OK)
+    if (status == STATUS_OK && !r->trial)
         status = db_commit(s->db, NULL, diag);
     db_rollback(s->db);
     return status;
@@ -323,7 +327,7 @@ static enum status run_once(struct request *r, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     status = with_schema_lock(r, start, diag);
-    if (status != STATUS_OK)
+    if (status != STATUS_OK && !r->trial)
         (void)with_schema_lock(r, clean_up, &ignored);
     return status;
 }
@@ -351,7 +355,8 @@ enum status side_by_side_run(struct application *app,
                         order,
                         report,
                         false,
-                        shadow_step_of(app, d->name)};
+                        shadow_step_of(app, d->name),
+                        false};
     enum status status = run(&r, diag);
 
     shadow_free(&r.shadow);
@@ -418,13 +423,15 @@ enum status side_by_side_check_unsubscribe(struct application *app,
 
 static enum status on_change(struct application *app,
                              const struct script *script,
-                             const struct declaration *d, struct diag *diag)
+                             const struct declaration *d, bool trial,
+                             struct diag *diag)
 {
     const struct rebuild_order order = {.side_by_side = true,
                                         .keep_us = SIDE_BY_SIDE_KEEP_US};
     struct rebuild_report report = {.table = NULL};
     struct request r = {
-        app, script, d, &order, &report, true, shadow_step_of(app, d->name)};
+        app,  script, d, &order, &report, true, shadow_step_of(app, d->name),
+        trial};
     enum status status = shadow_step_read(&r.shadow, diag);
 
     /* An in-place rebuild relies on the epoch rows that the sync writes. */
@@ -434,11 +441,18 @@ static enum status on_change(struct application *app,
     if (status == STATUS_OK && asks_for_rebuild(&r.shadow, d) &&
         !is_building(&r.shadow, d))
         status = run(&r, diag);
-    if (status == STATUS_OK && report.result.changed)
+    if (status == STATUS_OK && report.result.changed && !trial)
         log_write(&app->log, LOG_INFO, &(struct log_about){.consumer = d->name},
                   "is being rebuilt side by side because of on_change");
     shadow_free(&r.shadow);
     return status;
+}
+
+enum status side_by_side_try(struct application *app,
+                             const struct script *script,
+                             const struct declaration *d, struct diag *diag)
+{
+    return on_change(app, script, d, true, diag);
 }
 
 enum status side_by_side_on_change(struct application *app,
@@ -451,6 +465,6 @@ enum status side_by_side_on_change(struct application *app,
 
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         if (list[i].side_by_side || list[i].rebuild_on_change)
-            status = on_change(app, script, &list[i], diag);
+            status = on_change(app, script, &list[i], false, diag);
     return status;
 }

@@ -45,6 +45,13 @@ enum status side_by_side_check_unsubscribe(struct application *app,
                                            const char *consumer,
                                            struct diag *diag) MUST_CHECK;
 
+/** Returns the refusal that side_by_side_on_change would return for this
+ * declaration, and leaves everything unchanged. */
+enum status side_by_side_try(struct application *app,
+                             const struct script *script,
+                             const struct declaration *declaration,
+                             struct diag *diag) MUST_CHECK;
+
 /** Starts the rebuilds that on_change requests. */
 enum status side_by_side_on_change(struct application *app,
                                    const struct script *script,

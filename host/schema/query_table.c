@@ -284,6 +284,18 @@ enum status query_table_prepare(struct db *db, const struct names *names,
     return status;
 }
 
+enum status query_table_check_new(struct db *db, const struct names *names,
+                                  const struct query_table *table,
+                                  struct diag *diag)
+{
+    enum status status = db_begin_read(db, diag);
+
+    if (status == STATUS_OK)
+        status = check_progress(db, names, table, diag);
+    db_rollback(db);
+    return status;
+}
+
 /* --- intentional shape changes -------------------------------------------- */
 
 enum status query_table_inspect(struct db *db, const struct names *names,

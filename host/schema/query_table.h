@@ -68,4 +68,10 @@ enum status query_table_prepare(struct db *db, const struct names *names,
 enum status query_table_create(struct db *db, const struct query_table *table,
                                struct diag *diag) MUST_CHECK;
 
+/** CONFIG if the missing table must not be created, because its projection has
+ * read events. It only reads. */
+enum status query_table_check_new(struct db *db, const struct names *names,
+                                  const struct query_table *table,
+                                  struct diag *diag) MUST_CHECK;
+
 #endif

@@ -51,7 +51,7 @@ static enum status run_lines(const struct table_swap *swap,
                                     : status;
 }
 
-enum status table_swap_prepare(const struct table_swap *swap, struct diag *diag)
+enum status table_swap_check(const struct table_swap *swap, struct diag *diag)
 {
     struct generated_ddl lost = {.count = 0};
     enum status status = read_lines(
@@ -68,6 +68,13 @@ enum status table_swap_prepare(const struct table_swap *swap, struct diag *diag)
             diag_append(diag, "%s %s", i > 0 ? ";" : "", lost.lines[i]);
     }
     arena_free(&lost.arena);
+    return status;
+}
+
+enum status table_swap_prepare(const struct table_swap *swap, struct diag *diag)
+{
+    enum status status = table_swap_check(swap, diag);
+
     return status == STATUS_OK ? run_lines(swap,
                                            is_set(swap) ? SQL_SWAP_SET_PREPARE
                                                         : SQL_SWAP_PREPARE,

@@ -28,7 +28,10 @@ struct table_swap {
     const char *retired;  /* the new name of the live table */
 };
 
-/** Copies indexes and grants. REFUSED names the objects that would be lost. */
+/** REFUSED names the objects that would be lost. It only reads. */
+enum status table_swap_check(const struct table_swap *swap,
+                             struct diag *diag) MUST_CHECK;
+/** Calls table_swap_check, and copies indexes and grants. */
 enum status table_swap_prepare(const struct table_swap *swap,
                                struct diag *diag) MUST_CHECK;
 /** REFUSED if the swap would fail. Where DDL cannot be rolled back, it only

@@ -54,6 +54,13 @@ local function lag(app)
   app.db:execute "UPDATE CONSUMER_CHECKPOINTS SET position = 0 WHERE partition_no = 0"
 end
 
+-- A trigger prevents a side-by-side rebuild.
+local function watch(app)
+  for _, sql in ipairs(app.db:trigger { name = "watch", at = "BEFORE DELETE", on = "e", fails = "no" }) do
+    app.db:execute(sql)
+  end
+end
+
 -- The finding, the declarations before and after, and what happens in between.
 local CASES = {
   { "added", PLAIN, PLAIN .. ', totals("d", {})' },
@@ -65,6 +72,13 @@ local CASES = {
   { "stopped", PLAIN, 'totals("c", { ' .. WIDER .. " })", function(app) app:ok("pause", "c") end },
   { "rebuild", PLAIN, 'totals("c", { on_change = "rebuild", ' .. WIDER .. " })" },
   { "side-by-side", PLAIN, 'totals("c", { on_change = "side-by-side", ' .. WIDER .. " })" },
+  { "cannot-rebuild", PLAIN .. ', totals("e", {})',
+    'totals("d", { renamed_from = "c" }), totals("e", { on_change = "side-by-side", revision = 2 })', watch },
+  { "cannot-rename", PLAIN, 'totals("d", { renamed_from = "c", ' .. WIDER .. " })" },
+  { "table", PLAIN, 'totals("c", { fields = { n = m.types.integer(), x = m.types.integer() } })', code = 78 },
+  { "old-rows", PLAIN, 'totals("d", { table = "c" })', code = 78 },
+  { "unsubscribed", PLAIN .. ', totals("d", {})', PLAIN .. ', totals("d", { revision = 2 })',
+    function(app) app:ok("unsubscribe", "d", "--force") end },
   { "key", keyed 'function() return "a" end', keyed 'function() return "b" end', lag },
   { "key-code", helped "a", helped "b" },
   { "retractions", undoing("a", "upper"), undoing("a", "lower"), name = "a helper of id" },
@@ -162,6 +176,7 @@ dialect.each(function(database)
 
       it("follows the plan at a reload: " .. name, function()
         prepare(case)
+        if case[1] == "unsubscribed" then write(PLAIN) end
         local host = await.running(app, "run", "--workers", "1")
         local found = plan(case)
         if found.reload == "accept" or found.reload == "refuse" then check_refusal(case, found, "reload") end
@@ -193,6 +208,29 @@ dialect.each(function(database)
       assert.matches(refusal, app:fails(3, "reload", "--accept"))
       app:fails(1, "run", "--until-idle")
       assert.matches(refusal, app:fails(3, "resume", "c", "--accept"))
+    end)
+
+    it("applies no event twice after an unsubscribed source, a halt and a return", function()
+      local function both(on) return ('totals("c", { source = { "event-store", "event-capture" }, %s })'):format(on) end
+      prepare { "unsubscribed", both "" }
+      app:ok("emit", { stdin = '{"key":"A-1","type":"Paid","payload":{}}\n' })
+      app:ok("run", "--until-idle")
+      app:ok("unsubscribe", "c", "--source", "event-capture", "--force")
+      write(both(WIDER))
+      app:fails(1, "run", "--until-idle")
+      assert.matches("was unsubscribed from event%-capture", app:fails(3, "resume", "c", "--accept"))
+      write(both "")
+      app:ok("run", "--until-idle")
+      assert.equal(2, tonumber(app.db:value "SELECT sum(n) FROM c"))
+    end)
+
+    it("renames nothing if only a trial refuses a rebuild", function()
+      local sql = [[m.sql_projection "s" { on_change = "side-by-side", revision = %d, reset = function() end,
+        on = { Paid = function() end } }]]
+      prepare { "renamed", PLAIN .. ", " .. sql:format(1) }
+      await.running(app, "run", "--workers", "1")
+      write('totals("d", { renamed_from = "c" }), ' .. sql:format(2))
+      check_refusal({}, { message = "needs a `tables` file" }, "reload")
     end)
 
     it("refuses to accept another source for totals with retractions", function()

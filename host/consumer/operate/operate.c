@@ -3,6 +3,7 @@
 #include "consumer/operate/dead_letter_change.h"
 #include "consumer/operate/operation.h"
 #include "consumer/store/dead_letter.h"
+#include "consumer/store/dropped_source.h"
 #include "consumer/store/former.h"
 #include "consumer/store/hole.h"
 #include "consumer/store/owner.h"
@@ -434,6 +435,21 @@ static enum status note_former(struct operation *op, struct diag *diag)
     return status == STATUS_OK ? db_release(db, diag) : status;
 }
 
+static enum status note_dropped(struct operation *op, const char *source,
+                                struct diag *diag)
+{
+    const struct operate_env *env = op->env;
+    struct state_table state;
+    enum status status;
+
+    if (strcmp(op->type, CONSUMER_TYPE_PROJECTION) != 0)
+        return STATUS_OK;
+    status = state_table_open(&state, env->db, env->catalog, env->names, diag);
+    return status == STATUS_OK
+               ? dropped_source_write(&state, &op->row, source, diag)
+               : status;
+}
+
 /* Reports a read model topic that is still enabled but has no reader left. */
 static enum status find_unread(struct operation *op, const char *source,
                                struct operate_result *result, struct diag *diag)
@@ -502,6 +518,8 @@ static enum status unsubscribe_it(struct operation *op, void *arg,
     status = remove_all(op, how->source, result, diag);
     if (status == STATUS_OK)
         status = note_former(op, diag);
+    if (status == STATUS_OK && !result->gone)
+        status = note_dropped(op, how->source, diag);
     if (status == STATUS_OK)
         status = find_unread(op, how->source, result, diag);
     return status;

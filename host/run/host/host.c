@@ -6,7 +6,6 @@
 #include "consumer/run/checkpoint_cache.h"
 #include "deploy/deploy_tables.h"
 #include "deploy/deployment.h"
-#include "deploy/projection_deploy.h"
 #include "run/host/host_parts.h"
 
 /* The first wait after a conflict or a lost connection. It is independent of
@@ -38,15 +37,11 @@ static enum status start_all(struct host *host, struct diag *diag)
 {
     struct application *app = host->app;
     const struct deployment deployment = {.app = app, .script = app->script};
-    enum status status;
+    enum status status = STATUS_OK;
 
     host->env.deploying = !host->options.deployed;
-    if (host->env.deploying)
-        status = deployment_check(&deployment, diag);
-    else
+    if (!host->env.deploying)
         status = deploy_tables_prepare(app, app->script, app->script, diag);
-    if (status == STATUS_OK && host->env.deploying)
-        status = projection_deploy(app, app->script, diag);
     if (status == STATUS_OK)
         status = host_shadow_arrange(host, diag);
     if (status == STATUS_OK)

@@ -7,7 +7,7 @@
 #include "consumer/run/rebuild.h"
 #include "consumer/run/start.h"
 #include "consumer/run/step.h"
-#include "deploy/projection_deploy.h"
+#include "deploy/deploy_tables.h"
 #include "model/saga/saga_table.h"
 #include "outbox/route.h"
 #include "outcall/caller.h"
@@ -127,8 +127,8 @@ static enum status check_owner(struct host *host, struct host_consumer *hosted,
     enum status status = STATUS_OK;
 
     if (c->declaration.joins && !host_shadow_may_switch(hosted))
-        status = projection_deploy_lost(host->app, hosted->declared.declaration,
-                                        &lost, diag);
+        status = deploy_tables_restore(host->app, hosted->declared.declaration,
+                                       &lost, diag);
     if (lost) {
         host->may_lack_schedules = true;
         c->declaration.superseded = status != STATUS_OK &&
@@ -143,7 +143,8 @@ static enum status check_owner(struct host *host, struct host_consumer *hosted,
     return status;
 }
 
-/* An older host may have registered the earlier name since the deployment. */
+/* A failover may have lost the rename, or an older host may have registered the
+ * earlier name since the deployment. */
 static enum status start_or_rename(struct application *app, struct consumer *c,
                                    struct diag *diag)
 {

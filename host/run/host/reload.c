@@ -1,10 +1,9 @@
 #include "run/host/reload.h"
 
-#include "app/table_sources.h"
 #include "base/log_limit.h"
 #include "db/traits.h"
 #include "deploy/deploy_tables.h"
-#include "deploy/projection_deploy.h"
+#include "deploy/plan_apply.h"
 #include "run/host/host_parts.h"
 
 void reload_report_free(struct reload_report *report)
@@ -70,19 +69,6 @@ static void take_over(struct host *host, struct script *script,
     host_shadow_open(host, old);
 }
 
-static enum status deploy_projections(struct application *app,
-                                      struct script *script, struct diag *diag)
-{
-    enum status status = table_sources_preview(app, script, projection_deploy,
-                                               diag);
-
-    /* Only a new source can be unavailable. The worker would retry that error
-     * forever, and none of its consumers would run meanwhile. */
-    if (status == STATUS_UNAVAILABLE)
-        status = diag->status = STATUS_REFUSED;
-    return status;
-}
-
 void host_contest(struct host *host, bool accept,
                   struct deployment_contest *contest)
 {
@@ -96,27 +82,14 @@ enum status host_switch(struct host *host, struct script *script,
                         const struct reload_terms *terms, struct diag *diag)
 {
     struct application *app = host->app;
-    const struct deployment deployment = {app, script, terms->instances,
-                                          terms->ninstances, terms->accept};
+    struct deployment deployment = {
+        app, script, terms->instances, terms->ninstances, terms->accept, false};
     enum status status = host_save(host, diag);
 
-    if (status == STATUS_OK && !terms->checked)
-        status = deployment_check(&deployment, diag);
     if (status == STATUS_OK)
-        status = deploy_tables_prepare(app, script, app->script, diag);
-    if (status != STATUS_OK)
-        return status;
-    if (!terms->checked)
-        status = deploy_projections(app, script, diag);
-    /* The conflict has already been retried, and no consumer runs while a
-     * reload waits, so refuse the reload. */
-    if (status == STATUS_CONFLICT) {
-        diag->status = STATUS_REFUSED;
-        return diag_wrap(diag,
-                         "a projection cannot be renamed or rebuilt side by "
-                         "side while another "
-                         "transaction uses its tables; reload again later");
-    }
+        status = terms->checked
+                     ? deploy_tables_prepare(app, script, app->script, diag)
+                     : plan_apply(&deployment, diag);
     if (status != STATUS_OK)
         return status;
     host_tasks_close(host, 2 * CLOCK_SECOND, SENDER_BATCH_US);

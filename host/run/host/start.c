@@ -1,7 +1,7 @@
 #include "run/host/start.h"
 
 #include "base/system.h"
-#include "deploy/deploy_tables.h"
+#include "deploy/plan_apply.h"
 
 #define FIRST_PAUSE (CLOCK_SECOND / 200)
 #define PAUSE_CAP   (CLOCK_SECOND / 4)
@@ -78,7 +78,7 @@ enum status start_application(struct start *start,
         return status;
     begin(start);
     do {
-        tried = deploy_tables_reach(app, needs, diag);
+        tried = application_reach(app, needs, diag);
         status = wait_for_others(start, app, tried, diag);
     } while (tried != STATUS_OK && status == STATUS_OK);
     if (status != STATUS_OK)
@@ -100,16 +100,15 @@ enum status start_host(struct start *start, struct application *app,
                        struct diag *diag)
 {
     const bool deploys = options == NULL || !options->deployed;
-    const uint64_t server = db_server_id(app->db);
+    struct deployment deployment = {.app = app, .script = app->script};
     enum status tried = STATUS_OK;
     enum status status;
 
     begin(start);
     do {
         tried = connect_again(app, tried, diag);
-        /* A failover may have lost the tables that this start has created. */
-        if (tried == STATUS_OK && deploys && db_server_id(app->db) != server)
-            tried = deploy_tables_prepare(app, app->script, NULL, diag);
+        if (tried == STATUS_OK && deploys)
+            tried = plan_apply(&deployment, diag);
         if (tried == STATUS_OK)
             tried = host_open(app, options, host, diag);
         status = wait_for_others(start, app, tried, diag);

@@ -26,7 +26,7 @@ struct start {
     struct backoff backoff;
 };
 
-/** Calls application_load, then retries deploy_tables_reach for up to
+/** Calls application_load, then retries application_reach for up to
  * application_timeout, and logs a long wait once. STOPPED: *stop was set
  * meanwhile. After the timeout, returns the last error. Call application_close
  * only after OK. */
@@ -34,7 +34,7 @@ enum status start_application(struct start *start,
                               const struct settings *settings, unsigned needs,
                               struct text bundle, struct application *app,
                               struct diag *diag) MUST_CHECK;
-/** Retries host_open as start_application retries deploy_tables_reach, for the
+/** Retries plan_apply and host_open in the same way, for the
  * rest of application_timeout. */
 enum status start_host(struct start *start, struct application *app,
                        const struct host_options *options, struct host **host,

@@ -1,0 +1,189 @@
+#include "deploy/plan_apply.h"
+
+#include "app/table_sources.h"
+#include "consumer/store/code_mark.h"
+#include "deploy/deploy_tables.h"
+#include "deploy/plan.h"
+#include "rebuild/old_rows.h"
+#include "rebuild/projection_rename.h"
+#include "rebuild/side_by_side.h"
+
+static void log_warnings(const struct plan *plan)
+{
+    /* A consumer reports its own halt. */
+    for (const struct finding *f = plan->findings;
+         f != NULL && f < plan->findings + plan->count; f++)
+        if (plan_verdict(f->change, PLAN_START) == VERDICT_WARN)
+            log_write(&plan->app->log, LOG_WARN,
+                      &(struct log_about){.consumer = f->name, .every = true},
+                      "%s", f->message);
+}
+
+static enum status try_side_by_side(struct plan *plan,
+                                    const struct declaration *d,
+                                    struct diag *diag)
+{
+    struct application *app = plan->app;
+    struct declaration stored;
+    enum status status = db_begin_read(app->db, diag);
+
+    if (status == STATUS_OK)
+        status = projection_rename_stored(app, plan->script, d, &plan->arena,
+                                          &stored, diag);
+    db_rollback(app->db);
+    return status == STATUS_OK
+               ? side_by_side_try(app, plan->script, &stored, diag)
+               : status;
+}
+
+/* A trial writes and then undoes its writes, so it is not part of the plan. The
+ * handlers of a SQL projection need the new tables. */
+static enum status try_rebuilds(struct plan *plan, bool has_tables,
+                                struct diag *diag)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(plan->script, &count);
+    enum status status = STATUS_OK;
+
+    for (const struct declaration *d = list;
+         status == STATUS_OK && d < list + count; d++) {
+        if (!has_tables && plan_has(plan, CHANGE_SIDE_BY_SIDE, d->name))
+            status = try_side_by_side(plan, d, diag);
+        else if (has_tables == (d->kind == DECLARATION_SQL_PROJECTION) &&
+                 plan_has(plan, CHANGE_REBUILD, d->name))
+            status = rebuild_run_check(plan->app, plan->script, d, diag);
+        if (status == STATUS_REFUSED)
+            diag_wrap(diag, "%s:%d: on_change", d->file, d->line);
+    }
+    return status;
+}
+
+static enum status mark_code(struct application *app,
+                             const struct declaration *d, struct diag *diag)
+{
+    const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
+    struct consumer_row row;
+    enum status status = db_begin(app->db, diag);
+
+    if (status == STATUS_OK)
+        status = registry_read(app->db, app->catalog, &name, &row, diag);
+    if (status == STATUS_OK)
+        status = code_mark_deploy(app->db, app->catalog, &row, &d->fingerprint,
+                                  diag);
+    if (status == STATUS_OK)
+        status = db_commit(app->db, NULL, diag);
+    db_rollback(app->db);
+    return status;
+}
+
+static enum status mark_projections(const struct plan *plan, struct diag *diag)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(plan->script, &count);
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
+        bool skip = !declaration_is_projection(&list[i]);
+
+        /* Code in a side-by-side rebuild does not write to the live table. */
+        if (!skip)
+            status = side_by_side_read_defers(plan->app, &list[i], &skip, diag);
+        if (status == STATUS_OK && !skip)
+            status = mark_code(plan->app, &list[i], diag);
+        /* All workers of a host update the mark at the same time. */
+        if (status == STATUS_CONFLICT && !skip)
+            status = mark_code(plan->app, &list[i], diag);
+    }
+    return status;
+}
+
+/* No consumer runs while a reload waits, so it does not wait for a new source,
+ * or for a lock that the step has already retried. */
+static enum status give_up(const struct plan *plan, enum status status,
+                           struct diag *diag)
+{
+    if (plan->occasion != PLAN_RELOAD)
+        return status;
+    if (status == STATUS_UNAVAILABLE)
+        return diag->status = STATUS_REFUSED;
+    if (status != STATUS_CONFLICT)
+        return status;
+    diag->status = STATUS_REFUSED;
+    return diag_wrap(diag, "a projection cannot be renamed or rebuilt side by "
+                           "side while another transaction uses its tables; "
+                           "reload again later");
+}
+
+static enum status resubscribe(const struct plan *plan, struct diag *diag)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(plan->script, &count);
+    struct old_rows found;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        if (declaration_is_projection(&list[i]))
+            status = old_rows_check(plan->app, plan->script, &list[i], true,
+                                    &found, diag);
+    return status;
+}
+
+static enum status apply(struct plan *plan, bool has_tables, struct diag *diag)
+{
+    struct application *app = plan->app;
+    const struct script *former = plan->occasion == PLAN_RELOAD ? app->script
+                                                                : NULL;
+    enum status status = give_up(plan, try_rebuilds(plan, false, diag), diag);
+
+    if (status == STATUS_OK)
+        status = has_tables
+                     ? resubscribe(plan, diag)
+                     : deploy_tables_create(app, plan->script, former, diag);
+    if (status == STATUS_OK)
+        status = give_up(plan, try_rebuilds(plan, true, diag), diag);
+    if (status == STATUS_OK)
+        status = give_up(plan, projection_rename(app, plan->script, diag),
+                         diag);
+    if (status == STATUS_OK)
+        status = side_by_side_on_change(app, plan->script, diag);
+    if (status == STATUS_OK)
+        status = mark_projections(plan, diag);
+    if (status == STATUS_OK && !has_tables)
+        status = deploy_tables_record(app, plan->script, former, diag);
+    return status;
+}
+
+static enum status run(void *arg, struct diag *diag)
+{
+    const struct deployment *deployment = arg;
+    struct application *app = deployment->app;
+    struct plan plan = {.app = app,
+                        .script = deployment->script,
+                        .occasion = deployment->script == app->script
+                                        ? PLAN_START
+                                        : PLAN_RELOAD,
+                        .accept = deployment->accept};
+    enum status status = plan_make(&plan, diag);
+
+    if (status == STATUS_UNAVAILABLE)
+        status = give_up(&plan, status, diag);
+
+    if (status == STATUS_OK)
+        status = plan_refusal(&plan, diag);
+    if (status == STATUS_OK)
+        status = apply(&plan, deployment->has_tables, diag);
+    if (status == STATUS_OK)
+        log_warnings(&plan);
+    plan_free(&plan);
+    return status;
+}
+
+enum status plan_apply(struct deployment *deployment, struct diag *diag)
+{
+    struct application *app = deployment->app;
+
+    return deployment->script == app->script
+               ? run(deployment, diag)
+               : table_sources_preview(app, deployment->script, run, deployment,
+                                       diag);
+}
