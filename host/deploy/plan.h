@@ -28,8 +28,7 @@ struct plan {
     struct application *app;
     struct script *script;
     enum plan_occasion occasion;
-    bool accept;      /* `reload --accept` */
-    const char *user; /* in a preview: the hosts' database user, or NULL */
+    bool accept; /* `reload --accept` */
     struct arena arena;
     struct state_table state;
     /* The stored manifest. Without one, it describes the running scripts. */
