@@ -33,6 +33,13 @@ bool admin_admission_enter(struct admin_admission *admission,
                          count);
         return false;
     }
+    /* The response to a write cannot be refused, so the write is. */
+    if (class == ADMIN_CLASS_APPLICATION &&
+        *request->unsent >= 2 * ADMIN_UNSENT_MAX) {
+        admin_problem_as(request, PROBLEM_OVERLOADED,
+                         "too many large responses are being sent");
+        return false;
+    }
     /* An eighth of the connections is left for operators and health checks. */
     if (class <= ADMIN_CLASS_APPLICATION &&
         held >= admin->max_connections - admin->max_connections / 8) {

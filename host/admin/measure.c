@@ -48,3 +48,31 @@ void admin_measure_end(const struct telemetry *telemetry,
     span_end(span, route->method, route->path,
              request->code >= 500 ? code : NULL);
 }
+
+void admin_measure_log(const struct log *log,
+                       const struct admin_request *request)
+{
+    bool change = request->call.op != NULL &&
+                  request->route->scope == ADMIN_OPERATE;
+    /* An erasure is logged without its arguments, which name the subject. */
+    bool erasure = request->call.op != NULL &&
+                   request->route->scope == ADMIN_FORGET &&
+                   !op_flag(&request->call, "dry_run");
+    enum log_level level = change || erasure ? LOG_INFO : LOG_DEBUG;
+    struct buffer fields = BUFFER_EMPTY;
+
+    if (request->code == 500)
+        level = LOG_ERROR;
+    if (level < log->level || request->route == NULL)
+        return;
+    log_field(&fields, "caller", text_of(request->token.name));
+    if (change)
+        op_log_fields(&request->call, &fields);
+    if (request->code == 500)
+        log_field(&fields, "problem", text_of(request->cause));
+    log_write(
+        log, level,
+        &(struct log_about){.fields = fields.data, .every = level != LOG_ERROR},
+        "%s %s returned %d", request->method, request->path, request->code);
+    buffer_free(&fields);
+}

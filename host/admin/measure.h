@@ -16,4 +16,8 @@ void admin_measure_begin(const struct telemetry *telemetry,
 void admin_measure_end(const struct telemetry *telemetry,
                        const struct admin_request *request, struct span *span);
 
+/** Logs a completed request. */
+void admin_measure_log(const struct log *log,
+                       const struct admin_request *request);
+
 #endif

@@ -140,11 +140,31 @@ void admin_fail(struct admin_request *request, const struct diag *diag)
                      "%s", diag->message);
 }
 
+/* A write has already happened, so its response is always kept. */
+static bool hold_response(struct admin_request *request, int64_t size)
+{
+    if (size <= ADMIN_SMALL_BODY)
+        return true;
+    if (*request->unsent >= ADMIN_UNSENT_MAX &&
+        strcmp(request->method, "GET") == 0)
+        return false;
+    request->held += size;
+    *request->unsent += size;
+    return true;
+}
+
 void admin_finish(struct admin_request *request, enum status status,
                   const struct diag *diag)
 {
     if (status != STATUS_OK) {
         admin_fail(request, diag);
+        return;
+    }
+    if (!hold_response(request, (int64_t)request->call.json.len)) {
+        buffer_free(&request->call.json);
+        admin_problem_as(request, PROBLEM_OVERLOADED,
+                         "too many large responses are being sent; try again, "
+                         "or request a smaller page");
         return;
     }
     buffer_free(&request->response);

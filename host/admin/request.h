@@ -90,10 +90,16 @@ struct admin_request {
     void *connection;
     struct admin_request *next;
     int64_t due_at;
+    _Atomic int64_t *unsent; /* bytes of the server's large responses */
+    int64_t held;            /* this request's part of *unsent */
     bool retried;
     bool locked; /* runs in a lane for requests that found a lock */
     atomic_bool abandoned;
 };
+
+/** Bodies up to this size are never refused for lack of memory. */
+#define ADMIN_SMALL_BODY ((int64_t)64 << 10)
+#define ADMIN_UNSENT_MAX ((int64_t)128 << 20)
 
 void admin_fields_add(struct admin_fields *fields, struct arena *arena,
                       const char *name, struct text value);
@@ -120,7 +126,8 @@ void admin_problem_as(struct admin_request *request, enum admin_problem problem,
 void admin_problem(struct admin_request *request, int code, const char *format,
                    ...) PRINTF_LIKE(3, 4);
 /** Answers with 200 and call.json if `status` is OK; otherwise answers like
- * admin_fail. */
+ * admin_fail. A read gets 503 if its response is large and the server already
+ * holds ADMIN_UNSENT_MAX bytes of such responses. */
 void admin_finish(struct admin_request *request, enum status status,
                   const struct diag *diag);
 /** Answers with the problem for diag->status, or 404 if call.missing is set.

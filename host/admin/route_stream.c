@@ -220,7 +220,9 @@ static enum status open_reader(struct application *app,
     enum status status = op_events_open(&request->call, app, reader, diag);
     struct text *names;
 
-    if (reads_all(request) || strcmp(reader->topic, TOPIC_EVENT_STORE) != 0)
+    /* check_topic has compared a requested aggregate type with the scopes. */
+    if (reads_all(request) || reader->filter.naggregates > 0 ||
+        strcmp(reader->topic, TOPIC_EVENT_STORE) != 0)
         return status;
     names = arena_alloc(&request->arena, token->ngrants * sizeof(*names));
     reader->filter.aggregates = names;
@@ -321,11 +323,20 @@ static bool check_topic(struct admin_request *request)
     const char *given = op_text(&request->call, "topic");
     const char *topic = given != NULL ? given : TOPIC_EVENT_STORE;
     const char *projection = read_model_topic_projection(topic);
+    const char *aggregate = op_text(&request->call, "aggregate_type");
     bool allowed = reads_all(request) ||
                    (projection != NULL &&
                     admin_access_has(request, ADMIN_READ_MODELS,
                                      text_of(projection)));
 
+    if (aggregate != NULL && !allowed &&
+        !admin_access_has(request, ADMIN_EVENTS, text_of(aggregate))) {
+        admin_problem(
+            request, 403,
+            "the token '%s' has no scope for the aggregate type '%.255s'",
+            request->token.name, aggregate);
+        return false;
+    }
     for (size_t i = 0; i < request->token.ngrants; i++)
         allowed |= request->token.grants[i].scope == ADMIN_EVENTS &&
                    strcmp(topic, TOPIC_EVENT_STORE) == 0;

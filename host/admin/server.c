@@ -28,7 +28,6 @@
  * per field, and the response's headers. */
 #define CONNECTION_BYTES ((size_t)112 << 10)
 #define STREAM_BLOCK     ((size_t)32 << 10)
-#define SMALL_BODY       ((int64_t)64 << 10)
 #define PEM_MAX          ((size_t)1 << 20)
 /* Large request bodies may use this many times admin.max_body in total. */
 #define BODIES_HELD 8
@@ -48,9 +47,10 @@ struct client {
     int fd;
     /* monotonic deadline for receiving headers or a body; 0: none */
     int64_t deadline;
-    int64_t received; /* bytes of this request's body */
-    bool in_pool;     /* another thread owns the request */
-    bool admitted;    /* counts towards the limit of its class */
+    int64_t answered_at; /* monotonic; when a large response began, or 0 */
+    int64_t received;    /* bytes of this request's body */
+    bool in_pool;        /* another thread owns the request */
+    bool admitted;       /* counts towards the limit of its class */
     enum admin_class class;
     bool cut_short; /* the request was answered before its body was read */
 };
@@ -70,6 +70,7 @@ struct server {
     struct admin_linger linger;
     int connections, in_pool;
     int64_t held; /* total bytes of request bodies in memory */
+    _Atomic int64_t unsent;
     bool draining;
 };
 
@@ -102,34 +103,6 @@ static ssize_t on_read(void *arg, uint64_t offset, char *out, size_t size)
     return len;
 }
 
-static void log_request(const struct server *server,
-                        const struct admin_request *request)
-{
-    bool change = request->call.op != NULL &&
-                  request->route->scope == ADMIN_OPERATE;
-    /* An erasure is logged without its arguments, which name the subject. */
-    bool erasure = request->call.op != NULL &&
-                   request->route->scope == ADMIN_FORGET &&
-                   !op_flag(&request->call, "dry_run");
-    enum log_level level = change || erasure ? LOG_INFO : LOG_DEBUG;
-    struct buffer fields = BUFFER_EMPTY;
-
-    if (request->code == 500)
-        level = LOG_ERROR;
-    if (level < server->log.level || request->route == NULL)
-        return;
-    log_field(&fields, "caller", text_of(request->token.name));
-    if (change)
-        op_log_fields(&request->call, &fields);
-    if (request->code == 500)
-        log_field(&fields, "problem", text_of(request->cause));
-    log_write(
-        &server->log, level,
-        &(struct log_about){.fields = fields.data, .every = level != LOG_ERROR},
-        "%s %s returned %d", request->method, request->path, request->code);
-    buffer_free(&fields);
-}
-
 static enum MHD_Result respond(struct client *client)
 {
     struct admin_request *request = client->request;
@@ -145,6 +118,7 @@ static enum MHD_Result respond(struct client *client)
                                                    MHD_RESPMEM_PERSISTENT);
     if (response == NULL)
         return MHD_NO;
+    client->answered_at = request->held > 0 ? clock_monotonic() : 0;
     MHD_add_response_header(response, "Content-Type",
                             request->content_type != NULL
                                 ? request->content_type
@@ -194,12 +168,12 @@ static void check_size(const struct server *server,
     int64_t limit = request->route->body_schema != NULL ||
                             request->route->large_body
                         ? server->admin->max_body
-                        : SMALL_BODY;
+                        : ADMIN_SMALL_BODY;
 
     if (size > limit)
         admin_problem(request, 413,
                       "the body exceeds the limit of %" PRId64 " bytes", limit);
-    else if (size > SMALL_BODY &&
+    else if (size > ADMIN_SMALL_BODY &&
              server->held > BODIES_HELD * server->admin->max_body)
         admin_problem_as(request, PROBLEM_OVERLOADED,
                          "too many large requests are in progress");
@@ -237,6 +211,7 @@ static void begin_request(struct client *client, const char *method,
         .path = "?", /* outside the base path: matches no route */
         .began_at = clock_monotonic(),
         .connection = client,
+        .unsent = &server->unsent,
     };
     /* Copy the strings, because the library may reuse its buffer before they
      * are logged. */
@@ -346,13 +321,15 @@ static void on_completed(void *arg, struct MHD_Connection *connection,
     if (client == NULL)
         return;
     *context = NULL;
-    log_request(server, client->request);
+    admin_measure_log(&server->log, client->request);
     admin_measure_end(&server->options->telemetry, client->request,
                       &client->span);
     server->held -= (int64_t)client->request->body.len;
+    server->unsent -= client->request->held;
     if (client->admitted)
         admin_admission_leave(&server->admission, client->class);
     client->admitted = false;
+    client->answered_at = 0;
     admin_request_free(client->request);
     client->request = NULL;
     expect_input(client);
@@ -418,6 +395,10 @@ static void sweep(struct server *server, int64_t now)
         if (c->deadline != 0 &&
             (c->deadline < now ||
              (full && c->request == NULL && c->deadline < idle_deadline)))
+            (void)shutdown(c->fd, SHUT_RDWR);
+        /* A slow reader is dropped only while others are refused for it. */
+        if (c->answered_at != 0 && server->unsent >= ADMIN_UNSENT_MAX &&
+            c->answered_at + server->admin->timeout_us < now)
             (void)shutdown(c->fd, SHUT_RDWR);
         if (c->request != NULL && c->in_pool &&
             c->class == ADMIN_CLASS_WAITING && has_left(c))

@@ -119,6 +119,10 @@ static enum status check_list(struct op_call *call, struct diag *diag)
     if (op_text(call, "start") != NULL && op_text(call, "after") != NULL)
         return diag_set(diag, STATUS_USAGE,
                         "--start and --after cannot be combined");
+    if (!store && op_text(call, "aggregate_type") != NULL)
+        return diag_set(
+            diag, STATUS_USAGE,
+            "--aggregate-type applies only to the topic " TOPIC_EVENT_STORE);
     if (op_text(call, "aggregate") == NULL)
         return STATUS_OK;
     if (!store && topic_table_source(topic) == NULL)
@@ -193,6 +197,13 @@ enum status op_events_open(struct op_call *call, struct application *app,
     };
     while ((type = op_text_at(call, "type", reader->filter.ntypes)) != NULL)
         types[reader->filter.ntypes++] = text_of(type);
+    if (op_text(call, "aggregate_type") != NULL) {
+        struct text *aggregate = arena_alloc(&call->arena, sizeof(*aggregate));
+
+        *aggregate = text_of(op_text(call, "aggregate_type"));
+        reader->filter.aggregates = aggregate;
+        reader->filter.naggregates = 1;
+    }
     status = check_topic(app, reader->topic, diag);
     if (status == STATUS_OK && op_param_find(call->op, "tag") != NULL)
         status = op_tags_open(call, app, reader, diag);

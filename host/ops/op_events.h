@@ -16,6 +16,8 @@ extern const char *const op_events_starts[];
     {.name = "topic", .argument = "T",                                         \
      .doc = "topic to read (default event-store)"},                            \
     {.name = "aggregate", .argument = "ID", .doc = "only this aggregate id"},  \
+    {.name = "aggregate_type", .argument = "A",                                \
+     .doc = "only this aggregate type; with an id, one stream"},               \
     {.name = "key", .argument = "K",                                           \
      .doc = "only this key (event-store: the aggregate id)"},                  \
     {.name = "type", .argument = "T", .repeated = true,                        \

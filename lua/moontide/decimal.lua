@@ -65,7 +65,7 @@ local function parse(value)
     local digits, exponent = ("%.14e"):format(value):match "%.(%d-)0*e(.*)"
     text = ("%." .. math.min(math.max(#digits - exponent, 0), 99) .. "f"):format(value)
     if tonumber(text) ~= value then text = "" end
-  elseif type(value) == "cdata" then
+  elseif type(value) == "cdata" or getmetatable(value) == "moontide.big_number" then
     text = tostring(value):gsub("U?LL$", "")
   end
   if #text > DIGITS_MAX then error(("moontide.decimal: a value has more than %d characters"):format(DIGITS_MAX), 3) end

@@ -158,6 +158,11 @@ local WRITERS = {
       { type = "integer", format = "int64", minimum = 0 }, { type = "string", enum = { "any", "none" } } } } } },
 }
 
+--- openapi-python-client drops the operations whose body is an `anyOf` of one reference.
+---@param list table[]
+---@return table
+local function one_of(list) return #list == 1 and list[1] or { anyOf = list } end
+
 --- Adds an alternative for the body of a writer, and returns the reference to it.
 ---@param writer table
 ---@param name string
@@ -206,9 +211,9 @@ function Document:events(types, undeclared)
     -- misspelt type or payload, so it requires a revision once the application declares event types.
     list[#list + 1] = self:event_form(writer, "any",
       { { "type", NAME }, { "payload", {} }, { "revision", { type = "integer", minimum = 0 } } }, #types > 0)
-    put(self.schemas, writer.schema, { anyOf = list })
+    put(self.schemas, writer.schema, one_of(list))
   end
-  if #stored > 0 then put(self.schemas, "DeclaredEvent", { anyOf = stored }) end
+  if #stored > 0 then put(self.schemas, "DeclaredEvent", one_of(stored)) end
 end
 
 --- The types that the application handles without declaring them.

@@ -84,6 +84,22 @@ describe("access to the HTTP server", function()
     assert.matches("^%d+$", narrow.start)
   end)
 
+  it("limits a ticket to one stream, within the token's scopes", function()
+    local function url(scope) return api:get("/v1/events/ticket?aggregate_type=counter&key=17", as(scope)) end
+    local ticket = url("events").json.url
+    local stream = api:stream(ticket:match "%?(.*)")
+    assert.equal(200, api:post("/v1/events", { other "17", http.added "17" }, as "write").code)
+    assert.equal("counter", stream:event().aggregate_type)
+    for _, path in ipairs { ticket, url("events:counter").json.url } do
+      local events = api:get(path).json.events
+      assert.same({ 1, "counter" }, { #events, events[1].aggregate_type })
+    end
+    assert.equal(401, api:get((ticket:gsub("=counter", "=other"))).code)
+    assert.equal(403, url("events:other").code)
+    assert.equal(403, api:get("/v1/events?aggregate_type=counter", as "events:other").code)
+    assert.equal(400, api:get("/v1/events?aggregate_type=counter&topic=event-capture", as "events").code)
+  end)
+
   it("does not tell a writer whose command has a reused key", function()
     local function send(id, scope)
       local headers = as(scope)

@@ -112,6 +112,13 @@ describe("moontide openapi", function()
     assert.equal("read-models.a-b.list #/components/schemas/ABPage", result "a-b")
     assert.equal("read-models.ab.list2 #/components/schemas/AbPage2", result "ab")
     assert.equal("read-models.event.list #/components/schemas/EventPage2", result "event")
-    assert.equal("#/components/schemas/DeclaredEvent2", document.components.schemas.DeclaredEvent.anyOf[1]["$ref"])
+    assert.equal("#/components/schemas/DeclaredEvent2", document.components.schemas.DeclaredEvent["$ref"])
+  end)
+
+  it("has no anyOf of one item, for which a Python client would lack the operation", function()
+    local schemas = document_of('return require "moontide".projection "p" { on = { A = print } }').components.schemas
+    for _, name in ipairs { "NewEvent", "NewCapturedEvent" } do
+      assert.is_table(schemas[schemas[name]["$ref"]:match "[^/]*$"].properties.payload)
+    end
   end)
 end)

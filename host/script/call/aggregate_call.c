@@ -7,6 +7,7 @@
 #include "script/call/event_check.h"
 #include "script/call/handler_parts.h"
 #include "script/call/returned.h"
+#include "script/value/declared_value.h"
 #include "script/value/json_codec.h"
 #include "script/value/json_tags.h"
 #include "script/value/native.h"
@@ -144,7 +145,7 @@ static void push_json(lua_State *L, struct text json, const char *root)
 {
     struct diag diag;
 
-    if (json_codec_decode(L, json, root, &diag) != STATUS_OK)
+    if (json_codec_decode_narrow(L, json, root, &diag) != STATUS_OK)
         luaL_error(L, "%s", diag.message);
 }
 
@@ -456,23 +457,43 @@ static int take_decision(lua_State *L, struct handler_job *job, int first)
                         shown));
 }
 
-static bool check_arguments(struct handler_job *job)
+/* Returns the command's declared arguments, or NULL. */
+static const struct declaration_field *
+declared_arguments(const struct handler_job *job)
 {
     const struct declaration *d = job->call->declaration;
+
+    for (size_t i = 0; i < d->ncommands; i++)
+        if (d->arguments[i].name != NULL &&
+            text_equal(d->commands[i], job->command->name))
+            return &d->arguments[i];
+    return NULL;
+}
+
+/* Returns false if the arguments do not have their declared types. */
+static bool push_arguments(lua_State *L, struct handler_job *job)
+{
+    const struct declaration *d = job->call->declaration;
+    const struct declaration_field *record = declared_arguments(job);
     struct diag diag;
 
-    for (size_t i = 0; i < d->ncommands; i++) {
-        if (d->arguments[i].name == NULL ||
-            !text_equal(d->commands[i], job->command->name) ||
-            event_check_record(job->code->state, &d->arguments[i],
-                               job->command->args, &diag) == STATUS_OK)
-            continue;
+    if (record == NULL) {
+        push_json(L, job->command->args, "args");
+        return true;
+    }
+    if (event_check_record(job->code->state, record, job->command->args,
+                           &diag) != STATUS_OK) {
         failure_set(job->failure, true, "error", "%s '%s': %s",
                     d->by_tags ? "decision" : "command",
-                    d->by_tags ? d->name : d->commands[i].data, diag.message);
-        job->failed = job->decision->invalid = true;
+                    d->by_tags ? d->name
+                               : d->commands[record - d->arguments].data,
+                    diag.message);
+        job->failed = true;
         return false;
     }
+    if (json_codec_decode(L, job->command->args, "args", &diag) != STATUS_OK)
+        luaL_error(L, "%s", diag.message);
+    declared_value_convert(L, record->inner, record->ninner);
     return true;
 }
 
@@ -481,12 +502,11 @@ int aggregate_call_enter_command(lua_State *L)
     struct handler_job *job = lua_touserdata(L, 1);
     int first = lua_gettop(L) + 1;
 
-    if (!check_arguments(job))
-        return 0;
     /* If the arguments cannot be decoded, report the command as invalid instead
      * of as a script error. */
     job->decision->invalid = true;
-    push_json(L, job->command->args, "args");
+    if (!push_arguments(L, job))
+        return 0;
     push_ctx(L, job);
     job->decision->invalid = false;
     if (job->asks_query) {

@@ -2,6 +2,7 @@
 
 #include "script/call/event_renamed.h"
 #include "script/call/upcast.h"
+#include "script/value/big_number.h"
 #include "script/value/int64.h"
 #include "script/value/json_codec.h"
 #include "script/value/json_number.h"
@@ -20,6 +21,9 @@ struct text tag_call_value(struct handler_code *code, lua_State *L, int index,
     }
     if (lua_type(L, index) == LUA_TBOOLEAN)
         return text_of(lua_toboolean(L, index) ? "true" : "false");
+    text = big_number_text(L, index);
+    if (text.data != NULL)
+        return arena_copy(arena, text);
     buffer_clear(number);
     if (int64_read(L, index, &integer) == INT64_VALUE)
         json_number_write_integer(number, integer);

@@ -1,8 +1,10 @@
 #include "script/call/upcast.h"
 
 #include "script/call/returned.h"
+#include "script/value/declared_value.h"
 #include "script/value/int64.h"
 #include "script/value/json_codec.h"
+#include "script/value/json_tags.h"
 #include "script/value/native.h"
 #include "script/value/value.h"
 #include "script/vm/lua_call.h"
@@ -259,6 +261,7 @@ static void expand(struct handler_code *code, lua_State *L, int parts,
         part.revision = run_steps(code, L, type, part.revision, &split);
     }
     if (!split) {
+        upcast_convert(code, L, part.name);
         add_part(L, parts, part.name, part.revision);
         return;
     }
@@ -285,4 +288,16 @@ void upcast_parts(struct handler_code *code, lua_State *L,
     lua_newtable(L);
     lua_insert(L, payload);
     expand(code, L, payload, part, 0);
+}
+
+void upcast_convert(const struct handler_code *code, lua_State *L,
+                    struct text name)
+{
+    const struct event_type *type;
+
+    if (!json_tags_get(L)->wide)
+        return;
+    type = event_types_find(&code->set->event_types, name);
+    if (type != NULL)
+        declared_value_convert(L, type->fields, type->nfields);
 }

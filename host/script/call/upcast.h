@@ -24,4 +24,9 @@ void upcast_payload(struct handler_code *code, lua_State *L,
 void upcast_parts(struct handler_code *code, lua_State *L,
                   const struct event_type *type, int revision);
 
+/** Applies script/value/declared_value.h to the payload on top of the stack,
+ * which was just decoded and has the newest revision of the type `name`. */
+void upcast_convert(const struct handler_code *code, lua_State *L,
+                    struct text name);
+
 #endif

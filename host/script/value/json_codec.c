@@ -1,5 +1,6 @@
 #include "script/value/json_codec.h"
 
+#include "script/value/big_number.h"
 #include "script/value/int64.h"
 #include "script/value/json_tags.h"
 #include "script/vm/lock.h"
@@ -11,6 +12,7 @@
 void json_codec_register(lua_State *L)
 {
     int64_register(L);
+    big_number_register(L);
     json_tags_register(L);
 }
 

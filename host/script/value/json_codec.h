@@ -3,9 +3,9 @@
  *
  * Decoding: objects and arrays become tables. Arrays get the array metatable,
  * so [] stays []. null is moontide.null (the NULL light userdata, as in cjson).
- * Integers beyond 2^53 become int64 cdata, and beyond 64 bits are an error.
- * Other numbers are doubles, including -0. If a name repeats, the last value
- * wins.
+ * Integers beyond 2^53 become int64 cdata. Other numbers are doubles, including
+ * -0. A number that fits neither is a big number (big_number.h). If a name
+ * repeats, the last value wins.
  *
  * Encoding: keys are sorted bytewise. A table is an array if it has the array
  * metatable, or is untagged with keys 1..n, n > 0. An untagged empty table is
@@ -34,10 +34,16 @@ void json_codec_register(lua_State *L);
 /**
  * Pushes the value of JSON text, which need not be validated. INVALID says why
  * and where, and pushes nothing. `root` starts the error's path ("payload",
- * "state"). Raises only a memory error or an error from the count hook.
+ * "state"). Raises an error only at the limits of memory and time.
  */
 enum status json_codec_decode(lua_State *L, struct text json, const char *root,
                               struct diag *diag) MUST_CHECK;
+
+/** Like json_codec_decode, but a big number is INVALID. It is for input whose
+ * sender can still correct it. */
+enum status json_codec_decode_narrow(lua_State *L, struct text json,
+                                     const char *root,
+                                     struct diag *diag) MUST_CHECK;
 
 /**
  * Appends the value at `index` as JSON. INVALID names the path, starting with

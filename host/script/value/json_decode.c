@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/json_scan.h"
+#include "script/value/big_number.h"
 #include "script/value/int64.h"
 #include "script/value/json_place.h"
 #include "script/value/json_tags.h"
@@ -13,9 +14,10 @@
 
 #define SCRATCH_SIZE 256 /* longest string decoded on the C stack */
 #define NUMBER_SIZE  64
-#define FIRST_SIZE   4  /* initial slots of a nested object */
-#define ROOT_SIZE    32 /* most initial slots of the outermost object */
-#define MEMBER_BYTES 22 /* typical member length, to estimate the count */
+#define FIRST_SIZE   4    /* initial slots of a nested object */
+#define ROOT_SIZE    32   /* most initial slots of the outermost object */
+#define CHECK_VALUES 4096 /* values between checks of the limits */
+#define MEMBER_BYTES 22   /* typical member length, to estimate the count */
 
 struct decoder {
     lua_State *L;
@@ -24,6 +26,9 @@ struct decoder {
     const char *end;
     const char *root;
     struct diag *diag;
+    struct json_tags *tags;
+    bool narrow; /* big numbers are refused */
+    unsigned values;
 };
 
 static enum status decode_value(struct decoder *d, const struct json_place *up);
@@ -280,12 +285,17 @@ static bool fits_int64(const struct number *n)
                               n->mantissa <= (uint64_t)INT64_MAX + n->negative);
 }
 
-static enum status fail_number(struct decoder *d,
-                               const struct json_place *place, const char *what,
-                               const char *start, const char *room)
+static enum status decode_big(struct decoder *d, const struct json_place *place,
+                              const char *what, const char *start,
+                              const char *room)
 {
     size_t len = (size_t)(d->at - start);
 
+    if (!d->narrow) {
+        d->tags->wide = true;
+        big_number_push(d->L, (struct text){start, len});
+        return STATUS_OK;
+    }
     return json_place_fail(place, d->root, d->diag,
                            "%s %.*s%s does not fit into %s; write such values "
                            "as text",
@@ -309,8 +319,9 @@ static enum status decode_number(struct decoder *d,
         return STATUS_OK;
     }
     if (n.integer && !fits_int64(&n))
-        return fail_number(d, place, "the integer", start, "64 bits");
+        return decode_big(d, place, "the integer", start, "64 bits");
     if (n.integer) {
+        d->tags->wide = true;
         int64_push(d->L, n.negative ? (int64_t)(0 - n.mantissa)
                                     : (int64_t)n.mantissa);
         return STATUS_OK;
@@ -326,7 +337,7 @@ static enum status decode_number(struct decoder *d,
     } else {
         number = read_double(d, start, (size_t)(d->at - start));
         if (isinf(number))
-            return fail_number(d, place, "the number", start, "a double");
+            return decode_big(d, place, "the number", start, "a double");
     }
     lua_pushnumber(d->L, number);
     return STATUS_OK;
@@ -446,6 +457,8 @@ static bool take_word(struct decoder *d, const char *word, size_t len)
 
 static enum status decode_value(struct decoder *d, const struct json_place *up)
 {
+    if (++d->values % CHECK_VALUES == 0 && d->tags->check_limits != NULL)
+        d->tags->check_limits(d->L);
     skip_space(d);
     if (d->at == d->end)
         return fail(d, up, "the text ends where a value is expected");
@@ -479,8 +492,8 @@ static enum status decode_value(struct decoder *d, const struct json_place *up)
     return fail(d, up, "expected a value");
 }
 
-enum status json_codec_decode(lua_State *L, struct text json, const char *root,
-                              struct diag *diag)
+static enum status decode(lua_State *L, struct text json, const char *root,
+                          bool narrow, struct diag *diag)
 {
     struct decoder d = {
         .L = L,
@@ -489,12 +502,15 @@ enum status json_codec_decode(lua_State *L, struct text json, const char *root,
         .end = json.data + json.len,
         .root = root,
         .diag = diag,
+        .narrow = narrow,
     };
     int top = lua_gettop(L);
     enum status status;
 
     if (!lua_checkstack(L, 8))
         return diag_set(diag, STATUS_INVALID, "%s: Lua stack overflow", root);
+    d.tags = json_tags_get(L);
+    d.tags->wide = false;
     status = decode_value(&d, NULL);
     if (status == STATUS_OK) {
         skip_space(&d);
@@ -504,4 +520,16 @@ enum status json_codec_decode(lua_State *L, struct text json, const char *root,
     if (status != STATUS_OK)
         lua_settop(L, top);
     return status;
+}
+
+enum status json_codec_decode(lua_State *L, struct text json, const char *root,
+                              struct diag *diag)
+{
+    return decode(L, json, root, false, diag);
+}
+
+enum status json_codec_decode_narrow(lua_State *L, struct text json,
+                                     const char *root, struct diag *diag)
+{
+    return decode(L, json, root, true, diag);
 }

@@ -1,6 +1,7 @@
 #include "script/value/json_codec.h"
 
 #include "base/json.h"
+#include "script/value/big_number.h"
 #include "script/value/int64.h"
 #include "script/value/json_number.h"
 #include "script/value/json_place.h"
@@ -356,6 +357,8 @@ static enum status encode_table(struct encoder *e, int index,
 static enum status encode_value(struct encoder *e, int index,
                                 const struct json_place *up)
 {
+    struct text big;
+
     switch (lua_type(e->L, index)) {
     case LUA_TSTRING:
         return encode_string(e, index, up);
@@ -378,6 +381,12 @@ static enum status encode_value(struct encoder *e, int index,
         break;
     case INT64_CDATA:
         return encode_cdata(e, index, up);
+    case LUA_TUSERDATA:
+        big = big_number_text(e->L, index);
+        if (big.data == NULL)
+            break;
+        buffer_append(e->out, big.data, big.len);
+        return STATUS_OK;
     default:
         break;
     }

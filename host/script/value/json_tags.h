@@ -17,6 +17,9 @@ struct json_tags {
     struct buffer scratch;
     struct table_set seen;
     uintptr_t stack_floor; /* 0: not determined yet */
+    /* The decoder calls it now and then, to end at a limit. May be NULL. */
+    void (*check_limits)(lua_State *L);
+    bool wide; /* the last decoded text had an int64 or a big number */
 };
 
 /** Creates the metatables. Call from protected code. */

@@ -1,5 +1,6 @@
 #include "script/value/key_value.h"
 
+#include "script/value/big_number.h"
 #include "script/value/int64.h"
 #include "script/value/value.h"
 #include "topic/message.h"
@@ -24,6 +25,8 @@ const char *key_value_make(lua_State *L, int index)
     case LUA_TSTRING:
         break;
     default:
+        if (big_number_text(L, index).data != NULL)
+            return "a number beyond 64 bits";
         return value_type_name(L, index);
     }
     key.data = lua_tolstring(L, index, &key.len);

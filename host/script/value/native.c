@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "script/value/int64.h"
 #include "script/value/json_codec.h"
+#include "script/value/json_tags.h"
 #include "script/value/native_hash.h"
 #include "script/vm/lua_call.h"
 
@@ -280,6 +281,7 @@ void native_open(lua_State *L, bool sandboxed)
     lua_pushcclosure(L, native_reject, 1);
     lua_setfield(L, -2, "reject");
     if (sandboxed) {
+        json_tags_get(L)->check_limits = limits_check;
         /* defined in script/vm/lua_call.c, which recognizes these errors */
         lua_pushcfunction(L, lua_call_permanent);
         lua_setfield(L, -2, "permanent");

@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "model/field_value.h"
+#include "script/value/big_number.h"
 #include "script/value/int64.h"
 #include "script/value/native.h"
 
@@ -16,8 +17,13 @@
 void value_describe(lua_State *L, int index, char *out, size_t size)
 {
     char shown[DESCRIBE_SIZE];
-    struct text text;
+    struct text text = big_number_text(L, index);
 
+    if (text.data != NULL) {
+        snprintf(out, size, "%.32s%s (a number beyond 64 bits)", text.data,
+                 text.len > 32 ? "..." : "");
+        return;
+    }
     switch (lua_type(L, index)) {
     case LUA_TNIL:
         snprintf(out, size, "nil");
@@ -226,6 +232,7 @@ enum status value_field(lua_State *L, int index,
                         struct diag *diag)
 {
     int type = lua_type(L, index);
+    double number;
 
     if (is_null(L, index)) {
         *value = db_null();
@@ -240,9 +247,9 @@ enum status value_field(lua_State *L, int index,
     case FIELD_INTEGER:
         return integer_field(L, index, field, value, diag);
     case FIELD_DOUBLE:
-        if (type != LUA_TNUMBER || !isfinite(lua_tonumber(L, index)))
+        if (!big_number_to_double(L, index, &number))
             break;
-        *value = db_number(lua_tonumber(L, index));
+        *value = db_number(number);
         return STATUS_OK;
     case FIELD_BOOLEAN:
         if (type != LUA_TBOOLEAN)

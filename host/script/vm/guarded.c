@@ -222,6 +222,29 @@ void guarded_replace_tostring(lua_State *L)
     lua_setglobal(L, "tostring");
 }
 
+/* A nil for a big number would turn `tonumber(x) or 0` into a wrong result.
+ * Calling the number raises its error; the tail call keeps the script's line.
+ */
+static const char CHECKED_TONUMBER[] =
+    "local base, type, getmetatable = tonumber, type, getmetatable\n"
+    "return function(...)\n"
+    "  local n = ...\n"
+    "  if type(n) == 'userdata'\n"
+    "      and getmetatable(n) == 'moontide.big_number' then\n"
+    "    return n()\n"
+    "  end\n"
+    "  return base(...)\n"
+    "end\n";
+
+void guarded_replace_tonumber(lua_State *L)
+{
+    if (luaL_loadbufferx(L, CHECKED_TONUMBER, sizeof(CHECKED_TONUMBER) - 1,
+                         "=tonumber", "t") != 0)
+        (void)lua_error(L);
+    lua_call(L, 0, 1);
+    lua_setglobal(L, "tonumber");
+}
+
 static int fill_fields(lua_State *L)
 {
     (void)luaL_callmeta(L, 1, "__fill");

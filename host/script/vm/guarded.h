@@ -26,6 +26,10 @@ void guarded_push_calls(lua_State *L, int hidden);
  * the globals are locked. */
 void guarded_replace_tostring(lua_State *L);
 
+/** Makes the global tonumber raise an error for a number beyond 64 bits. Call
+ * it before the globals are locked. */
+void guarded_replace_tonumber(lua_State *L);
+
 /** Replaces the globals `pairs` and `next` with versions that see every field
  * of an event. May raise. */
 void guarded_replace_iterators(lua_State *L);

@@ -288,6 +288,7 @@ void sandbox_open(lua_State *L, const char *const *grants, bool jit)
     if (jit)
         compiler_replace_functions(L);
     guarded_replace_tostring(L);
+    guarded_replace_tonumber(L);
     if (state->inputs.calls_services)
         key_order_install(L);
     guarded_replace_iterators(L);

@@ -32,6 +32,7 @@ static int start(lua_State *L)
 
     luaL_openlibs(L);
     guarded_replace_tostring(L);
+    guarded_replace_tonumber(L);
     lua_getglobal(L, "package");
     lua_getfield(L, -1, "preload");
     for (size_t i = 0; i < lua_files_count; i++) {

@@ -625,23 +625,18 @@ static void a_payload_is_read_only_when_a_handler_looks(void **state)
     bench_open(&b, "",
                "if event.revision == 2 then return end\n"
                "return event.payload");
-    b.message.payload = TEXT_LITERAL("[1,{\"n\":99999999999999999999}]");
+    b.message.payload = TEXT_LITERAL("[1,{\"n\":\"\\ud800\"}]");
     assert_int_equal(decode(&b, "{}"), STATUS_OK);
     assert_int_equal(apply(&b), STATUS_OK);
     b.message.revision = 3;
     assert_int_equal(apply(&b), STATUS_FAILED);
-    assert_string_equal(b.failure.reason,
-                        "decode: handlers/x.lua:7: payload[2].n: the integer "
-                        "99999999999999999999 does not fit into 64 bits; write "
-                        "such values as text; only a handler that does not "
-                        "read event.payload can handle this event");
-    b.message.payload = TEXT_LITERAL("{\"a\":{\"n\":1e400}}");
-    assert_int_equal(apply(&b), STATUS_FAILED);
     assert_string_equal(
         b.failure.reason,
-        "decode: handlers/x.lua:7: payload.a.n: the number 1e400 does not fit "
-        "into a double; write such values as text; only a handler that does "
-        "not read event.payload can handle this event");
+        "decode: handlers/x.lua:7: payload[2].n: half of a "
+        "surrogate pair in a string at byte 9; only a handler "
+        "that does not read event.payload can handle this event");
+    b.message.payload = TEXT_LITERAL("{\"a\":{\"n\":1e400}}");
+    assert_int_equal(apply(&b), STATUS_OK);
     bench_close(&b);
 }
 

@@ -170,14 +170,9 @@ static void numbers_survive(void **state)
         {"2.2250738585072014e-308", "2.2250738585072014e-308"},
         {"1.7976931348623157e308", "1.7976931348623157e+308"},
         {"1e-400", "0"},
-        {"1e400", "payload: the number 1e400 does not fit into a double; write "
-                  "such values as text"},
-        {"[1,{\"n\":9223372036854775808}]",
-         "payload[2].n: the integer 9223372036854775808 does not fit into 64 "
-         "bits; write such values as text"},
-        {"-9223372036854775809",
-         "payload: the integer -9223372036854775809 does not fit into 64 bits; "
-         "write such values as text"},
+        {"1e400", "1e400"},
+        {"[1,{\"n\":9223372036854775808}]", "[1,{\"n\":9223372036854775808}]"},
+        {"-9223372036854775809", "-9223372036854775809"},
     };
 
     for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++)
