@@ -12,9 +12,14 @@ dialect.each(function(database)
     app:write("handlers/a.lua", [[local moontide = require "moontide"
       return { moontide.event_type "Due" { store = "typed", fields = {} },
         moontide.listener "pay" { delivery = "deferred", on = { Due = function() error "refused" end } } }]])
-    app:ok("emit", { stdin = ('{"type":"Due","payload":{}}\n'):rep(5) })
+    app:ok("emit", { stdin = ('{"type":"Due","payload":{}}\n'):rep(7) })
     app:moontide("run", "--until-idle")
-    local proxied = proxy.start(app, { cut = "after" })
+    -- A first run shows which COMMIT ends the deletion.
+    local traced = proxy.start(app, {})
+    local like
+    app:ok("--database", traced.url, "jobs", "delete", "--all", "--limit", "2")
+    for _, line in ipairs(traced:trace()) do like = line.ends or like end
+    local proxied = proxy.start(app, { cut = "after", like = like })
     local text = app:fails(69, "--database", proxied.url, "jobs", "delete", "--all", "--limit", "2")
     assert.is_true(proxied:has_cut())
     assert.matches("the outcome is unknown.*unless it has %-%-limit", text)
