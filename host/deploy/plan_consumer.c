@@ -213,6 +213,10 @@ static bool keeps_table(const struct subject *s)
     const struct declaration *running;
     struct diag ignored;
 
+    /* The refusal of the declaration has a better remedy than the table's. */
+    if (s->plan->occasion == PLAN_RELOAD &&
+        plan_refusal(s->plan, &ignored) != STATUS_OK)
+        return true;
     return s->defers ||
            (s->plan->occasion == PLAN_RELOAD &&
             declared_consumer_find(s->plan->app, s->d->name, &running,

@@ -226,11 +226,14 @@ dialect.each(function(database)
 
     it("renames nothing if only a trial refuses a rebuild", function()
       local sql = [[m.sql_projection "s" { on_change = "side-by-side", revision = %d, reset = function() end,
-        on = { Paid = function() end } }]]
-      prepare { "renamed", PLAIN .. ", " .. sql:format(1) }
+        tables = "s.sql", on = { Paid = function() end } }]]
+      prepare { "renamed", PLAIN }
+      app:write("s.sql", "CREATE TABLE IF NOT EXISTS kept_rows (id INT PRIMARY KEY);")
+      write(PLAIN .. ", " .. sql:format(1))
+      app:ok("run", "--until-idle")
       await.running(app, "run", "--workers", "1")
       write('totals("d", { renamed_from = "c" }), ' .. sql:format(2))
-      check_refusal({}, { message = "needs a `tables` file" }, "reload")
+      check_refusal({}, { message = "does not run `DELETE FROM kept_rows`" }, "reload")
     end)
 
     it("refuses to accept another source for totals with retractions", function()
