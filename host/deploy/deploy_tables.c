@@ -12,6 +12,7 @@
 #include "deploy/needed_rights.h"
 #include "outcall/http_client.h"
 #include "rebuild/old_rows.h"
+#include "rebuild/projection_rename.h"
 #include "rebuild/side_by_side.h"
 #include "schedule/schedules.h"
 #include "schema/statistics.h"
@@ -93,7 +94,11 @@ enum status deploy_tables_restore(struct application *app,
     db_rollback(app->db);
     *lost = status == STATUS_OK && !row.exists && successor == NULL;
     arena_free(&arena);
-    return *lost ? prepare_tables(app, app->script, NULL, d, diag) : status;
+    if (!*lost)
+        return status;
+    status = projection_rename(app, app->script, diag);
+    return status == STATUS_OK ? prepare_tables(app, app->script, NULL, d, diag)
+                               : status;
 }
 
 static enum status prepare_call_keys(struct application *app, struct diag *diag)

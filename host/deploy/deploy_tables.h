@@ -29,7 +29,7 @@ enum status deploy_tables_prepare(struct application *app,
 
 /** Sets *lost if a projection of the running scripts is unknown to the
  * database, and was neither renamed nor unsubscribed: a failover has lost its
- * registration. Its tables are then prepared, so that it can start. */
+ * registration. A lost rename is then repeated, and its tables are prepared. */
 enum status deploy_tables_restore(struct application *app,
                                   const struct declaration *declaration,
                                   bool *lost, struct diag *diag) MUST_CHECK;

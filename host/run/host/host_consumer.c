@@ -143,8 +143,7 @@ static enum status check_owner(struct host *host, struct host_consumer *hosted,
     return status;
 }
 
-/* A failover may have lost the rename, or an older host may have registered the
- * earlier name since the deployment. */
+/* An older host may have registered the earlier name since the deployment. */
 static enum status start_or_rename(struct application *app, struct consumer *c,
                                    struct diag *diag)
 {
