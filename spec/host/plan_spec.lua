@@ -75,7 +75,8 @@ local CASES = {
   { "cannot-rebuild", PLAIN .. ', totals("e", {})',
     'totals("d", { renamed_from = "c" }), totals("e", { on_change = "side-by-side", revision = 2 })', watch },
   { "cannot-rename", PLAIN, 'totals("d", { renamed_from = "c", ' .. WIDER .. " })" },
-  { "table", PLAIN, 'totals("c", { fields = { n = m.types.integer(), x = m.types.integer() } })', code = 78 },
+  { "table", PLAIN, 'totals("c", { fields = { n = m.types.integer(), x = m.types.integer() } })', code = 78,
+    unaccepted = { message = "projection 'c' would be halted" } },
   { "old-rows", PLAIN, 'totals("d", { table = "c" })', code = 78 },
   { "unsubscribed", PLAIN .. ', totals("d", {})', PLAIN .. ', totals("d", { revision = 2 })',
     function(app) app:ok("unsubscribe", "d", "--force") end },
@@ -179,7 +180,11 @@ dialect.each(function(database)
         if case[1] == "unsubscribed" then write(PLAIN) end
         local host = await.running(app, "run", "--workers", "1")
         local found = plan(case)
-        if found.reload == "accept" or found.reload == "refuse" then check_refusal(case, found, "reload") end
+        if case.unaccepted then -- the changed declaration is reported first
+          check_refusal({}, case.unaccepted, "reload")
+        elseif found.reload == "accept" or found.reload == "refuse" then
+          check_refusal(case, found, "reload")
+        end
         if found.reload == "refuse" then return check_refusal(case, found, "reload", "--accept") end
         app:ok("reload", found.reload == "accept" and "--accept" or "--quiet")
         if found.reload == "warn" then await.logged(host, case.says or found.message) end
