@@ -195,8 +195,10 @@ static enum status check_rebuild(const struct subject *s, struct diag *diag)
     enum status status = STATUS_OK;
 
     if (!s->defers && !d->passes_gaps)
-        status = rebuild_check_history(&app->topics, app->db, app->catalog,
-                                       d->name, d->sources, d->nsources, diag);
+        status = rebuild_check_history(
+            &(struct lost_history){&app->topics, app->db, app->catalog,
+                                   &app->settings->names, d->name},
+            d->sources, d->nsources, diag);
     if (s->defers && d->kind == DECLARATION_PROJECTION)
         status = table_swap_check(&(struct table_swap){app->db, app->catalog,
                                                        d->table, d->table,

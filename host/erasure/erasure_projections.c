@@ -2,6 +2,7 @@
 
 #include "consumer/store/checkpoint.h"
 #include "consumer/store/code_mark.h"
+#include "consumer/store/lost_history.h"
 #include "erasure/erasure_holders.h"
 #include "erasure/erasure_models.h"
 #include "erasure/erasure_recall.h"
@@ -201,7 +202,7 @@ static enum status check_source(struct erasure_fold *fold, const char *source,
                                 struct diag *diag)
 {
     struct application *app = fold->work->app;
-    struct high_water_mark mark = {.start = 0};
+    int64_t lost = 0;
     struct checkpoint_lock lock = {.replay_through = CHECKPOINT_NONE};
     struct checkpoints stored;
     enum status status;
@@ -217,9 +218,12 @@ static enum status check_source(struct erasure_fold *fold, const char *source,
         return diag_set(diag, STATUS_REFUSED,
                         "it is being rebuilt; wait until the rebuild ends");
     if (read_model_topic_projection(source) == NULL)
-        status = topic_mark_read(&app->topics, app->db, app->catalog, source,
-                                 &mark, diag);
-    if (status != STATUS_OK || mark.start == 0)
+        status = lost_history_read(
+            &(struct lost_history){&app->topics, app->db, app->catalog,
+                                   &app->settings->names,
+                                   fold->declaration->name},
+            source, &lost, diag);
+    if (status != STATUS_OK || lost == 0)
         return status;
     return diag_set(diag, STATUS_REFUSED,
                     "%s has deleted messages, so no key can be rebuilt",

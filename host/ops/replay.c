@@ -2,6 +2,7 @@
 
 #include "base/hash.h"
 #include "consumer/core/recorded.h"
+#include "consumer/store/lost_history.h"
 #include "model/handler_unit.h"
 #include "sql_statements.h"
 #include "topic/event_page.h"
@@ -68,7 +69,6 @@ static enum status read_source(struct replay *r, struct replay_source *s,
 {
     const struct application *app = r->call->context.app;
     struct checkpoint_lock lock = {.replay_through = CHECKPOINT_NONE};
-    struct high_water_mark mark = {.start = 0};
     int count = app->settings->partitions;
     int64_t *at = arena_alloc_zero(&r->call->arena,
                                    (size_t)count * sizeof(*at));
@@ -90,9 +90,10 @@ static enum status read_source(struct replay *r, struct replay_source *s,
         s->highest = at[p] > s->highest ? at[p] : s->highest;
     }
     s->end = s->highest > s->end ? s->highest : s->end;
-    status = topic_mark_read(&app->topics, app->db, app->catalog, s->topic,
-                             &mark, diag);
-    s->deleted_through = mark.start;
+    status = lost_history_read(
+        &(struct lost_history){&app->topics, app->db, app->catalog,
+                               &app->settings->names, r->declaration->name},
+        s->topic, &s->deleted_through, diag);
     s->compacts = read_model_topic_projection(s->topic) != NULL;
     return status == STATUS_OK && s->compacts ? check_compaction(r, s, diag)
                                               : status;

@@ -3,6 +3,7 @@
 #include "consumer/store/checkpoint.h"
 #include "consumer/store/former.h"
 #include "consumer/store/hole.h"
+#include "consumer/store/lost_history.h"
 #include "rebuild/shadow_step.h"
 #include "schema/generated_ddl.h"
 #include "schema/query_table.h"
@@ -351,6 +352,11 @@ static enum status move(struct application *app, const struct rename *r,
 
     uuid_format(&uuid, id);
     status = holes_move(app->db, app->catalog, r->row.id, id, diag);
+    if (status == STATUS_OK)
+        status = lost_history_move(
+            &(struct lost_history){&app->topics, app->db, app->catalog,
+                                   &app->settings->names, from},
+            to, diag);
     if (status == STATUS_OK)
         status = run_steps(app, steps, sizeof(steps) / sizeof(*steps), diag);
     if (status == STATUS_OK)

@@ -4,6 +4,7 @@
 #include "consumer/core/recorded.h"
 #include "consumer/store/code_mark.h"
 #include "consumer/store/hole.h"
+#include "consumer/store/lost_history.h"
 #include "model/handler_unit.h"
 #include "model/projection/projection_replace.h"
 #include "rebuild/key_reader.h"
@@ -74,18 +75,23 @@ static enum status refuse_gap(const struct repair *r, const char *source,
                               struct diag *diag)
 {
     const struct application *app = r->app;
-    struct high_water_mark mark;
-    enum status status = topic_mark_read(&app->topics, app->db, app->catalog,
-                                         source, &mark, diag);
+    int64_t lost;
+    enum status status = lost_history_read(
+        &(struct lost_history){&app->topics, app->db, app->catalog,
+                               &app->settings->names, r->declaration->name},
+        source, &lost, diag);
 
-    if (status != STATUS_OK || mark.start == 0)
+    if (status != STATUS_OK || lost == 0)
         return status;
     return diag_set(diag, STATUS_REFUSED,
                     "topic '%s' no longer holds positions up to %lld, so "
                     "'%.*s' of projection '%s' cannot be rebuilt from all of "
-                    "its messages: nothing has changed",
-                    source, (long long)mark.start, TEXT_ARGS(r->keys[0]),
-                    r->declaration->name);
+                    "its messages: nothing has changed%s",
+                    source, (long long)lost, TEXT_ARGS(r->keys[0]),
+                    r->declaration->name,
+                    topic_table_source(source) != NULL
+                        ? "; a full rebuild with --force accepts the deletion"
+                        : "");
 }
 
 static enum status clear_undelivered(const struct repair *r, const char *source,

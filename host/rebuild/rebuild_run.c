@@ -99,8 +99,10 @@ static enum status check_start(struct application *app,
     if (status == STATUS_OK && *unfit && !app->settings->schema_create)
         status = refuse_table(app, d, diag);
     if (status == STATUS_OK && !force && !d->passes_gaps)
-        status = rebuild_check_history(&app->topics, app->db, app->catalog,
-                                       d->name, d->sources, d->nsources, diag);
+        status = rebuild_check_history(
+            &(struct lost_history){&app->topics, app->db, app->catalog,
+                                   &app->settings->names, d->name},
+            d->sources, d->nsources, diag);
     if (status == STATUS_OK && !force && d->tables_file != NULL)
         status = check_sql_tables(app, d, diag);
     return status == STATUS_OK && *unfit && trial

@@ -2,6 +2,7 @@
 
 #include "app/declared_table.h"
 #include "base/hash.h"
+#include "consumer/store/lost_history.h"
 #include "rebuild/shadow_tables.h"
 #include "rebuild/side_by_side_check.h"
 #include "schema/table_swap.h"
@@ -82,7 +83,10 @@ static enum status subscribe(struct request *r, const char *source,
 {
     struct shadow *s = &r->shadow;
     const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, s->name};
+    const struct lost_history history = {&r->app->topics, s->db, s->catalog,
+                                         s->names, s->projection};
     struct high_water_mark mark;
+    int64_t lost = 0;
     enum status status = topic_mark_read(&r->app->topics, s->db, s->catalog,
                                          source, &mark, diag);
 
@@ -94,10 +98,15 @@ static enum status subscribe(struct request *r, const char *source,
         read_model_topic_projection(source) != NULL)
         status = compaction_hold_take(s->db, &r->app->settings->names,
                                       s->row.id, source, diag);
-    if (status != STATUS_OK)
+    if (status == STATUS_OK)
+        status = checkpoint_reset(s->db, s->catalog, s->row.id, source, epoch,
+                                  mark.end > 0 ? mark.end : CHECKPOINT_NONE,
+                                  diag);
+    if (status == STATUS_OK && mark.start > 0)
+        status = lost_history_read(&history, source, &lost, diag);
+    if (status != STATUS_OK || mark.start == 0 || lost > 0)
         return status;
-    return checkpoint_reset(s->db, s->catalog, s->row.id, source, epoch,
-                            mark.end > 0 ? mark.end : CHECKPOINT_NONE, diag);
+    return lost_history_accept(&history, s->row.id, source, mark.start, diag);
 }
 
 static enum status name_table(struct shadow *s, const struct declaration *d,

@@ -2,6 +2,7 @@
 
 #include "app/declared_table.h"
 #include "app/optional_tables.h"
+#include "consumer/store/lost_history.h"
 #include "rebuild/shadow_tables.h"
 #include "schema/rights.h"
 #include "schema/schema.h"
@@ -106,7 +107,7 @@ static enum status check_source(const struct side_by_side_check *check,
     struct shadow *s = check->shadow;
     const char *read = read_model_topic_projection(source);
     struct read_model_switch topic = {.on = true, .filled = true};
-    struct high_water_mark mark;
+    int64_t lost = 0;
     enum status status = STATUS_OK;
 
     if (read != NULL)
@@ -118,9 +119,11 @@ static enum status check_source(const struct side_by_side_check *check,
                       "run its source with topic = true",
                       diag);
     if (status == STATUS_OK)
-        status = topic_mark_read(&check->app->topics, s->db, s->catalog, source,
-                                 &mark, diag);
-    if (status == STATUS_OK && mark.start > 0)
+        status = lost_history_read(
+            &(struct lost_history){&check->app->topics, s->db, s->catalog,
+                                   s->names, s->projection},
+            source, &lost, diag);
+    if (status == STATUS_OK && lost > 0)
         return refuse(check,
                       "messages were deleted from its topic, so the new table "
                       "would be incomplete",

@@ -63,12 +63,12 @@ dialect.each(function(database)
         local events = { { "A", "spec.Put", { n = 1 } }, { "B", "spec.Put", { n = 2 } }, { "B", "spec.Put", { n = 4 } },
           { "C", "spec.Put", { n = 8 } }, { "C", "spec.Put", { n = 16 } } }
         start('on_error = "dead_letter",', "", events)
-        rig:query "UPDATE CONSUMER_CHECKPOINTS SET incomplete_through = 1"
         rig:query "DELETE FROM EVENT_STORE WHERE aggregate_id = 'A'"
         rig:script(sums('retry = { attempts = 2, delay = "10s", jitter = 0 }, on_error = "dead_letter",',
           'if ctx.attempt == 1 and event.payload.n == 2 or event.payload.n == 8 and ctx.replaying then error "no" end'))
         rig:reopen()
         rig.host:rebuild "sums"
+        rig:query "UPDATE CONSUMER_CHECKPOINTS SET incomplete_through = 1"
         rig:run()
         assert.is_true(ended())
         assert.same({ "2 B FAILED", "3 B WAITING", "4 C FAILED", "5 C WAITING" }, rig:waiting())
@@ -82,11 +82,11 @@ dialect.each(function(database)
       it("keeps what the replay built after a dead letter, and applies the dead letter on top", function()
         local events = { { "B", "spec.Put", { n = 2 } }, { "B", "spec.Put", { n = 4 } } }
         start('on_error = "dead_letter", retry = { attempts = 1 },', "", events)
-        rig:query "UPDATE CONSUMER_CHECKPOINTS SET incomplete_through = 1"
         rig:script(sums('on_error = "dead_letter", retry = { attempts = 1 },',
           'if event.payload.n == 2 and ctx.replaying then error "no" end'))
         rig:reopen()
         rig.host:rebuild "sums"
+        rig:query "UPDATE CONSUMER_CHECKPOINTS SET incomplete_through = 1"
         rig:run()
         assert.same({ "1 B DEAD_LETTER" }, rig:waiting())
         assert.same({ B = 4 }, totals())

@@ -182,9 +182,9 @@ dialect.each(function(database)
 
     it("does not delete read models that were built from missing history", function()
       start(sums(ADD))
-      rig:query "UPDATE CONSUMER_CHECKPOINTS SET incomplete_through = 1"
       rig:query "DELETE FROM EVENT_STORE WHERE aggregate_id = 'B'"
       rig.host:rebuild "sums"
+      rig:query "UPDATE CONSUMER_CHECKPOINTS SET incomplete_through = 1"
       rig:run()
       assert.same({ A = 4, B = 2, D = 5 }, totals())
       assert.same({ A = 1, B = 0, D = 1 }, epochs())

@@ -6,6 +6,7 @@
 #include "consumer/store/dropped_source.h"
 #include "consumer/store/former.h"
 #include "consumer/store/hole.h"
+#include "consumer/store/lost_history.h"
 #include "consumer/store/owner.h"
 #include "consumer/store/undelivered.h"
 #include "source/source_store.h"
@@ -520,6 +521,12 @@ static enum status unsubscribe_it(struct operation *op, void *arg,
         status = note_former(op, diag);
     if (status == STATUS_OK && !result->gone)
         status = note_dropped(op, how->source, diag);
+    if (status == STATUS_OK && result->gone &&
+        strcmp(op->type, CONSUMER_TYPE_PROJECTION) == 0)
+        status = lost_history_move(
+            &(struct lost_history){NULL, op->env->db, op->env->catalog,
+                                   op->env->names, op->name},
+            NULL, diag);
     if (status == STATUS_OK)
         status = find_unread(op, how->source, result, diag);
     return status;

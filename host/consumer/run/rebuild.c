@@ -163,56 +163,79 @@ static enum status end_of_replay(const struct consumer *c, const char *source,
     return status;
 }
 
-enum status rebuild_check_history(const struct topics *topics, struct db *db,
-                                  const struct catalog *catalog,
-                                  const char *projection,
+enum status rebuild_check_history(const struct lost_history *history,
                                   const char *const *sources, size_t count,
                                   struct diag *diag)
 {
-    struct high_water_mark mark;
     enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
-        status = topic_mark_read(topics, db, catalog, sources[i], &mark, diag);
-        if (status == STATUS_OK && mark.start > 0)
-            status = diag_set(diag, STATUS_REFUSED,
-                              "projection '%s' cannot be rebuilt completely: "
-                              "topic '%s' has deleted its messages up to "
-                              "position %lld; `moontide rebuild %s --force` "
-                              "replays only the remaining ones",
-                              projection, sources[i], (long long)mark.start,
-                              projection);
+        int64_t lost;
+
+        status = lost_history_read(history, sources[i], &lost, diag);
+        if (status == STATUS_OK && lost > 0)
+            status = diag_set(
+                diag, STATUS_REFUSED,
+                "projection '%s' cannot be rebuilt completely: topic '%s' has "
+                "deleted its messages up to position %lld; `moontide rebuild "
+                "%s --force` replays only the remaining ones%s",
+                history->projection, sources[i], (long long)lost,
+                history->projection,
+                topic_table_source(sources[i]) != NULL
+                    ? ", and deletes the read models that have none"
+                    : "");
     }
     return status;
+}
+
+static struct lost_history history_of(const struct consumer *c)
+{
+    const struct consumer_env *env = c->env;
+
+    return (struct lost_history){&env->topics, env->db, env->catalog,
+                                 env->names, c->name.name};
 }
 
 static enum status check_history(const struct consumer *c, bool force,
                                  struct diag *diag)
 {
+    const struct lost_history history = history_of(c);
+
     if (force || c->options.passes_gaps)
         return STATUS_OK;
-    return rebuild_check_history(&c->env->topics, c->env->db, c->env->catalog,
-                                 c->name.name, c->sources.names,
-                                 c->sources.count, diag);
+    return rebuild_check_history(&history, c->sources.names, c->sources.count,
+                                 diag);
 }
 
-/* Moves the checkpoints past deleted history. A forced replay would otherwise
- * halt at once with MISSING_HISTORY. */
+/* Moves the checkpoints past deleted history. The replay would otherwise halt
+ * at once with MISSING_HISTORY. */
 static enum status accept_gap(const struct consumer *c, const char *source,
-                              struct diag *diag)
+                              bool force, struct diag *diag)
 {
-    const struct consumer_env *env = c->env;
+    const struct lost_history history = history_of(c);
+    const bool is_table = topic_table_source(source) != NULL;
     struct db_value params[] = {db_string(c->row.id), db_string(source),
                                 db_null()};
     struct high_water_mark mark;
-    enum status status = topic_mark_read(&env->topics, env->db, env->catalog,
-                                         source, &mark, diag);
+    int64_t lost = 0;
+    enum status status;
 
-    if (status != STATUS_OK || mark.start == 0)
+    if (!force && !is_table)
+        return STATUS_OK;
+    status = topic_mark_read(history.topics, history.db, history.catalog,
+                             source, &mark, diag);
+    if (status == STATUS_OK && !force)
+        status = lost_history_read(&history, source, &lost, diag);
+    if (status != STATUS_OK || lost > 0)
         return status;
+    if (is_table)
+        return lost_history_accept(&history, c->row.id, source, mark.start,
+                                   diag);
+    if (mark.start == 0)
+        return STATUS_OK;
     params[2] = db_integer(mark.start);
-    return db_queue(env->db,
-                    catalog_sql(env->catalog, SQL_CHECKPOINT_ACCEPT_GAP),
+    return db_queue(history.db,
+                    catalog_sql(history.catalog, SQL_CHECKPOINT_ACCEPT_GAP),
                     params, 3, DB_ANY_ROWS, -1, diag);
 }
 
@@ -244,8 +267,8 @@ static enum status reset_checkpoints(struct consumer *c, int64_t epoch,
             read_model_topic_projection(source) != NULL)
             status = compaction_hold_take(env->db, env->names, c->row.id,
                                           source, diag);
-        if (status == STATUS_OK && force)
-            status = accept_gap(c, source, diag);
+        if (status == STATUS_OK)
+            status = accept_gap(c, source, force, diag);
         if (end != CHECKPOINT_NONE)
             *total = end + (*total > 0 ? *total : 0);
     }

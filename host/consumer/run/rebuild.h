@@ -11,6 +11,7 @@
 #define HOST_CONSUMER_RUN_REBUILD_H
 
 #include "consumer/core/consumer.h"
+#include "consumer/store/lost_history.h"
 
 /* The number of old read models that one transaction deletes. */
 #define REBUILD_SWEEP_LIMIT 1000
@@ -53,10 +54,8 @@ enum status rebuild_start(struct consumer *consumer,
 enum status rebuild_empty(const struct applier *applier, struct db *db,
                           const char *name, struct diag *diag) MUST_CHECK;
 
-/** REFUSED if one of the sources has deleted messages. */
-enum status rebuild_check_history(const struct topics *topics, struct db *db,
-                                  const struct catalog *catalog,
-                                  const char *projection,
+/** REFUSED if one of the sources has lost history. */
+enum status rebuild_check_history(const struct lost_history *history,
                                   const char *const *sources, size_t count,
                                   struct diag *diag) MUST_CHECK;
 

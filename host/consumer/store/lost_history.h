@@ -1,0 +1,39 @@
+/*
+ * Lost history -- the deleted messages that a projection's replay would lack.
+ * Another program may delete rows of a source at any time. A forced rebuild
+ * makes the projection reflect the remaining rows, so the rows that were gone
+ * by then no longer count as lost. The optional state table remembers this.
+ */
+#ifndef HOST_CONSUMER_STORE_LOST_HISTORY_H
+#define HOST_CONSUMER_STORE_LOST_HISTORY_H
+
+#include "schema/names.h"
+#include "topic/topic.h"
+
+/** All pointers are borrowed. */
+struct lost_history {
+    const struct topics *topics; /* only lost_history_read needs it */
+    struct db *db;
+    const struct catalog *catalog;
+    const struct names *names;
+    const char *projection; /* or its shadow */
+};
+
+/** Sets *through to the topic's start, or to 0 if the projection has accepted
+ * that start. */
+enum status lost_history_read(const struct lost_history *history,
+                              const char *topic, int64_t *through,
+                              struct diag *diag) MUST_CHECK;
+
+/** Accepts the start of a source, and moves the consumer's reset checkpoints
+ * there without marking them as incomplete. */
+enum status lost_history_accept(const struct lost_history *history,
+                                const char *consumer_id, const char *topic,
+                                int64_t start, struct diag *diag) MUST_CHECK;
+
+/** Gives the accepted starts to the projection `to`, or forgets them if `to` is
+ * NULL. */
+enum status lost_history_move(const struct lost_history *history,
+                              const char *to, struct diag *diag) MUST_CHECK;
+
+#endif
