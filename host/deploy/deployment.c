@@ -7,6 +7,7 @@
 #include "deploy/key_change.h"
 #include "deploy/manifest.h"
 #include "deploy/script_record.h"
+#include "job/job_past.h"
 #include "model/saga/saga_declared.h"
 #include "model/typed/job_routes.h"
 #include "model/typed/job_store.h"
@@ -116,6 +117,8 @@ static enum status deploy_routes(void *arg, struct diag *diag)
 
     if (status == STATUS_OK)
         status = job_routes_deploy(env, diag);
+    if (status == STATUS_OK)
+        status = job_past_record_renames(env, diag);
     return job_store_end(env, status, diag);
 }
 

@@ -1,6 +1,7 @@
 #include "job/job_operate.h"
 
 #include "base/map.h"
+#include "job/job_past.h"
 #include "job/job_throttle.h"
 #include "job/job_upkeep.h"
 #include "model/typed/job_detail.h"
@@ -136,38 +137,42 @@ enum status job_operate_delete(const struct typed_env *env,
     return job_view_each(env, &op->filter, delete_page, op, diag);
 }
 
+/* During a rename, hosts run the listener under two names, so all of its names
+ * are paused and resumed together. */
 enum status job_operate_pause(const struct typed_env *env,
                               struct job_operation *op, bool paused,
                               struct diag *diag)
 {
-    const struct declaration *d = job_view_listener(env->types,
-                                                    op->filter.listener);
-    const struct job_head *head;
     struct job_heads heads;
-    bool ended = false;
+    struct job_past past;
+    bool known = false, changed = false;
     enum status status = job_view_heads(env, &heads, diag);
 
+    if (status == STATUS_OK)
+        status = job_past_read(env, op->filter.listener, &past, diag);
     if (status != STATUS_OK)
         return status;
-    /* A former listener name refers to the current name, once the renamed
-     * listener is deployed. */
-    head = d != NULL ? job_upkeep_head(&heads, d->name) : NULL;
-    if (head == NULL)
-        head = job_upkeep_head(&heads, op->filter.listener);
-    if (head == NULL)
-        return diag_set(diag, STATUS_USAGE,
-                        "the database has no deferred listener '%.255s'; "
-                        "`moontide jobs counts` lists them",
-                        op->filter.listener);
-    if (head->paused && paused)
-        return STATUS_OK;
     status = begin(env, op, diag);
-    if (status == STATUS_OK && !paused)
-        status = job_throttle_end(env, d, op->now, &ended, diag);
-    if (status == STATUS_OK && head->paused != paused)
+    if (status == STATUS_OK && !paused && heads.count > 0)
+        status = job_throttle_end(
+            env, job_view_listener(env->types, op->filter.listener), op->now,
+            &changed, diag);
+    for (size_t i = 0; status == STATUS_OK && i < past.count; i++) {
+        const struct job_head *head = job_upkeep_head(&heads, past.names[i]);
+
+        known |= head != NULL;
+        if (head == NULL || head->paused == paused)
+            continue;
+        changed = true;
         status = job_store_set_paused(env, head->listener, paused ? op->now : 0,
                                       diag);
-    return end(env, op, status, ended || head->paused != paused, diag);
+    }
+    if (status == STATUS_OK && !known)
+        status = diag_set(diag, STATUS_USAGE,
+                          "the database has no deferred listener '%.255s'; "
+                          "`moontide jobs counts` lists them",
+                          op->filter.listener);
+    return end(env, op, status, changed, diag);
 }
 
 /* --- replay --------------------------------------------------------------- */
@@ -176,6 +181,7 @@ struct replay {
     struct typed_env env;
     struct job_operation *op;
     const struct job_replay *how;
+    struct job_past past; /* only for `missing` */
     struct jobs added, again;
 };
 
@@ -196,22 +202,42 @@ static bool is_wanted(const struct job_filter *filter,
            search_matches(&filter->search, event->stored_at, NULL, 0);
 }
 
+#define UNTIL "set --until to the time at which the listener was added"
+
+/* Refuses an event that may only appear to have no job of the listener.
+ * `stranger` is its job under a name that the scripts lack, or NULL. */
+static enum status check_missing(const struct replay *r,
+                                 const struct typed_entry *event,
+                                 const struct job *stranger, struct diag *diag)
+{
+    if (event->stored_at < r->how->kept_since ||
+        event->stored_at < r->past.kept_since)
+        return diag_set(diag, STATUS_REFUSED,
+                        "some events are older than jobs.keep is or was, so "
+                        "their completed jobs may have been deleted and would "
+                        "run again; exclude them with --since, or " UNTIL);
+    if (r->past.reused)
+        return diag_set(diag, STATUS_REFUSED,
+                        "two listeners have had the same name, so their jobs "
+                        "cannot be told apart; " UNTIL);
+    if (stranger != NULL)
+        return diag_set(diag, STATUS_REFUSED,
+                        "some events have a job of '%s', which these scripts "
+                        "lack; if it is the same listener, add it to "
+                        "renamed_from; otherwise " UNTIL,
+                        stranger->listener);
+    return STATUS_OK;
+}
+
 /* `known` is the listener's job for the event, or NULL. */
-static enum status plan_job(struct replay *r, const struct event_type *type,
-                            const struct typed_entry *event,
-                            const struct job *known, struct diag *diag)
+static void plan_job(struct replay *r, const struct event_type *type,
+                     const struct typed_entry *event, const struct job *known)
 {
     struct job job;
 
-    if (known == NULL && event->stored_at < r->how->kept_since)
-        return diag_set(diag, STATUS_REFUSED,
-                        "some events are older than jobs.keep, so their "
-                        "completed jobs may have been deleted and would run "
-                        "again; exclude them with --since, or set --until to "
-                        "the time at which the listener was added");
     if (known != NULL && (r->how->missing || known->status != JOB_DONE ||
                           known->retried_at == r->op->now))
-        return STATUS_OK;
+        return;
     job = known != NULL ? *known
                         : job_make(&r->env, r->how->listener->name, type, event,
                                    event->stored_at);
@@ -219,7 +245,15 @@ static enum status plan_job(struct replay *r, const struct event_type *type,
         restart(
             job_add(known != NULL ? &r->again : &r->added, &job, r->env.arena),
             r->op->now);
-    return STATUS_OK;
+}
+
+static const struct job *job_of(const struct jobs *jobs,
+                                const struct map *places,
+                                const struct typed_entry *event)
+{
+    int64_t place = map_get(places, uuid_bytes(&event->id));
+
+    return place != MAP_ABSENT ? &jobs->items[place] : NULL;
 }
 
 static enum status plan_jobs(struct replay *r, const struct stream *s,
@@ -227,28 +261,37 @@ static enum status plan_jobs(struct replay *r, const struct stream *s,
 {
     const struct db_value ids = db_texts(s->page.ids, s->page.count);
     struct jobs known = {.count = 0};
-    struct map places = MAP_EMPTY;
+    struct map own = MAP_EMPTY, strangers = MAP_EMPTY;
     enum status status = job_store_read(&r->env, SQL_JOB_BY_EVENTS, &ids, 1,
                                         &known, diag);
     bool added;
 
     for (size_t i = 0; i < known.count; i++) {
         const struct job *job = &known.items[i];
+        const struct declaration *d = job_view_listener(r->env.types,
+                                                        job->listener);
+        const bool is_own = d == r->how->listener ||
+                            job_past_has_name(&r->past, job->listener);
 
-        if (strcmp(job->type, s->type->name) == 0 &&
-            job_view_listener(r->env.types, job->listener) == r->how->listener)
-            map_put(&places, uuid_bytes(&job->event_id), (int64_t)i, &added);
+        if (strcmp(job->type, s->type->name) == 0 && (is_own || d == NULL))
+            map_put(is_own ? &own : &strangers, uuid_bytes(&job->event_id),
+                    (int64_t)i, &added);
     }
     for (size_t i = 0; status == STATUS_OK && i < s->page.count; i++) {
         const struct typed_entry *event = &s->page.entries[i];
-        int64_t place = map_get(&places, uuid_bytes(&event->id));
+        const struct job *job = job_of(&known, &own, event);
 
-        if (is_wanted(&r->op->filter, event, s->page.ids[i]))
-            status = plan_job(r, s->type, event,
-                              place != MAP_ABSENT ? &known.items[place] : NULL,
-                              diag);
+        if (!is_wanted(&r->op->filter, event, s->page.ids[i]))
+            continue;
+        if (r->how->missing && r->op->filter.search.until == 0 &&
+            (job == NULL || r->past.reused))
+            status = check_missing(r, event, job_of(&known, &strangers, event),
+                                   diag);
+        if (status == STATUS_OK)
+            plan_job(r, s->type, event, job);
     }
-    map_free(&places);
+    map_free(&own);
+    map_free(&strangers);
     return status;
 }
 
@@ -334,6 +377,8 @@ enum status job_operate_replay(const struct typed_env *env,
                         "listener '%s' handles no %sevent type with recorded = "
                         "true, so there is nothing to replay",
                         listener->name, op->filter.type != NULL ? "such " : "");
+    if (how->missing)
+        status = job_past_read(env, listener->name, &r.past, diag);
     r.env.arena = &arena;
     while (status == STATUS_OK && more)
         status = replay_page(&r, streams, count, &more, diag);

@@ -2,6 +2,7 @@
 
 #include "base/map.h"
 #include "job/job_claim.h"
+#include "job/job_past.h"
 #include "model/typed/job_unique.h"
 #include "sql_statements.h"
 
@@ -101,6 +102,8 @@ enum status job_upkeep_expire_jobs(const struct typed_env *env,
                                 &jobs, diag);
     if (status == STATUS_OK)
         status = job_unique_delete(env, &jobs, diag);
+    if (status == STATUS_OK && jobs.count > 0)
+        status = job_past_record_expiry(env, listener, until, diag);
     *more |= jobs.count == TYPED_PAGE_MAX;
     return job_store_end(env, status, diag);
 }

@@ -60,7 +60,11 @@ static bool fits(const char *wanted, const char *actual)
 
 static bool in_range(const struct walk *w, const struct job *job)
 {
-    return fits(w->filter->listener, job->listener) &&
+    const struct declaration *d = job_view_listener(w->env.types,
+                                                    job->listener);
+
+    return (fits(w->filter->listener, job->listener) ||
+            (d != NULL && fits(w->filter->listener, d->name))) &&
            fits(w->filter->status, job_view_status(w->env.types, job));
 }
 

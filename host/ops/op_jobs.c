@@ -434,7 +434,7 @@ static enum status change_jobs(struct op_call *call, struct change *c,
     c->op.selection = call->env.selection;
     if (status == STATUS_OK)
         status = job_store_now(&c->env, &c->op.now, diag);
-    if (c->replay.missing && keep > 0 && !op_given(call, "until"))
+    if (c->replay.missing && keep > 0)
         c->replay.kept_since = c->op.now - keep;
     /* A repeated dry run would report its jobs twice. */
     if (status == STATUS_OK)

@@ -216,7 +216,11 @@ dialect.each(function(database)
     after "2d"
     assert.equal(0, rig.count "MOONTIDE_JOBS")
     assert.error_matches(function() replay {} end, "older than jobs.keep")
-    assert.same({ 0, 3 }, { replay { since = "1d" }.changed, replay { ["until"] = "1d" }.changed })
+    assert.equal(0, replay { since = "1d" }.changed)
+    rig:reopen { jobs = { keep = "30d" } }
+    assert.error_matches(function() replay {} end, "older than jobs.keep")
+    after "2d"
+    assert.equal(3, replay { ["until"] = "1d" }.changed)
   end)
 
   it("expires jobs and recorded events separately, and keeps those with work left", function()
