@@ -1,5 +1,6 @@
 #include "app/declared_consumer.h"
 
+#include "app/call_connection.h"
 #include "app/typed_events.h"
 #include "base/memory.h"
 #include "consumer/core/sources.h"
@@ -56,12 +57,6 @@ struct aggregates_options declared_consumer_aggregates(struct application *app)
     return options;
 }
 
-static enum status connect_again(const void *settings, struct db **db,
-                                 struct diag *diag)
-{
-    return application_connect(settings, false, db, diag);
-}
-
 struct effects_options declared_consumer_effects(struct application *app)
 {
     return (struct effects_options){
@@ -76,8 +71,7 @@ struct effects_options declared_consumer_effects(struct application *app)
         .http = app->http,
         .metrics = app->telemetry.metrics,
         .db = app->db,
-        .connect = connect_again,
-        .connect_arg = app->settings,
+        .second = call_connection_of(app),
     };
 }
 

@@ -4,6 +4,7 @@
 
 #include <string.h>
 #include <strings.h>
+#include <unistd.h>
 
 #define FILE_PREFIX   "sqlite:"
 #define FILE_MEMORY   ":memory:"
@@ -77,6 +78,13 @@ void db_url_pin(const char *url, struct buffer *out)
     else
         buffer_append_string(out, url);
     buffer_free(&real);
+}
+
+bool db_url_file_exists(const char *url)
+{
+    const char *path = path_of(url);
+
+    return path != NULL && access(path, F_OK) == 0;
 }
 
 void db_url_resolve(const char *url, const char *folder, struct buffer *out)

@@ -34,6 +34,9 @@ bool db_url_single_process(const char *url);
 /** Whether the database disappears with its connection. */
 bool db_url_is_memory(const char *url);
 
+/** Whether the URL names a database file, and that file exists. */
+bool db_url_file_exists(const char *url);
+
 /** Appends the URL, resolving a relative file path against `folder`. */
 void db_url_resolve(const char *url, const char *folder, struct buffer *out);
 

@@ -1,5 +1,6 @@
 #include "outcall/call_store.h"
 
+#include "base/log.h"
 #include "base/map.h"
 #include "base/memory.h"
 #include "sql_statements.h"
@@ -28,16 +29,15 @@ struct change {
 struct call_store {
     struct typed_env env;
     struct http_client *http;
-    enum status (*connect)(const void *arg, struct db **db, struct diag *diag);
-    const void *connect_arg;
+    struct effects_connection connection;
     struct db *second;  /* NULL until the first blocking call */
     int64_t second_at;  /* monotonic; it is not tried again before */
     struct arena arena; /* holds the changes */
     struct change *changes;
-    struct map places; /* id -> index in `changes` */
-    bool unsaved;      /* there was a put */
-    bool holds;        /* requests wait for the next save */
-    int64_t sweep_at;
+    struct map places;   /* id -> index in `changes` */
+    bool unsaved;        /* there was a put */
+    bool holds;          /* requests wait for the next save */
+    int64_t sweep_at[2]; /* of the first and the second connection */
 };
 
 struct call_store *call_store_new(const struct effects_options *options)
@@ -46,8 +46,7 @@ struct call_store *call_store_new(const struct effects_options *options)
 
     store->env = options->typed;
     store->http = options->http;
-    store->connect = options->connect;
-    store->connect_arg = options->connect_arg;
+    store->connection = options->second;
     return store;
 }
 
@@ -80,29 +79,74 @@ static struct db_table table_of(const struct call_store *store, size_t last)
                              last + 1, DB_HOST};
 }
 
+/* Calls are only added, so the longer of two stored lists is the later one. */
 static enum status take_calls(void *arg, size_t index, struct db_rows *row,
                               struct diag *diag)
 {
+    struct call_keys *keys = arg, stored = {.delivery_id = keys->delivery_id};
     struct arena arena = ARENA_EMPTY;
 
     (void)index, (void)diag;
-    call_keys_parse(arg, arena_string(&arena, db_get_text(row, 0)));
+    call_keys_parse(&stored, arena_string(&arena, db_get_text(row, 0)));
     arena_free(&arena);
+    if (stored.count >= keys->count) {
+        call_keys_free(keys);
+        *keys = stored;
+    } else {
+        call_keys_free(&stored);
+    }
     return STATUS_OK;
 }
 
-enum status call_store_load(const struct call_store *store,
-                            struct call_keys *keys, struct diag *diag)
+static enum status load(const struct call_store *store, struct db *db,
+                        struct call_keys *keys, struct diag *diag)
 {
+    const struct db_table table = table_of(store, COLUMN_CALLS);
     char id[UUID_TEXT_LEN + 1];
-    struct db_table table;
+
+    uuid_format(&keys->delivery_id, id);
+    return db_lookup(db, &table, &(struct text){id, UUID_TEXT_LEN}, 1,
+                     take_calls, keys, diag);
+}
+
+static enum status open_second(struct call_store *store, bool create,
+                               struct diag *diag)
+{
+    const struct effects_connection *c = &store->connection;
+    enum status status = store->second == NULL
+                             ? c->open(c->arg, create, &store->second, diag)
+                             : STATUS_OK;
+
+    if (store->second != NULL)
+        db_deadline(store->second, clock_monotonic() + SECOND_LIMIT_US);
+    return status;
+}
+
+/* The handler goes on, since a full pool or a damaged file must not stop it. */
+static void pause_second(struct call_store *store, const struct diag *why)
+{
+    db_close(store->second);
+    store->second = NULL;
+    store->second_at = clock_monotonic() + SECOND_PAUSE_US;
+    log_write(store->connection.log, LOG_WARN, NULL,
+              "for a minute, HTTP calls after a write are sent before their "
+              "idempotency keys are stored: %s",
+              why->message);
+}
+
+enum status call_store_load(struct call_store *store, struct call_keys *keys,
+                            struct diag *diag)
+{
+    struct diag why;
 
     if (store == NULL || !http_client_options(store->http)->reads_keys)
         return STATUS_OK;
-    table = table_of(store, COLUMN_CALLS);
-    uuid_format(&keys->delivery_id, id);
-    return db_lookup(store->env.db, &table, &(struct text){id, UUID_TEXT_LEN},
-                     1, take_calls, keys, diag);
+    if (store->connection.apart && clock_monotonic() >= store->second_at &&
+        (open_second(store, false, &why) != STATUS_OK ||
+         (store->second != NULL &&
+          load(store, store->second, keys, &why) != STATUS_OK)))
+        pause_second(store, &why);
+    return load(store, store->env.db, keys, diag);
 }
 
 static void change(struct call_store *store, const struct uuid *id,
@@ -163,7 +207,7 @@ static enum status write_changes(const struct call_store *store, struct db *db,
         row[COLUMN_SAVED_AT] = db_timestamp(now);
         nrows++;
     }
-    if (status == STATUS_OK && now >= store->sweep_at)
+    if (status == STATUS_OK && now >= store->sweep_at[db == store->second])
         status = db_queue(db,
                           catalog_sql(store->env.catalog, SQL_CALL_KEYS_EXPIRE),
                           &oldest, 1, DB_ANY_ROWS, -1, diag);
@@ -194,22 +238,18 @@ static enum status save(struct call_store *store, struct db *db,
     arena_free(&arena);
     if (status != STATUS_OK)
         return status;
-    if (now >= store->sweep_at)
-        store->sweep_at = now + SWEEP_EVERY_US;
+    if (now >= store->sweep_at[db == store->second])
+        store->sweep_at[db == store->second] = now + SWEEP_EVERY_US;
     call_store_discard(store);
     return STATUS_OK;
 }
 
 static enum status save_on_second(struct call_store *store, struct diag *diag)
 {
-    enum status status = STATUS_OK;
+    enum status status = open_second(store, true, diag);
 
-    if (store->second == NULL)
-        status = store->connect(store->connect_arg, &store->second, diag);
-    if (status != STATUS_OK)
-        return status;
-    db_deadline(store->second, clock_monotonic() + SECOND_LIMIT_US);
-    status = save(store, store->second, diag);
+    if (status == STATUS_OK)
+        status = save(store, store->second, diag);
     if (status != STATUS_OK) {
         db_close(store->second);
         store->second = NULL;
@@ -219,18 +259,16 @@ static enum status save_on_second(struct call_store *store, struct diag *diag)
 
 void call_store_save_early(struct call_store *store)
 {
-    struct diag ignored;
+    struct diag why;
     bool was_open;
 
     if (!call_store_is_usable(store) || !store->unsaved ||
-        store->connect == NULL ||
-        (db_abilities(store->env.db) & DB_CAN_MANY_HOSTS) == 0 ||
-        clock_monotonic() < store->second_at)
+        store->connection.open == NULL || clock_monotonic() < store->second_at)
         return;
     was_open = store->second != NULL; /* the server may have closed it */
-    if (save_on_second(store, &ignored) != STATUS_OK &&
-        (!was_open || save_on_second(store, &ignored) != STATUS_OK))
-        store->second_at = clock_monotonic() + SECOND_PAUSE_US;
+    if (save_on_second(store, &why) != STATUS_OK &&
+        (!was_open || save_on_second(store, &why) != STATUS_OK))
+        pause_second(store, &why);
 }
 
 void call_store_hold(struct call_store *store, struct http_request *request)

@@ -19,8 +19,7 @@ void call_store_free(struct call_store *store);
 bool call_store_is_usable(const struct call_store *store);
 
 /** Adds the stored calls to the empty `keys`. Statuses as db_lookup. */
-enum status call_store_load(const struct call_store *store,
-                            struct call_keys *keys,
+enum status call_store_load(struct call_store *store, struct call_keys *keys,
                             struct diag *diag) MUST_CHECK;
 void call_store_put(struct call_store *store, const struct call_keys *keys);
 /** Deletes the keys of a completed delivery, together with a later put. */

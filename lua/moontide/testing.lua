@@ -81,7 +81,10 @@ local function fresh_database(settings)
     local path = os.tmpname()
     fresh = "sqlite:" .. path
     made[fresh] = function()
-      for _, suffix in ipairs { "", "-wal", "-shm" } do os.remove(path .. suffix) end
+      for _, suffix in ipairs { "", "-wal", "-shm" } do
+        os.remove(path .. suffix)
+        os.remove(path .. ".calls.db" .. suffix)
+      end
     end
   end
   return fresh

@@ -82,7 +82,17 @@ dialect.each(function(database)
         assert.equal("token v1-2 v2-2", sent())
       end)
 
-      if database.name ~= "sqlite" then
+      if database.name == "sqlite" then
+        it("is still sent if the second file is damaged", function()
+          open [[ctx:update "DELETE FROM ledger"
+            post "charge"]]
+          local file = assert(io.open(rig.host.database:sub(#"sqlite:" + 1) .. ".calls.db", "w"))
+          file:write(("no database"):rep(100))
+          file:close()
+          say "a"
+          assert.same({ "charge", "a" }, { sent(), rig.noted() })
+        end)
+      else
         it("has stored its key when it is sent after a write", function()
           open [[ctx:update "DELETE FROM ledger"
             post "token"
@@ -142,7 +152,6 @@ dialect.each(function(database)
 end)
 
 dialect.each(function(database)
-  if database.name == "sqlite" then return end
   it("a call of a saga's synchronous listener keeps its key on another branch", function()
     local rig = jobs.rig(database, [[typed "Said", moontide.saga "s" {
       id = moontide.by "n", starts = { "Log" }, source = "event-capture", start = "beginning",

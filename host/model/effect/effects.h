@@ -20,6 +20,18 @@ struct effects; /* model/effect/effects.c */
 
 #define EFFECTS_DEPTH_MAX 16
 
+/** A second connection, which can commit while a handler's transaction is open.
+ */
+struct effects_connection {
+    /* NULL if there is none. Statuses as db_open. Without `create`, *db is NULL
+     * if the database does not exist yet. */
+    enum status (*open)(const void *arg, bool create, struct db **db,
+                        struct diag *diag);
+    const void *arg;
+    bool apart; /* it leads to a database of its own */
+    const struct log *log;
+};
+
 struct effects_options {
     /* Name used in delivery ids (consumer/store/delivery_name.h). If it is NULL
      * or empty, the declared name is used. */
@@ -32,9 +44,7 @@ struct effects_options {
     struct aggregates_options aggregates;
     struct outgoing_stage outgoing;
     struct db *db;
-    /* Opens another connection to `db`. Statuses as db_open. */
-    enum status (*connect)(const void *arg, struct db **db, struct diag *diag);
-    const void *connect_arg;
+    struct effects_connection second;
     struct typed_env typed;   /* its arena is not set */
     struct http_client *http; /* outcall/http_client.h */
     struct metrics *metrics;  /* may be NULL */
