@@ -15,7 +15,8 @@ struct schedule_declaration {
     const char *renamed_from; /* or NULL */
     const char *file;
     int line;
-    const char *timing; /* "0 3 * * * Europe/Oslo", "every 5m" */
+    const char *timing;  /* "0 3 * * * Europe/Oslo", "every 5m" */
+    const char *warning; /* or NULL */
     const char *type, *key;
     struct text payload;
     enum schedule_missed missed;

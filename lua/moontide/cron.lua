@@ -37,6 +37,7 @@ local MACROS = {
 ---@field month table<integer, true>
 ---@field weekday table<integer|string, true>
 ---@field either boolean a date matches by its day or by its weekday
+---@field surprising boolean Vixie cron would require both
 ---@field fixed boolean the expression names times of day, rather than an interval
 
 ---@param field moontide.CronField
@@ -159,6 +160,7 @@ function cron.parse(text)
   local parsed = {
     minute = sets.minute, hour = sets.hour, day = sets.day, month = sets.month, weekday = sets.weekday,
     either = words[3] ~= "*" and words[5] ~= "*",
+    surprising = words[3] ~= "*" and words[5] ~= "*" and (words[3]:find "^%*" or words[5]:find "^%*") ~= nil,
     fixed = not (every_hour or words[1]:find "^%*" or words[2]:find "^%*"),
   }
   if not next_local(parsed, 0) then return nil, "none of its months has that day" end

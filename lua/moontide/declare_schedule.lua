@@ -19,6 +19,10 @@ local function take_cron(d, spec)
   end
   local parsed, problem = cron.parse(spec.cron)
   if not parsed then return fail(d, 'cron is "%s": %s', spec.cron, problem) end
+  if parsed.surprising then
+    d.warning = ('cron is "%s", which matches by day or by weekday, but Vixie cron requires both if one starts with *; '
+      .. "select one day of the month like sun#1, or confirm the meaning with a range like 1-31/2"):format(spec.cron)
+  end
   ---@type moontide.Offsets?
   local offset = function() return 0 end
   if spec.zone ~= nil and spec.zone ~= "UTC" then

@@ -1,4 +1,5 @@
 -- Cron expressions and their due times.
+local application = require "spec.support.application"
 local cron = require "moontide.cron"
 local dialect = require "spec.support.dialect"
 local moontide = require "moontide"
@@ -17,7 +18,7 @@ local function due(text, zone, from, count)
   return table.concat(list, ", ")
 end
 
-dialect.only("sqlite", function()
+dialect.only("sqlite", function(database)
   describe("a cron expression", function()
     it("fires a fixed time once in a skipped or repeated hour", function()
       local spring, autumn = "2026-03-28T12:00:00Z", "2026-10-24T12:00:00Z"
@@ -34,6 +35,20 @@ dialect.only("sqlite", function()
       assert.equal("10-25 00:30, 10-25 01:30, 10-25 02:30", due("30 * * * *", "Europe/Oslo", "2026-10-25T00:00:00Z", 3))
       assert.equal("03-29 00:30, 03-29 01:30", due("30 * * * *", "Europe/Oslo", "2026-03-29T00:00:00Z", 2))
       assert.equal("03-30 00:00", due("*/20 2 * * *", "Europe/Oslo", "2026-03-29T00:00:00Z", 1))
+    end)
+
+    it("gets a warning if Vixie cron would select other days", function()
+      local script = 'local moontide = require "moontide"\nreturn { '
+        .. 'moontide.event_type "Due" { store = "typed", fields = {} }'
+      for _, text in ipairs { "0 6 1-7 * */7", "0 6 */2 * 1", "0 6 1-31/2 * 1", "0 6 */2 * *", "0 6 ? * */2" } do
+        script = script .. (',\nmoontide.schedule "%s" { cron = "%s", emit = "Due" }'):format(#script, text)
+      end
+      local app = application.new { database = database, handlers = { ["spec.lua"] = script .. " }" } }
+      finally(function() app:close() end)
+      local warned = {}
+      for i, warning in ipairs(app:json("check").warnings) do warned[i] = warning:match 'cron is "(.-)".*Vixie' end
+      assert.same({ "0 6 1-7 * */7", "0 6 */2 * 1" }, warned)
+      assert.equal("03-01 06:00, 03-02 06:00", due("0 6 1-7 * */7", "UTC", "2026-03-01T00:00:00Z", 2))
     end)
 
     it("selects days by number, weekday or place in the month", function()

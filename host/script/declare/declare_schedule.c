@@ -12,6 +12,7 @@ static struct schedule_declaration take_schedule(const struct declare_build *b)
         .file = declare_text(b, "file").data,
         .line = (int)declare_integer(b, b->at, "line"),
         .timing = declare_text(b, "timing").data,
+        .warning = declare_text(b, "warning").data,
         .type = declare_text(b, "emit").data,
         .key = declare_text(b, "event_key").data,
         .payload = declare_text(b, "payload"),

@@ -213,6 +213,21 @@ static void find_cycles(lua_State *L, const struct declare_set *set,
     }
 }
 
+static void warn_of_schedules(const struct declare_set *set, struct warnings *w)
+{
+    for (size_t i = 0; i < set->schedules.count; i++) {
+        const struct schedule_declaration *s = &set->schedules.items[i];
+        struct buffer text = BUFFER_EMPTY;
+
+        if (s->warning == NULL)
+            continue;
+        buffer_printf(&text, "%s:%d: schedule \"%s\": %s", s->file, s->line,
+                      s->name, s->warning);
+        add(w, buffer_text(&text));
+        buffer_free(&text);
+    }
+}
+
 /* Nothing here may raise an error while the scanner is open. */
 void declare_warnings_find(lua_State *L, struct declare_set *set)
 {
@@ -270,6 +285,7 @@ void declare_warnings_find(lua_State *L, struct declare_set *set)
     warn_of_uses(L, &w);
     find_slips(set, &w);
     find_cycles(L, set, &w);
+    warn_of_schedules(set, &w);
     if (w.items == NULL)
         w.items = arena_alloc_zero(set->arena, sizeof(*w.items));
     set->warnings = w.items;
