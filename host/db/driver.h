@@ -156,6 +156,8 @@ struct db_driver {
                                   bool *exists, struct diag *diag);
     /** Appends a table's or column's name as create_table made it. */
     void (*print_name)(const char *name, struct buffer *out);
+    /** Optional: appends a date YYYY-MM-DD as the database spells it. */
+    void (*print_date)(struct text date, struct buffer *out);
     /** Appends the CREATE statements of a shape to `out`. */
     void (*print_table)(const struct db_session *session,
                         const struct db_shape *shape, struct buffer *out);

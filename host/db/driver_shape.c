@@ -4,6 +4,7 @@
 #include "db/driver_bulk.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 
 enum status driver_shape_check_names(const struct db_shape *shape,
                                      struct diag *diag)
@@ -51,6 +52,7 @@ enum status driver_shape_create(
 }
 
 enum status driver_shape_complete(const struct db_driver *driver,
+                                  driver_shape_index_fn print_index,
                                   struct db_session *session,
                                   const struct db_shape *shape,
                                   struct diag *diag)
@@ -66,6 +68,7 @@ enum status driver_shape_complete(const struct db_driver *driver,
         const struct db_shape_column *column = &shape->columns[i];
         const struct db_shape_column *found = db_shape_find(&actual,
                                                             column->name);
+        char name[80];
 
         if (found == NULL || column->primary ||
             !(column->indexed || column->unique) ||
@@ -73,13 +76,9 @@ enum status driver_shape_complete(const struct db_driver *driver,
             continue;
         /* The index name includes the time, because a renamed copy of this
          * table could still own a fixed name. */
-        buffer_printf(&text, "CREATE %sINDEX idx_%.32s_%" PRIx64 "_%zu ON ",
-                      column->unique ? "UNIQUE " : "", shape->name,
-                      (uint64_t)clock_now(NULL), i);
-        driver->print_name(shape->name, &text);
-        buffer_append_string(&text, " (");
-        driver->print_name(column->name, &text);
-        buffer_append_string(&text, ");\n");
+        (void)snprintf(name, sizeof(name), "idx_%.32s_%" PRIx64 "_%zu",
+                       shape->name, (uint64_t)clock_now(NULL), i);
+        print_index(name, shape->name, column, &text);
     }
     if (text.len > 0)
         status = driver->script(session, buffer_text(&text), DB_HOST, diag);
@@ -93,7 +92,8 @@ void driver_shape_print_steps(const struct db_driver *driver, const char *table,
                               struct buffer *out)
 {
     if (change->drop_index != NULL)
-        buffer_printf(out, "DROP INDEX \"%s\";\n", change->drop_index);
+        buffer_printf(out, "DROP INDEX IF EXISTS \"%s\";\n",
+                      change->drop_index);
     if (!change->clear || change->retype)
         return;
     buffer_append_string(out, "UPDATE ");
@@ -104,6 +104,7 @@ void driver_shape_print_steps(const struct db_driver *driver, const char *table,
 }
 
 enum status driver_shape_add_indexes(const struct db_driver *driver,
+                                     driver_shape_index_fn print_index,
                                      struct db_session *session,
                                      const struct db_alteration *alteration,
                                      struct diag *diag)
@@ -118,19 +119,12 @@ enum status driver_shape_add_indexes(const struct db_driver *driver,
         if (change->add_index == NULL)
             continue;
         buffer_clear(&text);
-        buffer_printf(&text, "CREATE %sINDEX IF NOT EXISTS ",
-                      change->column.unique ? "UNIQUE " : "");
-        driver->print_name(change->add_index, &text);
-        buffer_append_string(&text, " ON ");
-        driver->print_name(table, &text);
-        buffer_append_string(&text, " (");
-        driver->print_name(change->column.name, &text);
-        buffer_append_char(&text, ')');
+        print_index(change->add_index, table, &change->column, &text);
         status = driver->script(session, buffer_text(&text), DB_HOST, diag);
         if (status == STATUS_OK)
             status = driver_shape_complete(
-                driver, session, &(struct db_shape){table, &change->column, 1},
-                diag);
+                driver, print_index, session,
+                &(struct db_shape){table, &change->column, 1}, diag);
     }
     buffer_free(&text);
     return status;

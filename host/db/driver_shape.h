@@ -26,9 +26,15 @@ enum status driver_shape_create(
                           enum db_origin origin, struct diag *diag),
     struct diag *diag) MUST_CHECK;
 
+/** Appends the statement that indexes one column. */
+typedef void (*driver_shape_index_fn)(const char *name, const char *table,
+                                      const struct db_shape_column *column,
+                                      struct buffer *out);
+
 /** For databases whose index names are unique per schema: creates the indexes
  * that IF NOT EXISTS skipped because another table has taken their names. */
 enum status driver_shape_complete(const struct db_driver *driver,
+                                  driver_shape_index_fn print_index,
                                   struct db_session *session,
                                   const struct db_shape *shape,
                                   struct diag *diag) MUST_CHECK;
@@ -41,6 +47,7 @@ void driver_shape_print_steps(const struct db_driver *driver, const char *table,
 /** Creates the indexes of an alteration, if index names are unique per schema.
  */
 enum status driver_shape_add_indexes(const struct db_driver *driver,
+                                     driver_shape_index_fn print_index,
                                      struct db_session *session,
                                      const struct db_alteration *alteration,
                                      struct diag *diag) MUST_CHECK;

@@ -77,6 +77,20 @@ const char *db_column_fits(const struct db *db,
     return db->driver->column_fits(db->session, wanted, actual);
 }
 
+struct db_value db_column_value(const struct db *db, enum db_kind kind,
+                                struct db_value value, struct arena *arena)
+{
+    struct buffer date = BUFFER_EMPTY;
+
+    if (kind != DB_KIND_DATE || value.type != DB_TEXT ||
+        db->driver->print_date == NULL)
+        return value;
+    db->driver->print_date(value.as.text, &date);
+    value.as.text = arena_copy(arena, buffer_text(&date));
+    buffer_free(&date);
+    return value;
+}
+
 const char *db_kept_prefix(const char *name)
 {
     static const char *const kept[] = {"sqlite_", "pg_"};

@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "base/buffer.h"
 #include "base/status.h"
+#include "db/value.h"
 
 #include <stdbool.h>
 
@@ -100,6 +101,11 @@ void db_print_table(const struct db *db, const struct db_shape *shape,
 /** Appends a quoted table or column name as db_create_table stores it. Some
  * databases fold its case. */
 void db_print_name(const struct db *db, const char *name, struct buffer *out);
+
+/** Returns the parameter that compares `value` with a column of this kind. Its
+ * text may be in `arena`. */
+struct db_value db_column_value(const struct db *db, enum db_kind kind,
+                                struct db_value value, struct arena *arena);
 
 /** Returns the prefix of `name` that some database reserves for its own tables,
  * or NULL. */

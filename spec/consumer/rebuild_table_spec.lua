@@ -110,6 +110,32 @@ dialect.each(function(database)
       assert.same({ "1 1", "n tenant" }, { column "n", indexes() })
     end)
 
+    it("makes long bytes unique, ordinary again and unique side by side" .. slow, function()
+      local function bytes(unique, tail)
+        return models(("n = t.bytes { unique = %s }"):format(unique), ([[
+          local parts = {}
+          for i = 1, 100 do parts[i] = moontide.sha256(i .. %s) end
+          state.n = table.concat(parts)]]):format(tail), 'retry = { attempts = 1 }, on_error = "dead_letter",')
+      end
+      local function duplicate(key)
+        rig:append(key, "spec.Put", { tenant = "x" })
+        rig:run()
+        local letter = rig:undelivered()[1]
+        return letter and letter.reason:match "^%a+"
+      end
+      assert.equal("altered", deploy(bytes(true, "event.payload.tenant")))
+      assert.equal("unique", duplicate "C")
+      assert.equal("altered", deploy(bytes(false, "event.payload.tenant")))
+      assert.is_nil(duplicate "D")
+      deploy(bytes(true, "event.key"), "--side-by-side")
+      rig.host:rebuild("models", { finish = true })
+      deploy(bytes(true, "event.key .. 1"), "--side-by-side")
+      assert.equal("A B C D", column "read_model_id")
+      assert.has_error(function()
+        execute "UPDATE models SET n = (SELECT n FROM (SELECT n FROM models LIMIT 1) AS m)"
+      end)
+    end)
+
     it("does not discard the values of a user's column that gets the name of a field" .. slow, function()
       execute "ALTER TABLE models ADD COLUMN day INTEGER; UPDATE models SET day = 7"
       assert.matches("column day of table models holds values", refused(wider()))

@@ -180,8 +180,7 @@ dialect.each(function(database)
       end
       assert.equal(5, #app:json("read", "items", "--where", "price>=10"))
       assert.matches("6 digits before the point and 2 after", api:get("/v1/read-models/items?where=price>1.001").body)
-      assert.equal(app.db.url:find "^postgres" and 400 or 200,
-        api:get("/v1/read-models/items?where=day>0000-01-01").code)
+      assert.equal("123456789", keys "where=day>0000-01-01")
       local cursor = api:get("/v1/read-models/items?limit=1").json.cursor
       for _, query in ipairs { "cursor=x", "order=n&cursor=" .. cursor, "where=n>x", "where=m=1", "order=;" } do
         assert.equal(400, api:get("/v1/read-models/items?" .. query).code, query)

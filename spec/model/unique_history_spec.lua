@@ -21,6 +21,7 @@ return moontide.projection "desks" { topic = true, fields = { desk = t.%s { uniq
 local TYPES = {
   { "integer(" }, { "double(" }, { "text(", "desk %d" }, { "decimal(9, 2,", "%d.50" }, { "date(", "2025-03-%02d" },
   { "timestamp(", "2025-03-01T09:00:%02d.000000Z" }, { "uuid(", "0192f0c0-0000-7000-8000-0000000000%02d" },
+  { "bytes(", "AA%02d" }, { "date( ", "0000-03-%02d" },
 }
 
 local function history(format)

@@ -304,7 +304,8 @@ function postgres.literal(_, kind, text)
   if PLAIN[kind] then return "(" .. text .. ")" end
   if kind == "double" then return ("CAST('%s' AS DOUBLE PRECISION)"):format(text) end
   if kind == "bytes" then return ("decode('%s', 'hex')"):format(text) end
-  return quoted(text:gsub("Z$", kind == "timestamp" and "" or "Z"))
+  if kind == "date" or kind == "timestamp" then text = text:gsub("Z$", ""):gsub("^0000(.*)", "0001%1 BC") end
+  return quoted(text)
 end
 
 function mysql.literal(_, kind, text)

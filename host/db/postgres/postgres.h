@@ -214,6 +214,7 @@ enum status postgres_param_columns(struct postgres_params *params,
                                    const struct db_table *table,
                                    const struct db_value *values, size_t nrows,
                                    const unsigned *elements,
+                                   const struct postgres_column **targets,
                                    struct diag *diag) MUST_CHECK;
 /** Returns the element type for sending a column's values to a column of type
  * `target`. It is the values' own type, or text if the values differ in type or
@@ -221,6 +222,8 @@ enum status postgres_param_columns(struct postgres_params *params,
 unsigned postgres_param_element(const struct db_table *table,
                                 const struct db_value *values, size_t nrows,
                                 size_t column, unsigned target);
+/** Appends a date or time. The server knows the year 0000 as 0001 BC. */
+void postgres_param_date(struct text date, struct buffer *out);
 /** An element type's name in SQL. */
 const char *postgres_param_name(unsigned element);
 void postgres_param_free(struct postgres_params *params);

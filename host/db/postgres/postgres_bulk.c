@@ -346,7 +346,8 @@ static enum status send_built(struct db_session *session,
 
     build(bulk, item->what);
     status = postgres_param_columns(&session->params, item->table, item->values,
-                                    item->count, bulk->elements, diag);
+                                    item->count, bulk->elements, bulk->wants,
+                                    diag);
     if (status != STATUS_OK)
         return status;
     /* The text was built here, so it uses the host's parameter style whatever

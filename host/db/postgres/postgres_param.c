@@ -356,6 +356,14 @@ static void put_hex(struct buffer *out, struct text bytes)
         buffer_printf(out, "%02x", (unsigned char)bytes.data[i]);
 }
 
+void postgres_param_date(struct text date, struct buffer *out)
+{
+    if (date.len > 5 && memcmp(date.data, "0000-", 5) == 0)
+        buffer_printf(out, "0001%.*s BC", (int)date.len - 4, date.data + 4);
+    else
+        buffer_append_text(out, date);
+}
+
 /* Appends any value as text that its column's type can parse. */
 static void put_as_text(struct buffer *out, const struct db_value *value)
 {
@@ -398,7 +406,7 @@ static void put_as_text(struct buffer *out, const struct db_value *value)
 
 static enum status put_column(struct buffer *out, const struct db_table *table,
                               const struct db_value *values, size_t nrows,
-                              size_t column, unsigned element,
+                              size_t column, unsigned element, unsigned target,
                               struct diag *diag)
 {
     put_array_head(out, element, nrows);
@@ -414,7 +422,9 @@ static enum status put_column(struct buffer *out, const struct db_table *table,
         put32(out, UINT32_MAX);
         if (value->type == DB_NULL)
             continue;
-        if (element == PG_TEXT)
+        if (target == PG_DATE && value->type == DB_TEXT)
+            postgres_param_date(value->as.text, out);
+        else if (element == PG_TEXT)
             put_as_text(out, value);
         else
             put_value(out, value);
@@ -426,13 +436,15 @@ static enum status put_column(struct buffer *out, const struct db_table *table,
 enum status postgres_param_columns(struct postgres_params *params,
                                    const struct db_table *table,
                                    const struct db_value *values, size_t nrows,
-                                   const unsigned *elements, struct diag *diag)
+                                   const unsigned *elements,
+                                   const struct postgres_column **targets,
+                                   struct diag *diag)
 {
     grow(params, table->ncolumns);
     for (size_t i = 0; i < table->ncolumns; i++) {
         size_t at = params->bytes.len;
         enum status status = put_column(&params->bytes, table, values, nrows, i,
-                                        elements[i], diag);
+                                        elements[i], targets[i]->type, diag);
 
         if (status != STATUS_OK)
             return status;

@@ -12,7 +12,7 @@
 
 /*
  * A result in libpq's memory. Values are read in place. `decoded` holds bytea
- * values that arrived as hexadecimal text.
+ * values that arrived as hexadecimal text, and dates of the year 0000.
  */
 struct postgres_rows {
     struct db_rows base;
@@ -242,17 +242,27 @@ static bool whole_number(struct cell cell, int64_t *value)
     return errno == 0 && end == cell.data + cell.len;
 }
 
+/* The server writes the year 0000 as 0001 BC. */
+static bool in_year_zero(struct cell cell)
+{
+    return !cell.binary && cell.len >= 13 &&
+           memcmp(cell.data, "0001-", 5) == 0 &&
+           memcmp(cell.data + cell.len - 3, " BC", 3) == 0;
+}
+
 /* YYYY-MM-DD HH:MM:SS[.ffffff][+00]: ISO, in the session's zone, UTC. */
 static bool text_time(struct cell cell, int64_t *time_us)
 {
     char text[CLOCK_TEXT_SIZE + 8];
-    size_t len = cell.len;
+    size_t len = cell.len - (in_year_zero(cell) ? 3 : 0);
 
     if (len >= 3 && memcmp(cell.data + len - 3, "+00", 3) == 0)
         len -= 3;
     if (len < 19 || len > 26 || cell.data[10] != ' ')
         return false;
     memcpy(text, cell.data, len);
+    if (in_year_zero(cell))
+        text[3] = '0';
     text[10] = 'T';
     text[len] = 'Z';
     return clock_parse((struct text){text, len + 1}, time_us, NULL) ==
@@ -359,19 +369,36 @@ static int hex_digit(char c)
     return c >= 'a' && c <= 'f' ? c - 'a' + 10 : 0;
 }
 
-/* Decodes `\x` followed by two digits per byte. Space for the whole row is
+/* Returns the offset of the next decoded value. Space for the whole row is
  * reserved at once, so that earlier values do not move. */
-static struct text decode_bytes(struct postgres_rows *rows, struct cell cell)
+static size_t start_decoded(struct postgres_rows *rows)
 {
-    size_t start = rows->decoded.len;
-
-    if (start == 0) {
+    if (rows->decoded.len == 0) {
         size_t all = 1;
 
         for (int i = 0; i < PQnfields(rows->result); i++)
             all += (size_t)PQgetlength(rows->result, rows->row, i) + 1;
         buffer_reserve(&rows->decoded, all);
     }
+    return rows->decoded.len;
+}
+
+static struct text decode_year_zero(struct postgres_rows *rows,
+                                    struct cell cell)
+{
+    size_t start = start_decoded(rows);
+
+    buffer_append_string(&rows->decoded, "0000");
+    buffer_append(&rows->decoded, cell.data + 4, 6);
+    buffer_append_char(&rows->decoded, '\0');
+    return (struct text){rows->decoded.data + start, 10};
+}
+
+/* Decodes `\x` followed by two digits per byte. */
+static struct text decode_bytes(struct postgres_rows *rows, struct cell cell)
+{
+    size_t start = start_decoded(rows);
+
     for (size_t i = 2; i + 1 < cell.len; i += 2)
         buffer_append_char(&rows->decoded, (char)(hex_digit(cell.data[i]) << 4 |
                                                   hex_digit(cell.data[i + 1])));
@@ -392,6 +419,8 @@ struct text postgres_rows_get_text(struct db_rows *rows, size_t column)
             return decode_bytes((struct postgres_rows *)rows, cell);
         break;
     case DB_TEXT:
+        if (cell.type == PG_DATE && in_year_zero(cell))
+            return decode_year_zero((struct postgres_rows *)rows, cell);
         /* A binary jsonb starts with a version byte. */
         if (cell.binary && cell.type == PG_JSONB)
             return (struct text){cell.data + 1, cell.len - 1};

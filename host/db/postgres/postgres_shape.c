@@ -54,21 +54,42 @@ static void print_type(const struct db_shape_column *column, struct buffer *out)
         buffer_printf(out, "(%d,%d)", column->precision, column->scale);
 }
 
-static void print_index(struct buffer *out, const struct db_shape *shape,
-                        const struct db_shape_column *column)
+/* A B-tree entry holds about 2,700 bytes, so bytes get a hash index. Only an
+ * exclusion constraint can make a hash index unique. */
+static bool is_excluded(const struct db_shape_column *column)
 {
-    struct buffer name = BUFFER_EMPTY;
+    return column->kind == DB_KIND_BYTES && column->unique && !column->primary;
+}
 
-    buffer_printf(&name, "idx_%s_%s", shape->name, column->name);
+static void print_exclusion(const struct db_shape_column *column,
+                            struct buffer *out)
+{
+    buffer_append_string(out, "EXCLUDE USING hash (");
+    print_name(out, column->name);
+    buffer_append_string(out, " WITH =)");
+}
+
+static void print_index(const char *name, const char *table,
+                        const struct db_shape_column *column,
+                        struct buffer *out)
+{
+    if (is_excluded(column)) {
+        buffer_append_string(out, "ALTER TABLE ");
+        print_name(out, table);
+        buffer_append_string(out, " ADD ");
+        print_exclusion(column, out);
+        buffer_append_string(out, ";\n");
+        return;
+    }
     buffer_printf(out, "CREATE %sINDEX IF NOT EXISTS ",
                   column->unique ? "UNIQUE " : "");
-    print_name(out, name.data);
+    print_name(out, name);
     buffer_append_string(out, " ON ");
-    print_name(out, shape->name);
-    buffer_append_string(out, " (");
+    print_name(out, table);
+    buffer_append_string(out, column->kind == DB_KIND_BYTES ? " USING hash ("
+                                                            : " (");
     print_name(out, column->name);
     buffer_append_string(out, ");\n");
-    buffer_free(&name);
 }
 
 static void print_primary_key(const struct db_shape *shape, struct buffer *out)
@@ -96,6 +117,7 @@ void postgres_shape_name(const char *name, struct buffer *out)
 void postgres_shape_print(const struct db_session *session,
                           const struct db_shape *shape, struct buffer *out)
 {
+    struct buffer name = BUFFER_EMPTY;
     bool in_place = false;
 
     (void)session;
@@ -113,14 +135,25 @@ void postgres_shape_print(const struct db_session *session,
         in_place |= column->in_place;
     }
     print_primary_key(shape, out);
+    for (size_t i = 0; i < shape->ncolumns; i++) {
+        if (!is_excluded(&shape->columns[i]))
+            continue;
+        buffer_append_string(out, ",\n    ");
+        print_exclusion(&shape->columns[i], out);
+    }
     buffer_append_string(out,
                          in_place ? "\n) WITH (fillfactor = 50);\n" : "\n);\n");
     for (size_t i = 0; i < shape->ncolumns; i++) {
         const struct db_shape_column *column = &shape->columns[i];
 
-        if (!column->primary && (column->indexed || column->unique))
-            print_index(out, shape, column);
+        if (column->primary || is_excluded(column) ||
+            !(column->indexed || column->unique))
+            continue;
+        buffer_clear(&name);
+        buffer_printf(&name, "idx_%s_%s", shape->name, column->name);
+        print_index(name.data, shape->name, column, out);
     }
+    buffer_free(&name);
 }
 
 /* Another host may create the table concurrently. The script's lock serializes
@@ -137,7 +170,8 @@ enum status postgres_shape_create(struct db_session *session,
                                  postgres_statement_script, diag);
     if (status != STATUS_OK)
         return status;
-    return driver_shape_complete(&db_postgres_driver, session, shape, diag);
+    return driver_shape_complete(&db_postgres_driver, print_index, session,
+                                 shape, diag);
 }
 
 /* All columns change in one statement, so the table is rewritten at most once.
@@ -151,9 +185,19 @@ enum status postgres_shape_alter(struct db_session *session,
     bool first = true;
     enum status status;
 
-    for (size_t i = 0; i < alteration->count; i++)
-        driver_shape_print_steps(&db_postgres_driver, table,
-                                 &alteration->changes[i], &text);
+    for (size_t i = 0; i < alteration->count; i++) {
+        const struct db_column_change *change = &alteration->changes[i];
+
+        if (change->drop_index != NULL &&
+            is_excluded(
+                db_shape_find(alteration->actual, change->column.name))) {
+            buffer_append_string(&text, "ALTER TABLE ");
+            print_name(&text, table);
+            buffer_printf(&text, " DROP CONSTRAINT IF EXISTS \"%s\";\n",
+                          change->drop_index);
+        }
+        driver_shape_print_steps(&db_postgres_driver, table, change, &text);
+    }
     for (size_t i = 0; i < alteration->count; i++) {
         const struct db_column_change *change = &alteration->changes[i];
 
@@ -175,8 +219,8 @@ enum status postgres_shape_alter(struct db_session *session,
     buffer_free(&text);
     if (status != STATUS_OK)
         return status;
-    return driver_shape_add_indexes(&db_postgres_driver, session, alteration,
-                                    diag);
+    return driver_shape_add_indexes(&db_postgres_driver, print_index, session,
+                                    alteration, diag);
 }
 
 /* --- from a table to a shape ---------------------------------------------- */
@@ -262,7 +306,8 @@ static void read_type(unsigned type, int modifier,
     " AND a.attnum > 0 AND NOT a.attisdropped"                                 \
     " LEFT JOIN pg_catalog.pg_collation AS co ON co.oid = a.attcollation"      \
     " LEFT JOIN LATERAL (SELECT true AS indexed, bool_or(x.indisunique AND"    \
-    " coalesce(to_jsonb(x)->>'indnullsnotdistinct', 'false') <> 'true')"       \
+    " coalesce(to_jsonb(x)->>'indnullsnotdistinct', 'false') <> 'true'"        \
+    " OR x.indisexclusion AND a.atttypid = 'bytea'::regtype)"                  \
     " AS is_unique FROM pg_catalog.pg_index AS x"                              \
     " WHERE x.indrelid = c.oid AND NOT x.indisprimary AND x.indisvalid"        \
     " AND x.indpred IS NULL AND x.indexprs IS NULL"                            \

@@ -92,9 +92,20 @@ void sqlite_shape_name(const char *name, struct buffer *out)
     buffer_printf(out, "\"%s\"", name);
 }
 
+static void print_index(const char *name, const char *table,
+                        const struct db_shape_column *column,
+                        struct buffer *out)
+{
+    buffer_printf(out,
+                  "CREATE %sINDEX IF NOT EXISTS \"%s\" ON \"%s\" (\"%s\");\n",
+                  column->unique ? "UNIQUE " : "", name, table, column->name);
+}
+
 void sqlite_shape_print(const struct db_session *session,
                         const struct db_shape *shape, struct buffer *out)
 {
+    struct buffer name = BUFFER_EMPTY;
+
     (void)session;
     buffer_printf(out, "CREATE TABLE \"%s\" (\n", shape->name);
     for (size_t i = 0; i < shape->ncolumns; i++) {
@@ -112,12 +123,11 @@ void sqlite_shape_print(const struct db_session *session,
 
         if (column->primary || !(column->indexed || column->unique))
             continue;
-        buffer_printf(
-            out,
-            "CREATE %sINDEX IF NOT EXISTS \"idx_%s_%s\" ON \"%s\" (\"%s\");\n",
-            column->unique ? "UNIQUE " : "", shape->name, column->name,
-            shape->name, column->name);
+        buffer_clear(&name);
+        buffer_printf(&name, "idx_%s_%s", shape->name, column->name);
+        print_index(name.data, shape->name, column, out);
     }
+    buffer_free(&name);
 }
 
 static enum status check(const struct db_shape *shape, struct diag *diag)
@@ -151,7 +161,8 @@ enum status sqlite_shape_create(struct db_session *session,
                                  sqlite_statement_script, diag);
     if (status != STATUS_OK)
         return status;
-    return driver_shape_complete(&db_sqlite_driver, session, shape, diag);
+    return driver_shape_complete(&db_sqlite_driver, print_index, session, shape,
+                                 diag);
 }
 
 #define INDEXES_USING                                                          \
@@ -243,8 +254,8 @@ enum status sqlite_shape_alter(struct db_session *session,
             status = add_column(session, table, &alteration->changes[i], diag);
     if (status != STATUS_OK)
         return status;
-    return driver_shape_add_indexes(&db_sqlite_driver, session, alteration,
-                                    diag);
+    return driver_shape_add_indexes(&db_sqlite_driver, print_index, session,
+                                    alteration, diag);
 }
 
 /* --- from a table to a shape ---------------------------------------------- */

@@ -68,7 +68,8 @@ static enum status find_field(struct search *search, size_t field,
                               const struct read_model_row *rows, size_t count,
                               struct diag *diag)
 {
-    const char *name = search->of->declaration->fields[field].name;
+    const struct declaration_field *declared = &search->of->declaration
+                                                    ->fields[field];
     struct db_value values[2 * LIST_SIZE];
     size_t n = 0;
     enum status status = STATUS_OK;
@@ -76,11 +77,13 @@ static enum status find_field(struct search *search, size_t field,
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         if ((rows[i].changed & READ_MODEL_FIELD_BIT(field)) != 0 &&
             rows[i].fields[field].type != DB_NULL) {
-            values[2 * n] = rows[i].fields[field];
+            values[2 * n] = db_column_value(
+                search->db, declaration_field_kind(declared->type),
+                rows[i].fields[field], search->of->arena);
             values[2 * n++ + 1] = db_text_value(rows[i].key);
         }
         if (n == LIST_SIZE || (n > 0 && i + 1 == count)) {
-            status = find_values(search, name, values, n, diag);
+            status = find_values(search, declared->name, values, n, diag);
             n = 0;
         }
     }

@@ -83,6 +83,9 @@ static enum status add_conditions(const struct db *db,
                 buffer_append_string(sql, " OR ");
                 print_column(db, field, sql);
             }
+            params[*nparams] = db_column_value(
+                db, declaration_field_kind(field->type), params[*nparams],
+                arena);
             buffer_printf(sql, " %s ?", range ? where->compare : "=");
             ++*nparams;
         }
@@ -127,6 +130,8 @@ static enum status add_cursor(const struct db *db,
     } else if (request->after_value == NULL) {
         buffer_printf(sql, "%s IS NULL AND \"read_model_id\" > ?", name.data);
     } else {
+        params[*nparams] = db_column_value(
+            db, declaration_field_kind(field->type), params[*nparams], arena);
         params[*nparams + 1] = params[*nparams];
         *nparams += 2;
         buffer_printf(sql, "%s %s= ? AND (%s %s ? OR \"read_model_id\" > ?)",
@@ -197,7 +202,7 @@ static enum status run(struct db *db, struct text sql,
         status = db_rows_each(db, &statement, params, nparams, take_row, &taker,
                               diag);
     /* SQLSTATE class 22 means that the database cannot represent a caller's
-     * value, such as a date in the year 0000. */
+     * value. */
     if (status == STATUS_PERMANENT && diag != NULL &&
         strstr(diag->message, "(SQLSTATE 22") != NULL)
         status = diag->status = STATUS_USAGE;

@@ -241,6 +241,19 @@ static bool check_timestamp(lua_State *L, struct check *check, int index)
         "an RFC 3339 time, with at most nine digits after the decimal point");
 }
 
+/* MariaDB and MySQL do not count the year 0000 as a leap year. */
+static bool check_day(lua_State *L, struct check *check, int index,
+                      const struct declaration_field *field)
+{
+    char canonical[CANONICAL_SIZE];
+    const char *day = lua_tostring(L, index);
+
+    if (canonical_text(field_value_kind(field), text_of(day), canonical))
+        day = canonical;
+    return strncmp(day, "0000-02-29", 10) != 0 ||
+           refuse(L, check, index, "a day other than 0000-02-29");
+}
+
 static bool check_value(lua_State *L, struct check *check, int index,
                         const struct declaration_field *field)
 {
@@ -259,14 +272,16 @@ static bool check_value(lua_State *L, struct check *check, int index,
     case FIELD_TEXT:
         return check_text(L, check, index, field);
     case FIELD_TIMESTAMP:
-        return check_timestamp(L, check, index);
+        return check_timestamp(L, check, index) &&
+               check_day(L, check, index, field);
     default:
         break;
     }
     named.name = check->path;
     check->status = value_field(L, index, &named, &check->arena, &value,
                                 &check->diag);
-    return check->status == STATUS_OK;
+    return check->status == STATUS_OK &&
+           (field->type != FIELD_DATE || check_day(L, check, index, field));
 }
 
 static int run_check(lua_State *L)

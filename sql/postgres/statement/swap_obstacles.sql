@@ -6,7 +6,9 @@ SELECT pg_describe_object(d.classid, d.objid, 0)
  WHERE t.oid = @table_oid(?1) AND d.deptype <> 'i'
    AND NOT (d.classid = 'pg_class'::regclass AND d.objid IN (SELECT indexrelid FROM pg_index))
    AND NOT (d.classid = 'pg_constraint'::regclass AND d.objid IN (
-            SELECT oid FROM pg_constraint WHERE conrelid = t.oid AND contype IN ('p', 'n')))
+            SELECT oid FROM pg_constraint WHERE conrelid = t.oid AND (contype IN ('p', 'n')
+                OR contype = 'x' AND conindid IN (
+                   SELECT indexrelid FROM @indexes_of(?1) AS i WHERE field IS NOT NULL))))
    AND NOT (d.classid = 'pg_rewrite'::regclass AND d.objid IN (
             SELECT r.oid FROM pg_rewrite AS r JOIN pg_class AS v ON v.oid = r.ev_class
              WHERE v.relkind = 'v' AND r.rulename = '_RETURN'))

@@ -10,7 +10,9 @@ SELECT object, NULL::text FROM (
        AND NOT (d.classid = 'pg_class'::regclass AND d.objid IN (
                 SELECT indexrelid FROM @indexes_of(?1) AS i WHERE field IS NOT NULL))
        AND NOT (d.classid = 'pg_constraint'::regclass AND d.objid IN (
-                SELECT oid FROM pg_constraint WHERE conrelid = t.oid AND contype IN ('p', 'n')))
+                SELECT oid FROM pg_constraint WHERE conrelid = t.oid AND (contype IN ('p', 'n')
+                    OR contype = 'x' AND conindid IN (
+                       SELECT indexrelid FROM @indexes_of(?1) AS i WHERE field IS NOT NULL))))
     UNION
     SELECT 'row-level security' FROM pg_class
      WHERE oid = @table_oid(?1) AND (relrowsecurity OR relforcerowsecurity)
