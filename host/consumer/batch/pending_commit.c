@@ -53,10 +53,12 @@ enum status pending_commit_advance(struct consumer *c, int64_t through,
         db_integer(c->row.epoch),
         db_boolean(c->retries.any),
         db_boolean(c->topic_on)};
+    const struct db_value take[] = {params[0], params[1], params[2],
+                                    db_integer(INT64_MAX)};
     /* A statement sees the rows as they were when it began, so an earlier
      * statement must wait for the locks. */
     enum status status = db_queue(
-        env->db, catalog_sql(env->catalog, SQL_CHECKPOINT_TAKE), params, 3,
+        env->db, catalog_sql(env->catalog, SQL_CHECKPOINT_TAKE), take, 4,
         DB_ANY_ROWS, -1, diag);
 
     if (status != STATUS_OK)

@@ -32,7 +32,8 @@ static enum status begin(struct consumer *c, enum db_wait wait, bool *run,
     status = db_lock_wait(env->db, wait, diag);
     if (status == STATUS_OK)
         status = checkpoint_take(env->db, env->catalog, c->row.id, c->source,
-                                 &c->leases, env->instance, &stored, lock,
+                                 &c->leases, env->instance,
+                                 consumer_undelivered_after(c), &stored, lock,
                                  &lost, diag);
     if (status == STATUS_OK && lost >= 0 && lock->interrupted)
         status = diag_set(

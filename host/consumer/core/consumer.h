@@ -241,8 +241,9 @@ struct consumer_recovery {
     struct recovery_partition *at; /* by partition */
     size_t retries;                /* due retries that are still suspect */
     int64_t retries_through;       /* their last position, once it is known */
-    bool turn;       /* the current page is for recovering partitions */
-    bool one_by_one; /* after a second crash: one message per transaction */
+    bool retries_seen; /* the due retries were read since the takeover */
+    bool turn;         /* the current page is for recovering partitions */
+    bool one_by_one;   /* after a second crash: one message per transaction */
     bool logged;
     size_t claims; /* claims whose parked messages are still suspect */
     struct consumer_counted counted;
@@ -344,6 +345,10 @@ bool consumer_has_replayed(const struct consumer *consumer);
  * partitions. */
 bool consumer_is_at(const struct consumer *consumer,
                     const struct checkpoints *other);
+
+/** The position after which a batch must look for undelivered rows. Only the
+ * holder of a lease adds rows at or below its checkpoint. */
+int64_t consumer_undelivered_after(const struct consumer *consumer);
 
 /** Makes the next start accept a changed declaration instead of halting. */
 void consumer_accept_change(struct consumer *consumer);

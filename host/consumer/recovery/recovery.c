@@ -52,6 +52,7 @@ void recovery_begin(struct consumer *c, int partition)
     recovery_suspect_parked(c);
     c->recovery.retries = most(c);
     c->recovery.retries_through = RECOVERY_UNKNOWN;
+    c->recovery.retries_seen = false;
 }
 
 void recovery_settle(struct consumer *c, int64_t mark)

@@ -16,13 +16,27 @@ bool recovery_retry_is_on(const struct consumer *c)
     return c->recovery.retries > 0;
 }
 
+static bool has_counted(const struct consumer *c)
+{
+    return c->recovery.counted.retried && c->recovery.counted.position != 0;
+}
+
 size_t recovery_retry_reads(const struct consumer *c, size_t limit)
 {
-    const struct consumer_counted *own = &c->recovery.counted;
+    return has_counted(c) && limit < RECOVERY_MESSAGES ? RECOVERY_MESSAGES
+                                                       : limit;
+}
 
-    return own->retried && own->position != 0 && limit < RECOVERY_MESSAGES
-               ? RECOVERY_MESSAGES
-               : limit;
+bool recovery_retry_peeks(const struct consumer *c)
+{
+    return recovery_retry_is_on(c) && c->recovery.retries_seen;
+}
+
+bool recovery_retry_suffices(const struct consumer *c,
+                             struct undelivered_row *first)
+{
+    recovery_count_mark(c, first);
+    return !first->unresolved && (first->counted || !has_counted(c));
 }
 
 void recovery_retry_saw_due(struct consumer *c, struct undelivered_row *rows,
@@ -30,6 +44,7 @@ void recovery_retry_saw_due(struct consumer *c, struct undelivered_row *rows,
 {
     struct consumer_recovery *r = &c->recovery;
 
+    r->retries_seen = true;
     /* Under load, some row is always due. Later rows cannot have caused the
      * crash. */
     if (count > 0 && whole && r->retries_through == RECOVERY_UNKNOWN)

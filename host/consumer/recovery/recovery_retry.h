@@ -15,6 +15,14 @@ bool recovery_retry_is_on(const struct consumer *consumer);
  * while the row of a counted attempt may be among the later ones. */
 size_t recovery_retry_reads(const struct consumer *consumer, size_t limit);
 
+/** Whether to try a read of two rows first, because the batch takes only one
+ * message. */
+bool recovery_retry_peeks(const struct consumer *consumer);
+
+/** Whether the first due row is all that such a batch needs. */
+bool recovery_retry_suffices(const struct consumer *consumer,
+                             struct undelivered_row *first);
+
 /** Call it with the due rows; `whole` says that no others are due. Moves the
  * row whose attempt this process has counted to the front, because an earlier
  * row would displace its count. */

@@ -375,8 +375,8 @@ static enum status settle_rows(struct consumer *c, struct batch *batch,
     return status == STATUS_OK ? parked_record(c, diag) : status;
 }
 
-static enum status read_due(struct consumer *c, struct batch *batch,
-                            size_t limit, size_t *due, struct diag *diag)
+static enum status read_rows(struct consumer *c, struct batch *batch,
+                             size_t limit, size_t *due, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     int64_t now;
@@ -386,9 +386,21 @@ static enum status read_due(struct consumer *c, struct batch *batch,
         return status;
     return undelivered_due(env->db, env->catalog, c->row.id, c->source,
                            &c->leases, alias_is_used(c), drain_clock(c, now),
-                           recovery_retry_reads(c, limit), env->batch_bytes,
-                           &c->arena, &batch->rows, due, &batch->whole,
-                           &batch->behind, diag);
+                           limit, env->batch_bytes, &c->arena, &batch->rows,
+                           due, &batch->whole, &batch->behind, diag);
+}
+
+static enum status read_due(struct consumer *c, struct batch *batch,
+                            size_t limit, size_t *due, struct diag *diag)
+{
+    if (recovery_retry_peeks(c)) {
+        enum status status = read_rows(c, batch, 2, due, diag);
+
+        if (status != STATUS_OK || batch->whole ||
+            (*due > 0 && recovery_retry_suffices(c, batch->rows)))
+            return status;
+    }
+    return read_rows(c, batch, recovery_retry_reads(c, limit), due, diag);
 }
 
 /* Reads the rows of the batch, or prepares them for the next batch. */

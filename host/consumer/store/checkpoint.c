@@ -118,17 +118,19 @@ static bool is_held(struct db_rows *rows, const char *instance)
 enum status checkpoint_take(struct db *db, const struct catalog *catalog,
                             const char *consumer_id, const char *source,
                             const struct leases *leases, const char *instance,
+                            int64_t undelivered_after,
                             struct checkpoints *stored,
                             struct checkpoint_lock *lock, int *lost,
                             struct diag *diag)
 {
     const struct db_value params[] = {db_string(consumer_id), db_string(source),
-                                      db_integers(leases->mine, leases->count)};
+                                      db_integers(leases->mine, leases->count),
+                                      db_integer(undelivered_after)};
     struct db_rows *rows;
     size_t count = 0;
     bool more = false;
     enum status status = db_query(db, catalog_sql(catalog, SQL_CHECKPOINT_TAKE),
-                                  params, 3, &rows, diag);
+                                  params, 4, &rows, diag);
 
     *lost = -1;
     lock->interrupted = false;

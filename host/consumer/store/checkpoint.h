@@ -55,11 +55,13 @@ enum status checkpoint_lock(struct db *db, const struct catalog *catalog,
  * reads those checkpoints into `stored`. Other entries stay unchanged, and the
  * owners of other partitions are not blocked. *lost is -1, or a partition that
  * `instance` no longer leases under the expected generation. In that case the
- * batch must not be applied.
+ * batch must not be applied. lock->undelivered considers only the positions
+ * after `undelivered_after`.
  */
 enum status checkpoint_take(struct db *db, const struct catalog *catalog,
                             const char *consumer_id, const char *source,
                             const struct leases *leases, const char *instance,
+                            int64_t undelivered_after,
                             struct checkpoints *stored,
                             struct checkpoint_lock *lock, int *lost,
                             struct diag *diag) MUST_CHECK;

@@ -76,8 +76,8 @@ static enum status check(struct actor *a)
     status = db_begin(k->db, &a->diag);
     if (status == STATUS_OK)
         status = checkpoint_take(k->db, k->catalog, a->play->row.id, SOURCE,
-                                 leases, k->id, &a->stored, &lock, &lost,
-                                 &a->diag);
+                                 leases, k->id, CHECKPOINT_NONE, &a->stored,
+                                 &lock, &lost, &a->diag);
     a->passed = status == STATUS_OK && lost < 0;
     if (a->passed)
         return STATUS_OK;

@@ -3,10 +3,12 @@
 -- returns the state, whether these partitions have undelivered messages,
 -- whether there are skips, and whether the projection's topic is on.
 -- ?1 consumer id  ?2 source  ?3 partitions
+-- ?4 the position after which undelivered messages count
 SELECT STRAIGHT_JOIN k.partition_no, k.position, k.replay_through,
        k.incomplete_through, c.state, c.halt_reason, c.epoch,
        EXISTS (SELECT 1 FROM ${consumer_undelivered_messages_table} u
                 WHERE u.consumer_id = ?1 AND u.source_name = ?2
+                  AND u.message_position > ?4
                   AND @in_list(u.partition_no, ?3, int)),
        EXISTS (SELECT 1 FROM ${consumer_skipped_messages_table}
                 WHERE consumer_id = ?1 AND source_name = ?2),

@@ -31,6 +31,8 @@ UPDATE ${consumer_checkpoints_table} AS k
    AND EXISTS (SELECT 1 FROM ${consumer_undelivered_messages_table}
                 WHERE consumer_id = ?1::text::uuid
                   AND source_name = ?2::text
+                  AND message_position >
+                      CASE WHEN ?9::boolean THEN -1 ELSE ?6::bigint END
                   AND partition_no = ANY (?3::bigint[])) = ?9::boolean
    AND NOT EXISTS (SELECT 1 FROM ${consumer_undelivered_messages_table}
                     WHERE consumer_id = ?1::text::uuid

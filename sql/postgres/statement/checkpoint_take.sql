@@ -4,10 +4,12 @@
 -- topic is on. Those values predate any lock wait, so consumer_still checks
 -- again at the end of the batch.
 -- ?1 consumer id  ?2 source  ?3 partitions
+-- ?4 the position after which undelivered messages count
 SELECT k.partition_no, k.position, k.replay_through, k.incomplete_through,
        c.state, c.halt_reason, c.epoch,
        EXISTS (SELECT 1 FROM ${consumer_undelivered_messages_table}
                 WHERE consumer_id = ?1::text::uuid AND source_name = ?2::text
+                  AND message_position > ?4::bigint
                   AND partition_no = ANY (?3::bigint[])),
        EXISTS (SELECT 1 FROM ${consumer_skipped_messages_table}
                 WHERE consumer_id = ?1::text::uuid AND source_name = ?2::text),

@@ -3,10 +3,12 @@
 -- whether there are skips, and whether the projection's topic is on. The
 -- transaction already holds the write lock.
 -- ?1 consumer id  ?2 source  ?3 partitions
+-- ?4 the position after which undelivered messages count
 SELECT k.partition_no, k.position, k.replay_through, k.incomplete_through,
        c.state, c.halt_reason, c.epoch,
        EXISTS (SELECT 1 FROM ${consumer_undelivered_messages_table}
                 WHERE consumer_id = ?1 AND source_name = ?2
+                  AND message_position > ?4
                   AND partition_no IN (SELECT value FROM json_each(?3))),
        EXISTS (SELECT 1 FROM ${consumer_skipped_messages_table}
                 WHERE consumer_id = ?1 AND source_name = ?2),

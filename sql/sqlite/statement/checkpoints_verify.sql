@@ -3,6 +3,8 @@
 -- in this epoch with this topic setting, the lease has this generation, the
 -- presence of undelivered messages in the instance's partitions is as expected,
 -- none lies in the range, and nothing is skipped.
+-- Only the holder of a lease adds rows at or below its checkpoint, so their
+-- absence needs no check, which would read the rows of other instances.
 -- ?1 the moves as JSON (consumer/store/checkpoint_moves.h)  ?2 source
 -- ?3 new position  ?4 instance
 SELECT 1
@@ -22,6 +24,8 @@ SELECT 1
                  JOIN ${partition_ownership_table} AS own
                    ON own.partition_no = u.partition_no
                 WHERE u.consumer_id = c.id AND u.source_name = ?2
+                  AND u.message_position >
+                      CASE m.undelivered WHEN 1 THEN -1 ELSE m.former END
                   AND own.consumer_type = c.consumer_type
                   AND own.consumer_name = c.consumer_name
                   AND own.instance_id = ?4) = (m.undelivered = 1)
