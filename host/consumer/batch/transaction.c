@@ -8,11 +8,28 @@
 
 #include <assert.h>
 
-static enum status begin(struct consumer *c, enum db_wait wait, bool *run,
+/* The leases to lock: those of the poll, or all if it is NULL. */
+static struct leases leases_of(struct consumer *c, const struct poll *only)
+{
+    struct leases some = c->leases;
+
+    if (only == NULL)
+        return some;
+    some.mine = only->partitions;
+    some.count = only->npartitions;
+    some.generations = arena_alloc(&c->arena, some.count * sizeof(int64_t));
+    for (size_t i = 0; i < some.count; i++)
+        some.generations[i] = c->leases.generation[some.mine[i]];
+    return some;
+}
+
+static enum status begin(struct consumer *c, const struct poll *only,
+                         enum db_wait wait, bool *run,
                          struct checkpoint_lock *lock, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     bool undone, own = pending_commit_is_of(c);
+    const struct leases leases = leases_of(c, only);
     struct checkpoints stored;
     enum status status;
     int lost = -1;
@@ -29,12 +46,13 @@ static enum status begin(struct consumer *c, enum db_wait wait, bool *run,
     if (status != STATUS_OK)
         return status;
     checkpoints_init(&stored, c->checkpoints.stored.partitions);
+    memcpy(stored.position, c->checkpoints.stored.position,
+           (size_t)stored.partitions * sizeof(*stored.position));
     status = db_lock_wait(env->db, wait, diag);
     if (status == STATUS_OK)
-        status = checkpoint_take(env->db, env->catalog, c->row.id, c->source,
-                                 &c->leases, env->instance,
-                                 consumer_undelivered_after(c), &stored, lock,
-                                 &lost, diag);
+        status = checkpoint_take(
+            env->db, env->catalog, c->row.id, c->source, &leases, env->instance,
+            consumer_undelivered_after(c), &stored, lock, &lost, diag);
     if (status == STATUS_OK && lost >= 0 && lock->interrupted)
         status = diag_set(
             diag, STATUS_FENCED,
@@ -66,8 +84,8 @@ static enum status begin(struct consumer *c, enum db_wait wait, bool *run,
 enum status transaction_begin(struct consumer *c, bool *run,
                               struct checkpoint_lock *lock, struct diag *diag)
 {
-    return begin(c, c->env->others_wait ? blocked_wait(c) : DB_WAIT_USUAL, run,
-                 lock, diag);
+    return begin(c, NULL, c->env->others_wait ? blocked_wait(c) : DB_WAIT_USUAL,
+                 run, lock, diag);
 }
 
 enum status transaction_commit(struct consumer *c, bool per_unit,
@@ -226,7 +244,7 @@ enum status transaction_run(struct consumer *c, struct transaction *t,
                                             .per_unit = t->pass.per_unit,
                                             .refused = t->pass.refused};
         t->brief = c->live.may_be_blocked;
-        status = begin(c, blocked_wait(c), &run, &t->pass.lock, diag);
+        status = begin(c, t->only, blocked_wait(c), &run, &t->pass.lock, diag);
         if (status == STATUS_OK && run)
             status = run_pass(c, t, diag);
         else if (is_blocked(c, t, status, diag))

@@ -16,6 +16,7 @@
 #define HOST_CONSUMER_BATCH_TRANSACTION_H
 
 #include "consumer/core/consumer.h"
+#include "consumer/core/poll.h"
 
 enum transaction_batch {
     TRANSACTION_BATCH_COMPLETE,
@@ -55,7 +56,8 @@ struct transaction {
     enum status (*run)(struct consumer *consumer, void *arg,
                        struct transaction_pass *pass, struct diag *diag);
     void *arg;
-    bool per_unit; /* start with one savepoint per unit */
+    const struct poll *only; /* the partitions to lock; NULL: all leased ones */
+    bool per_unit;           /* start with one savepoint per unit */
     /* The caller's count of consecutive conflicts and lost connections. It is
      * reset after a commit or an empty batch. */
     int *conflicts;

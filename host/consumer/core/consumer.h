@@ -219,11 +219,15 @@ struct consumer_batch {
     const struct failure *ended;
 };
 
+/* Messages count as a steady stream while their gaps are shorter than this. */
+#define CONSUMER_BUSY_US (CLOCK_SECOND / 2)
+
 /** How a consumer of a live host follows its topic. Written by shared.c,
  * blocked.c and step.c. Times are clock_monotonic. */
 struct consumer_live {
     bool cache_aged;    /* the applier's cache has outlived an idle period */
     bool unsettled;     /* a shared transaction left some checkpoints behind */
+    bool narrowed;      /* a page of its own did so */
     int64_t applied_at; /* time of the last page */
     /* After a shared transaction that failed or was slow, the projection has
      * transactions of its own for a while. */

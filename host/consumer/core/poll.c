@@ -144,6 +144,7 @@ enum status poll_page(struct consumer *consumer, int64_t mark,
     poll->upto = range.upto;
     poll->mark = mark;
     poll->npartitions = 0;
+    poll->narrowed = false;
     poll->partitions = arena_alloc(&consumer->arena,
                                    (size_t)reached->partitions *
                                        sizeof(*poll->partitions));
@@ -167,4 +168,12 @@ enum status poll_read(struct consumer *consumer, const struct poll *poll,
     range.limit = limit;
     return event_page_read(consumer->topic, consumer->env->db, &filter, &range,
                            &consumer->page, diag);
+}
+
+bool poll_has_message_in(const struct consumer *c, int64_t partition)
+{
+    for (size_t i = 0; i < c->page.count; i++)
+        if (c->page.messages[i].partition == partition)
+            return true;
+    return false;
 }

@@ -12,10 +12,11 @@ struct poll {
     int64_t *partitions; /* in the consumer's arena */
     size_t npartitions;
     int64_t after;
-    int64_t upto; /* position of the next group of partitions */
-    int64_t mark; /* the high-water mark that the caller passed */
-    bool waits;   /* no page yet, because the read from the source is still
-                     running */
+    int64_t upto;  /* position of the next group of partitions */
+    int64_t mark;  /* the high-water mark that the caller passed */
+    bool waits;    /* no page yet, because the read from the source is still
+                      running */
+    bool narrowed; /* the partitions without a message were removed */
 };
 
 bool poll_has(const struct poll *poll, int partition);
@@ -41,5 +42,8 @@ enum status poll_read(struct consumer *consumer, const struct poll *poll,
 
 /** Receives the announced page, so that the next poll_page needs no query. */
 void poll_fetch(struct consumer *consumer, const struct poll *poll);
+
+/** Whether the page that was read last has a message of this partition. */
+bool poll_has_message_in(const struct consumer *consumer, int64_t partition);
 
 #endif

@@ -179,7 +179,9 @@ static bool has_unsaved(const struct consumer *c)
 
 bool checkpoint_cache_save_is_due(const struct consumer *c, int64_t topic_start)
 {
-    if (consumer_time(c->env) - c->checkpoints.saved_at >= SAVE_EVERY_US)
+    if (consumer_time(c->env) - c->checkpoints.saved_at >= SAVE_EVERY_US ||
+        (c->live.narrowed &&
+         clock_monotonic() - c->live.applied_at >= CONSUMER_BUSY_US))
         return has_unsaved(c);
     /* A stored checkpoint below the topic's start would look like missing
      * history. */
@@ -252,6 +254,7 @@ enum status checkpoint_cache_save(struct consumer *c, struct diag *diag)
     }
     copy_positions(&c->checkpoints.stored, &c->checkpoints.reached);
     c->checkpoints.saved_at = consumer_time(c->env);
+    c->live.narrowed = false;
     blocked_end(c);
     return STATUS_OK;
 }

@@ -320,6 +320,7 @@ static enum status page_apply_locked(struct consumer *c,
     struct transaction t = {.run = run_locked,
                             .arg = &page,
                             .per_unit = per_unit,
+                            .only = poll->narrowed ? poll : NULL,
                             .conflicts = &c->batch.conflicts};
     enum status status;
 

@@ -61,14 +61,6 @@ bool shared_wants_save(const struct shared *shared, const struct consumer *c)
            may_share(shared, c);
 }
 
-static bool has_message_in(const struct event_page *page, int64_t partition)
-{
-    for (size_t i = 0; i < page->count; i++)
-        if (page->messages[i].partition == partition)
-            return true;
-    return false;
-}
-
 /* A key function can send a message to any partition, so a reader that waits
  * for a position needs all checkpoints to move. */
 static void choose_moves(const struct shared *shared, struct shared_member *m)
@@ -84,7 +76,7 @@ static void choose_moves(const struct shared *shared, struct shared_member *m)
         int64_t p = c->leases.mine[i];
 
         if (c->checkpoints.stored.position[p] < shared->mark->mark &&
-            (all || has_message_in(&c->page, p)))
+            (all || poll_has_message_in(c, p)))
             m->moved.partitions[m->moved.npartitions++] = p;
     }
 }
@@ -240,6 +232,7 @@ static void member_committed(const struct shared_member *m, int64_t mark)
         c->checkpoints.stored.position[m->moved.partitions[i]] = mark;
     checkpoint_cache_pass(c, mark);
     c->live.unsettled = m->applies && m->moved.npartitions < c->leases.count;
+    c->live.narrowed = false;
     c->checkpoints.saved_at = c->live.unsettled ? saved_at
                                                 : consumer_time(c->env);
     if (m->slow)

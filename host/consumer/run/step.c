@@ -101,6 +101,34 @@ static enum status skip_empty_page(struct consumer *c, const struct poll *poll,
     return checkpoint_cache_save(c, diag);
 }
 
+/* While messages keep arriving, a page locks and writes only the checkpoints of
+ * partitions that have a message. The others advance in memory. A key function
+ * can send a message to any partition, and a reader that waits for its position
+ * needs all their checkpoints. */
+static void narrow(struct consumer *c, struct poll *poll)
+{
+    size_t kept = 0;
+
+    if (!c->env->live || c->options.own_key || c->retries.any ||
+        c->sources.count > 1 || c->replay.through != CHECKPOINT_NONE ||
+        c->page.through < poll->mark || c->page.nholes > 0 ||
+        c->page.count >= poll->npartitions || pending_commit_is_of(c) ||
+        recovery_is_on(c) || c->page.count == 0 ||
+        !poll_has(poll, c->page.messages[0].partition) ||
+        clock_monotonic() - c->live.applied_at >= CONSUMER_BUSY_US)
+        return;
+    for (size_t i = 0; i < poll->npartitions; i++) {
+        int64_t p = poll->partitions[i];
+
+        if (poll_has_message_in(c, p))
+            poll->partitions[kept++] = p;
+        else
+            c->checkpoints.reached.position[p] = c->page.through;
+    }
+    poll->npartitions = kept;
+    poll->narrowed = c->live.narrowed = true;
+}
+
 static enum status apply_page(struct consumer *c, const struct poll *poll,
                               bool recovering, struct diag *diag)
 {
@@ -158,6 +186,7 @@ static enum status next_page(struct consumer *c,
     *worked = true;
     if (c->page.count == 0 && c->page.nholes == 0)
         return skip_empty_page(c, &poll, mark->start, diag);
+    narrow(c, &poll);
     return apply_page(c, &poll, recovering, diag);
 }
 

@@ -10,9 +10,6 @@
 #define TAIL_POSITIONS 1000
 #define TAIL_BYTES     ((size_t)1 << 20)
 
-/* Messages count as a steady stream while their gaps are shorter than this. */
-#define BUSY_US (CLOCK_SECOND / 2)
-
 /* For this duration after a consumer that has caught up gets a message,
  * projections with a backlog keep their batches short. */
 #define HURRY_US (2 * CLOCK_SECOND)
@@ -153,8 +150,8 @@ enum status host_live_step(struct host *host, bool *worked, struct diag *diag)
             .first = &host->consumers[i],
             .after = topic->served,
             .shared = {.mark = &topic->watch.mark,
-                       .busy = silence < BUSY_US,
-                       .quiet = silence >= BUSY_US &&
+                       .busy = silence < CONSUMER_BUSY_US,
+                       .quiet = silence >= CONSUMER_BUSY_US &&
                                 topic->watch.mark.mark == topic->served},
         };
 
