@@ -19,6 +19,10 @@
 /* Delay between another instance's expiry and the poll that detects it. */
 #define EXPIRY_GRACE (CLOCK_SECOND / 200)
 
+/* Short polls in a row. A full one also finds leases that were edited by hand.
+ */
+#define SHORT_POLLS 30
+
 void coordinator_init(struct coordinator *k, struct db *db,
                       const struct catalog *catalog,
                       const struct coordinator_times *times, int partitions,
@@ -87,7 +91,7 @@ enum status coordinator_join(struct coordinator *k, struct diag *diag)
     k->joined = true;
     k->outdated = false;
     k->beat_at = now;
-    k->poll_at = 0;
+    coordinator_poll_soon(k);
     return STATUS_OK;
 }
 
@@ -134,6 +138,7 @@ bool coordinator_is_due(const struct coordinator *k)
 void coordinator_poll_soon(struct coordinator *k)
 {
     k->poll_at = 0;
+    k->short_polls = 0;
 }
 
 int64_t coordinator_left(const struct coordinator *k)
@@ -160,8 +165,6 @@ void coordinator_poll_again(struct coordinator *k, int64_t expires_in)
         pause = POLL_PAUSE_MIN;
     k->poll_at = clock_monotonic() + pause;
 }
-
-/* --- polling -------------------------------------------------------------- */
 
 /* --- deciding ------------------------------------------------------------- */
 
@@ -266,26 +269,49 @@ static void decide(struct coordinator *k, struct coordinator_consumer *consumer,
             .holders = holders,
         },
         wanted);
-    for (int p = 0; p < k->partitions; p++)
+    for (int p = 0; p < k->partitions; p++) {
         decide_lease(k, consumer, p, &seen->leases[p], wanted[p] == self);
+        if (holders[p] != wanted[p])
+            k->short_polls = 0;
+    }
+}
+
+/* Sets *same if a short poll shows that the last view still holds. */
+static enum status read_view(struct coordinator *k,
+                             struct coordinator_view *view, bool *same,
+                             struct diag *diag)
+{
+    const int left = k->short_polls;
+    enum status status = STATUS_OK;
+
+    k->short_polls = 0;
+    if (left > 0)
+        status = coordinator_view_read(k, false, view, diag);
+    *same = left > 0 && status == STATUS_OK && view->digest == k->digest;
+    if (status == STATUS_OK && !*same)
+        status = coordinator_view_read(k, true, view, diag);
+    if (status != STATUS_OK)
+        return status;
+    k->short_polls = *same ? left - 1 : SHORT_POLLS;
+    k->digest = view->digest;
+    return STATUS_OK;
 }
 
 enum status coordinator_poll(struct coordinator *k, bool *acts,
                              struct diag *diag)
 {
     struct coordinator_view view;
-    bool mine = true;
+    bool mine = true, same;
     enum status status;
 
     *acts = false;
     arena_reset(&k->arena);
     k->changes = NULL;
-    k->expired = NULL;
-    k->nchanges = k->nexpired = 0;
+    k->nchanges = 0;
     k->awaits = k->lacks_rows = false;
     for (size_t i = 0; i < k->count; i++)
         k->consumers[i].changing = k->consumers[i].deferred = false;
-    status = coordinator_view_read(k, &view, diag);
+    status = read_view(k, &view, &same, diag);
     for (size_t i = 0; status == STATUS_OK && i < k->count; i++)
         mine = mine && (view.consumers[i].mine || k->consumers[i].away);
     if (status != STATUS_OK)
@@ -293,10 +319,10 @@ enum status coordinator_poll(struct coordinator *k, bool *acts,
     if (!mine) {
         /* This instance was presumed dead, so join again. It keeps its leases
          * until another instance takes them. */
-        status = coordinator_join(k, diag);
-        return status;
+        k->short_polls = 0;
+        return coordinator_join(k, diag);
     }
-    for (size_t i = 0; i < k->count; i++)
+    for (size_t i = 0; !same && i < k->count; i++)
         if (!k->consumers[i].away)
             decide(k, &k->consumers[i], &view.consumers[i]);
     coordinator_poll_again(k, view.expires_in);

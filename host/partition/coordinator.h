@@ -10,6 +10,10 @@
  * the caller saves its progress in the partitions to be handed over. Every
  * claim increments the lease's generation.
  *
+ * While every partition is with its assigned instance, a poll reads only the
+ * members and one own lease per consumer. An assignment follows from the
+ * members, and an erasure or a deployment changes all leases of a holder.
+ *
  * The coordinator never waits for a lock. A locked lease is left for the next
  * poll.
  */
@@ -64,6 +68,8 @@ struct coordinator {
     struct text *expired; /* ids of expired instances */
     size_t nexpired;
     bool lacks_rows; /* some consumer has no lease rows yet */
+    int short_polls; /* polls that may still read one lease per consumer */
+    uint64_t digest; /* of the last view */
 };
 
 /** Generates an id if `id` is NULL. Consumers may be added later. */

@@ -188,7 +188,7 @@ enum status coordinator_act(struct coordinator *k, struct diag *diag)
     if (status == STATUS_OK)
         acted(k, locked);
     else
-        k->poll_at = 0; /* poll at once to learn the outcome */
+        coordinator_poll_soon(k); /* to learn the outcome */
     k->nchanges = k->nexpired = 0;
     return status;
 }

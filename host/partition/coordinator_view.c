@@ -1,5 +1,6 @@
 #include "partition/coordinator_view.h"
 
+#include "base/hash.h"
 #include "sql_statements.h"
 
 enum view_kind { VIEW_MEMBER, VIEW_LEASE, VIEW_EXPIRED };
@@ -46,6 +47,21 @@ static void take_member(const struct reading *reading,
         view->expires_in = db_get_int64(row, COLUMN_LEFT);
 }
 
+static void add_to_digest(struct coordinator_view *view, size_t consumer,
+                          struct db_rows *row)
+{
+    const uint64_t parts[] = {
+        view->digest,
+        consumer,
+        hash_fnv1a64(db_get_text(row, COLUMN_INSTANCE)),
+        (uint64_t)db_get_int64(row, COLUMN_PARTITION),
+        (uint64_t)db_get_int64(row, COLUMN_GENERATION),
+    };
+
+    view->digest = hash_fnv1a64(
+        (struct text){(const char *)parts, sizeof(parts)});
+}
+
 static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
 {
     const struct reading *reading = arg;
@@ -68,6 +84,7 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     if (at == k->count) /* a consumer that this instance no longer runs */
         return STATUS_OK;
     if (kind == VIEW_MEMBER) {
+        add_to_digest(view, at, row);
         take_member(reading, &view->consumers[at], row);
         return STATUS_OK;
     }
@@ -80,18 +97,25 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
         lease->instance = arena_copy(&k->arena,
                                      db_get_text(row, COLUMN_INSTANCE));
     lease->live = db_get_bool(row, COLUMN_LIVE);
+    if (!view->consumers[at].holds && lease->instance.data != NULL &&
+        text_equal(lease->instance, text_of(k->id))) {
+        view->consumers[at].holds = true;
+        add_to_digest(view, at, row);
+    }
     return STATUS_OK;
 }
 
-enum status coordinator_view_read(struct coordinator *k,
+enum status coordinator_view_read(struct coordinator *k, bool whole,
                                   struct coordinator_view *view,
                                   struct diag *diag)
 {
     struct reading reading = {k, view};
-    const struct db_value param = db_string(k->id);
+    const struct db_value params[] = {db_string(k->id), db_boolean(whole)};
     enum status status;
 
-    view->expires_in = INT64_MAX / 2;
+    k->expired = NULL;
+    k->nexpired = 0;
+    *view = (struct coordinator_view){.expires_in = INT64_MAX / 2};
     view->consumers = arena_alloc_zero(&k->arena, (k->count + 1) *
                                                       sizeof(*view->consumers));
     for (size_t i = 0; i < k->count; i++)
@@ -102,7 +126,7 @@ enum status coordinator_view_read(struct coordinator *k,
     if (status == STATUS_OK)
         status = db_rows_each(k->db,
                               catalog_sql(k->catalog, SQL_OWNERSHIP_VIEW),
-                              &param, 1, take_row, &reading, diag);
+                              params, 2, take_row, &reading, diag);
     db_rollback(k->db);
     return status;
 }

@@ -295,6 +295,53 @@ static void what_was_held_meanwhile_is_not_taken(void **state)
     }
 }
 
+static void raise_generation(struct ground *g, const char *where)
+{
+    char text[256];
+
+    snprintf(text, sizeof(text),
+             "UPDATE PARTITION_OWNERSHIP SET generation = generation + 1"
+             " WHERE %s",
+             where);
+    ok(g->f, db_script(g->f->db, text_of(text), DB_HOST, &g->f->diag));
+}
+
+static void a_settled_instance_notices_a_fence_at_its_next_poll(void **state)
+{
+    struct ground *g = *state;
+    struct instance *both[] = {arrive(g), arrive(g)};
+    char where[128];
+
+    for (size_t n = 0; n < 2; n++) {
+        struct leases *leases = &both[n]->leases[1];
+
+        settle(g);
+        assert_true(both[n]->coordinator.short_polls > 0);
+        snprintf(where, sizeof(where),
+                 "consumer_name = 'totals' AND instance_id = '%s'",
+                 both[n]->coordinator.id);
+        raise_generation(g, where);
+        assert_false(poll_leases(g, both[n]));
+        assert_int_equal(leases->count, PARTITIONS / 2);
+        for (size_t i = 0; i < leases->count; i++)
+            assert_int_equal(leases->generations[i],
+                             generation_of(g, 1, (int)leases->mine[i]));
+    }
+}
+
+static void a_settled_instance_reads_its_other_leases_rarely(void **state)
+{
+    struct ground *g = *state;
+    struct instance *a = arrive(g);
+    int polls = 0;
+
+    settle(g);
+    raise_generation(g, "partition_no = 5");
+    for (; a->leases[0].generation[5] == 1 && polls < 100; polls++)
+        assert_false(poll_leases(g, a));
+    assert_int_equal(polls, 31);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -310,6 +357,8 @@ int main(void)
         EVERYWHERE(a_lapsed_one_whose_row_is_locked_is_taken_over),
         EVERYWHERE(what_lives_again_is_not_taken),
         EVERYWHERE(what_was_held_meanwhile_is_not_taken),
+        EVERYWHERE(a_settled_instance_notices_a_fence_at_its_next_poll),
+        EVERYWHERE(a_settled_instance_reads_its_other_leases_rarely),
     };
 
     return cmocka_run_group_tests_name("coordinator", tests, NULL, NULL);

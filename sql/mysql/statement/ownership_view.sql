@@ -2,7 +2,7 @@
 -- instances. An instance whose last heartbeat is more than its lifetime in the
 -- future counts as expired: the clock has gone back, and a live one will send
 -- another heartbeat.
--- ?1 instance
+-- ?1 instance  ?2 true: all leases; false: its first lease of each consumer
 -- Gives: 0 member, 1 lease, 2 expired instance; consumer's type and name;
 -- partition; instance; generation; whether that instance lives; microseconds
 -- until a member expires.
@@ -23,7 +23,21 @@ SELECT 1, o.consumer_type, o.consumer_name, o.partition_no, o.instance_id,
  USING (consumer_type, consumer_name)
   LEFT JOIN ${partition_instances_table} AS l
     ON l.instance_id = o.instance_id AND l.expires_at > UTC_TIMESTAMP(6)
- WHERE mine.instance_id = ?1
+ WHERE mine.instance_id = ?1 AND ?2
+ UNION ALL
+SELECT 1, o.consumer_type, o.consumer_name, o.partition_no, o.instance_id,
+       o.generation, TRUE, 0
+  FROM ${partition_members_table} AS mine
+  STRAIGHT_JOIN ${partition_ownership_table} AS o
+    ON o.consumer_type = mine.consumer_type
+   AND o.consumer_name = mine.consumer_name
+ WHERE mine.instance_id = ?1 AND NOT ?2
+   AND o.partition_no = (SELECT f.partition_no
+                           FROM ${partition_ownership_table} AS f
+                          WHERE f.consumer_type = mine.consumer_type
+                            AND f.consumer_name = mine.consumer_name
+                            AND f.instance_id = ?1
+                          ORDER BY f.partition_no LIMIT 1)
  UNION ALL
 SELECT 2, '', '', 0, instance_id, 0, FALSE, 0
   FROM ${partition_instances_table}

@@ -1,8 +1,8 @@
 -- The live members and leases of an instance's consumers, and the expired
 -- instances. An instance whose last heartbeat is more than its lifetime in the
 -- future counts as expired: the clock has gone back, and a live one will send
--- another heartbeat.
--- ?1 instance
+-- another heartbeat. IS TRUE avoids the index on all leases of the instance.
+-- ?1 instance  ?2 true: all leases; false: its first lease of each consumer
 -- Gives: 0 member, 1 lease, 2 expired instance; consumer's type and name;
 -- partition; instance; generation; whether that instance lives; microseconds
 -- until a member expires.
@@ -30,6 +30,18 @@ SELECT 1, o.consumer_type, o.consumer_name, o.partition_no, o.instance_id,
   JOIN ${partition_ownership_table} AS o
  USING (consumer_type, consumer_name)
   LEFT JOIN living AS l ON l.instance_id = o.instance_id
+ WHERE ?2::boolean
+ UNION ALL
+SELECT 1, o.consumer_type, o.consumer_name, o.partition_no, o.instance_id,
+       o.generation, true, 0
+  FROM mine
+ CROSS JOIN LATERAL (
+       SELECT * FROM ${partition_ownership_table}
+        WHERE consumer_type = mine.consumer_type
+          AND consumer_name = mine.consumer_name
+          AND (instance_id = ?1::text) IS TRUE
+        ORDER BY partition_no LIMIT 1) AS o
+ WHERE NOT ?2::boolean
  UNION ALL
 SELECT 2, '', '', 0, instance_id, 0, false, 0
   FROM ${partition_instances_table}
