@@ -114,6 +114,7 @@ static enum status run_orders(struct cli *cli, struct application *app,
 
         order.dry_run = cli_given(cli, "dry-run");
         order.force = cli_given(cli, "force");
+        order.waits = true;
         order.stop = stop;
         status = erasure_run(app, &order, &report, diag);
         if (status == STATUS_OK && !cli->json && cli->nargs == 0)

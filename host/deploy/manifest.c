@@ -1,6 +1,7 @@
 #include "deploy/manifest.h"
 
 #include "base/json.h"
+#include "script/call/sql_text.h"
 
 #define KIND "manifest"
 
@@ -11,6 +12,24 @@ static void add(struct manifest *manifest, struct arena *arena,
                                    sizeof(*manifest->entries));
     manifest->entries[manifest->count++] = (struct state_row){
         name, key, arena_string(arena, text_of(value))};
+}
+
+/* An erasure must find these tables after their script is gone. */
+static void add_tables(struct manifest *manifest, struct arena *arena,
+                       const struct declaration *d)
+{
+    struct text rest = d->tables_sql, table;
+    struct buffer key = BUFFER_EMPTY;
+
+    while (rest.len > 0 && sql_text_next_table(&rest, &table)) {
+        buffer_clear(&key);
+        buffer_printf(&key, MANIFEST_TABLE "%.*s", (int)table.len, table.data);
+        if (names_identifier("table", key.data + strlen(MANIFEST_TABLE),
+                             NULL) == STATUS_OK)
+            add(manifest, arena, d->name,
+                arena_string(arena, buffer_text(&key)), "");
+    }
+    buffer_free(&key);
 }
 
 struct manifest manifest_describe(const struct script *script,
@@ -24,6 +43,7 @@ struct manifest manifest_describe(const struct script *script,
     for (const struct declaration *d = list; d < list + count; d++) {
         add(&manifest, arena, d->name, MANIFEST_VERSION, d->version);
         add(&manifest, arena, d->name, MANIFEST_KEY, d->key_reach);
+        add_tables(&manifest, arena, d);
         if (d->kind != DECLARATION_SAGA)
             continue;
         buffer_clear(&names);

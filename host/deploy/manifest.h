@@ -14,6 +14,8 @@
 #define MANIFEST_VERSION   "version"
 #define MANIFEST_KEY       "key"       /* declaration.key_reach */
 #define MANIFEST_DEADLINES "deadlines" /* a JSON array of names */
+/* Followed by the name of a table that a SQL projection has had. */
+#define MANIFEST_TABLE "table "
 
 struct manifest {
     struct state_row *entries;

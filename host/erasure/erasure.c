@@ -3,9 +3,11 @@
 #include "app/tagging.h"
 #include "base/system.h"
 #include "erasure/erasure_announce.h"
+#include "erasure/erasure_applied.h"
 #include "erasure/erasure_copies.h"
 #include "erasure/erasure_events.h"
 #include "erasure/erasure_fence.h"
+#include "erasure/erasure_former.h"
 #include "erasure/erasure_indexes.h"
 #include "erasure/erasure_letters.h"
 #include "erasure/erasure_projections.h"
@@ -27,9 +29,11 @@ struct run {
     struct erasure_report attempt; /* of the latest transaction */
     struct erasure_subject subject;
     struct erased_values values;
-    struct erasure_request former; /* the row before this run */
-    enum erasure_state reached;    /* by the latest turn that wrote */
+    struct erasure_request former;  /* the row before this run */
+    enum erasure_state reached;     /* by the latest turn that wrote */
+    struct erasure_request written; /* by that turn */
     bool resumes;
+    bool announced, awaits; /* see struct erasure_work */
     int64_t now;
     int turn;     /* the turns after the first erase only echoes */
     bool erasing; /* the latest turn erased new events */
@@ -199,11 +203,14 @@ static enum status conclude(struct run *r, struct erasure_work *work,
         request.requested_at = r->now;
     if (work->changed)
         request.erased_at = r->now;
-    r->reached = work->partial ? ERASURE_PARTIAL : ERASURE_DONE;
+    r->announced |= is_new || work->announces;
+    r->awaits = work->awaits;
+    r->reached = work->partial || work->awaits ? ERASURE_PARTIAL : ERASURE_DONE;
     /* The request stays pending until a turn has found no echo. */
     request.state = r->erasing && r->turn + 1 < ECHO_TURNS ? ERASURE_PENDING
                                                            : r->reached;
-    request.copies = buffer_text(&work->copies);
+    request.copies = arena_copy(r->report->arena, buffer_text(&work->copies));
+    r->written = request;
     if (status == STATUS_OK && work->changed)
         status = erasure_fence_raise(work, diag);
     if (status != STATUS_OK)
@@ -215,10 +222,11 @@ static enum status erase_rest(struct erasure_work *work, struct diag *diag)
 {
     static enum status (*const steps[])(struct erasure_work *,
                                         struct diag *) = {
-        erasure_streams_check,   erasure_projections_update,
-        erasure_fence_wait,      erasure_streams_drop_snapshots,
-        erasure_letters_rewrite, erasure_copies_redact,
-        erasure_texts_redact,    erasure_events_retag,
+        erasure_streams_check,          erasure_projections_update,
+        erasure_former_redact,          erasure_fence_wait,
+        erasure_streams_drop_snapshots, erasure_letters_rewrite,
+        erasure_copies_redact,          erasure_texts_redact,
+        erasure_events_retag,
     };
     enum status status = STATUS_OK;
 
@@ -333,6 +341,39 @@ static enum status run_turns(struct run *r, struct diag *diag)
     return STATUS_OK;
 }
 
+/* Another run of the same request may have found more since. */
+static enum status finish(struct run *r, bool *keep, struct diag *diag)
+{
+    struct erasure_request request;
+    enum status status = erasure_request_lock(r->app, &r->subject,
+                                              r->report->arena, &request, diag);
+
+    *keep = request.state == ERASURE_PARTIAL &&
+            request.erased_at == r->written.erased_at &&
+            request.copies.len == r->written.copies.len;
+    if (status != STATUS_OK || !*keep)
+        return status;
+    request.state = ERASURE_DONE;
+    return erasure_request_write(r->app, &r->subject, &request, diag);
+}
+
+static enum status await_projections(struct run *r, struct diag *diag)
+{
+    struct erasure_work work = {.app = r->app,
+                                .order = r->order,
+                                .subject = &r->subject,
+                                .report = r->report};
+    bool applied = false;
+    const enum status status = erasure_applied_await(
+        &work, r->order->waits && r->announced, &applied, diag);
+
+    erasure_work_free(&work);
+    r->report->partial |= !applied;
+    return status == STATUS_OK && !r->report->partial
+               ? transact(r, finish, diag)
+               : status;
+}
+
 enum status erasure_run(struct application *app,
                         const struct erasure_order *order,
                         struct erasure_report *report, struct diag *diag)
@@ -357,6 +398,8 @@ enum status erasure_run(struct application *app,
         status = erasure_indexes_try(app, diag);
     if (status == STATUS_OK)
         status = run_turns(&r, diag);
+    if (status == STATUS_OK && r.awaits)
+        status = await_projections(&r, diag);
     if (status == STATUS_OK && report->refused && !order->dry_run)
         status = transact(&r, withdraw, diag);
     if (status != STATUS_OK && !order->dry_run)

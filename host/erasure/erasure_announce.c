@@ -1,13 +1,82 @@
 #include "erasure/erasure_announce.h"
 
 #include "base/json_member.h"
+#include "sql_statements.h"
+#include "topic/event_stream.h"
 
-static bool has_source(const struct declaration *d, const char *topic)
+#define STREAM_TYPE "moontide.subject"
+#define PAGE_EVENTS 1000
+
+const struct declaration *erasure_announce_source(const struct declaration *d)
 {
-    for (size_t i = 0; i < d->nsources; i++)
-        if (strcmp(d->sources[i], topic) == 0)
-            return true;
-    return false;
+    const struct declaration *found = NULL;
+
+    if (!declaration_reads(d, TEXT_LITERAL(MESSAGE_FORGOTTEN)))
+        return NULL;
+    for (size_t i = 0; i < d->nsources; i++) {
+        if (strcmp(d->sources[i], TOPIC_EVENT_STORE) == 0)
+            return declaration_source(d, i);
+        if (strcmp(d->sources[i], TOPIC_EVENT_CAPTURE) == 0)
+            found = declaration_source(d, i);
+    }
+    return found;
+}
+
+struct finding {
+    struct erasure_work *work;
+    struct message *event;
+};
+
+/* Subjects with different tags may have the same id. */
+static void consider(const struct finding *f, const struct message *event)
+{
+    const struct text tag = f->work->subject->tag;
+    struct text raw;
+
+    if (event->position > f->event->position &&
+        json_find_scalar(event->payload, TEXT_LITERAL("tag"), &raw) &&
+        raw.len >= 2 &&
+        text_equal((struct text){raw.data + 1, raw.len - 2}, tag))
+        *f->event = *event;
+}
+
+static enum status take_captured(void *arg, struct db_rows *row,
+                                 struct diag *diag)
+{
+    const struct finding *f = arg;
+    const struct message event = erasure_work_message(f->work, row);
+
+    (void)diag;
+    consider(f, &event);
+    return STATUS_OK;
+}
+
+enum status erasure_announce_find(struct erasure_work *work, const char *topic,
+                                  struct message *event, struct diag *diag)
+{
+    struct application *app = work->app;
+    const struct db_value subject = db_text_value(work->subject->value);
+    struct finding f = {work, event};
+    size_t count = PAGE_EVENTS;
+    enum status status = STATUS_OK;
+
+    *event = (struct message){.position = 0};
+    if (strcmp(topic, TOPIC_EVENT_CAPTURE) == 0)
+        return db_rows_each(app->db,
+                            catalog_sql(app->catalog, SQL_ERASURE_ANNOUNCED),
+                            &subject, 1, take_captured, &f, diag);
+    for (int64_t from = 0; status == STATUS_OK && count == PAGE_EVENTS;
+         from += PAGE_EVENTS) {
+        struct message *page = NULL;
+
+        status = event_stream_read(app->store, app->db,
+                                   TEXT_LITERAL(STREAM_TYPE),
+                                   work->subject->value, from, PAGE_EVENTS,
+                                   &work->arena, &page, &count, diag);
+        for (size_t i = 0; status == STATUS_OK && i < count; i++)
+            consider(&f, &page[i]);
+    }
+    return status;
 }
 
 bool erasure_announce_list(struct erasure_work *work)
@@ -20,12 +89,11 @@ bool erasure_announce_list(struct erasure_work *work)
     for (size_t i = 0; i < count; i++) {
         const struct erasure_entry entry = {
             .place = declaration_kind_word(list[i].kind), .name = list[i].name};
-        const bool stored = has_source(&list[i], TOPIC_EVENT_STORE);
+        const struct declaration *source = erasure_announce_source(&list[i]);
 
-        if (!declaration_reads(&list[i], TEXT_LITERAL(MESSAGE_FORGOTTEN)) ||
-            !(stored || has_source(&list[i], TOPIC_EVENT_CAPTURE)))
+        if (source == NULL)
             continue;
-        captures |= !stored;
+        captures |= strcmp(source->source, TOPIC_EVENT_CAPTURE) == 0;
         erasure_report_add(work->report, &work->report->notified, &entry,
                            TEXT_NONE);
     }
@@ -74,7 +142,7 @@ enum status erasure_announce(struct erasure_work *work, struct diag *diag)
         status = capture_append(app->capture, app->db, &options, &captured, 1,
                                 &result, &bad, diag);
     }
-    event.aggregate_type = TEXT_LITERAL("moontide.subject");
+    event.aggregate_type = TEXT_LITERAL(STREAM_TYPE);
     event.aggregate_id = work->subject->value;
     if (status != STATUS_OK)
         return status;

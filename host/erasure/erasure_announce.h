@@ -15,4 +15,13 @@ bool erasure_announce_list(struct erasure_work *work);
 enum status erasure_announce(struct erasure_work *work,
                              struct diag *diag) MUST_CHECK;
 
+/** The source through which a consumer receives the event, or NULL. */
+const struct declaration *erasure_announce_source(const struct declaration *d);
+
+/** Reads the subject's newest event in a topic. Its position is 0 if there is
+ * none. */
+enum status erasure_announce_find(struct erasure_work *work, const char *topic,
+                                  struct message *event,
+                                  struct diag *diag) MUST_CHECK;
+
 #endif

@@ -1,5 +1,6 @@
 #include "erasure/erasure_checks.h"
 
+#include "erasure/erasure_recall.h"
 #include "erasure/json_splice.h"
 
 struct presence {
@@ -101,11 +102,35 @@ static void warn(struct erasure_work *work, const char *place, const char *name,
                        TEXT_NONE);
 }
 
+void erasure_checks_keys(struct erasure_work *work)
+{
+    const struct erasure_entry entry = {
+        .place = "ids",
+        .reason = "the id of a stream or the key of an event holds an erased "
+                  "value; ids cannot be erased",
+        .count = 1};
+
+    for (size_t i = 0; i < work->nkeys; i++) {
+        const struct text key = work->keys[i];
+        const char *words = erasure_recall_words(work, "keys", key);
+
+        erasure_recall_find(work, words, key);
+        if (event_rewrite_is_subject(work->subject, key) ||
+            !erased_values_any(work->values, key))
+            continue;
+        erasure_report_add(work->report, &work->report->remaining, &entry,
+                           erased_values_redact(work->values, key));
+        erasure_recall_keep(work, words, key);
+    }
+}
+
 void erasure_checks_warn(struct erasure_work *work)
 {
     const struct event_types *types = script_event_types(work->app->script);
     struct buffer reason = BUFFER_EMPTY;
 
+    if (!work->takes_new && !work->takes_echoes)
+        return;
     if (work->report->events == 0 && work->report->obstacles.count == 0)
         warn(work, "subject", NULL,
              "no personal event has this subject; check its spelling");

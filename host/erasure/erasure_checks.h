@@ -18,4 +18,7 @@ void erasure_checks_note(struct erasure_work *work,
 /** Warns of an unknown subject, and of members that no noted event has. */
 void erasure_checks_warn(struct erasure_work *work);
 
+/** Reports the keys of the subject's events that hold an erased value. */
+void erasure_checks_keys(struct erasure_work *work);
+
 #endif

@@ -622,6 +622,7 @@ enum status erasure_events_rewrite(struct erasure_work *work, struct diag *diag)
             status = rewrite_typed(work, &types->items[i], diag);
     if (status == STATUS_OK && work->takes_new)
         status = read_requests(work, diag);
+    erasure_checks_keys(work);
     erasure_checks_warn(work);
     return status;
 }

@@ -41,17 +41,34 @@ static void report_undeclared(struct erasure_work *work, const char *name)
         .place = "read-models",
         .name = name,
         .reason = "these scripts do not declare the projection; run the "
-                  "command with its scripts, or drop its tables",
+                  "command with its scripts, or unsubscribe it",
     };
-    size_t count;
-    const struct declaration *list = script_declarations(work->app->script,
-                                                         &count);
 
-    for (size_t i = 0; i < count; i++)
-        if (strcmp(list[i].name, name) == 0)
-            return;
+    if (erasure_work_projection(work, name) != NULL)
+        return;
     erasure_report_add(work->report, &work->report->remaining, &entry,
                        TEXT_NONE);
+    work->partial = true;
+}
+
+enum status erasure_fence_undeclared(struct erasure_work *work,
+                                     struct diag *diag)
+{
+    struct application *app = work->app;
+    struct consumers c = {.work = work};
+    enum status status = read_consumers(&c, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < c.count; i++) {
+        const struct declaration *d = erasure_work_projection(work,
+                                                              c.names[i].data);
+
+        if (text_equal(c.types[i], TEXT_LITERAL(CONSUMER_TYPE_PROJECTION)) &&
+            (d == NULL || (d->kind == DECLARATION_PROJECTION &&
+                           erasure_work_is_kept(work, d->table))))
+            status = checkpoint_lock_all(app->db, app->catalog, c.ids[i].data,
+                                         diag);
+    }
+    return status;
 }
 
 enum status erasure_fence_wait(struct erasure_work *work, struct diag *diag)

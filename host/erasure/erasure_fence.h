@@ -6,6 +6,10 @@
 
 #include "erasure/erasure_work.h"
 
+/** Locks the projections whose tables other scripts write. */
+enum status erasure_fence_undeclared(struct erasure_work *work,
+                                     struct diag *diag) MUST_CHECK;
+
 /** Waits for the current batch of every consumer and for running commands, and
  * blocks new ones until the transaction ends. Reports the projections that no
  * script declares. */

@@ -474,6 +474,7 @@ static enum status merge_row(struct folding *f, size_t index, struct diag *diag)
     enum status status = compacted ? take_states(f, index, diag) : STATUS_OK;
     struct erasure_merged merged;
 
+    model->sole = merge->shared.count == 0;
     merge->foreign = model->foreign;
     merge->same_code = f->fold->same_code;
     for (size_t i = 0; i < values->count; i++)

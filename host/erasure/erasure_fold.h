@@ -25,6 +25,7 @@ struct erasure_model {
     struct text state; /* TEXT_NONE if the read model does not exist */
     struct db_value *fields;
     struct text last; /* the last state that it had, or "{}" */
+    bool sole;        /* no other data of the row has an erased value */
     bool unsure;      /* the row may keep data of the subject */
 };
 

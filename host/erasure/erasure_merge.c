@@ -224,8 +224,11 @@ static struct text merge_leaf(struct merging *m, struct member v)
         return v.stored.raw;
     }
     out = erased_values_redact_json(&merge->own, v.stored.raw);
-    if (!text_equal(out, v.stored.raw) && merge->blind &&
-        v.erased.raw.data != NULL)
+    /* An earlier run may have redacted the row without its script. */
+    if (merge->blind && v.erased.raw.data != NULL &&
+        (!text_equal(out, v.stored.raw) ||
+         (!merge->foreign &&
+          erased_values_locate(out, TEXT_LITERAL("***"), false) != NULL)))
         return v.erased.raw;
     if (may_derive(merge, v, out)) {
         if (v.stored.kind == JSON_STRING &&

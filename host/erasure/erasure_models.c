@@ -96,12 +96,9 @@ static enum status write_records(struct erasure_fold *fold, struct diag *diag)
     struct erasure_work *work = fold->work;
     /* An unfinished erasure may not have reached the topic's readers. */
     const bool all = work->fresh > 0 || !work->repeats;
-    struct buffer name = BUFFER_EMPTY;
-    struct erasure_topic *topic;
+    struct erasure_topic *topic = erasure_work_models(work,
+                                                      fold->declaration->name);
 
-    buffer_printf(&name, TOPIC_READ_MODEL "%s", fold->declaration->name);
-    topic = erasure_work_topic(work, name.data);
-    buffer_free(&name);
     replace_metadata(fold);
     for (size_t i = 0; i < fold->records.count; i++) {
         struct erasure_change *record = &fold->records.changes[i];

@@ -5,7 +5,9 @@
 #include "consumer/store/lost_history.h"
 #include "erasure/erasure_holders.h"
 #include "erasure/erasure_models.h"
+#include "erasure/erasure_owners.h"
 #include "erasure/erasure_recall.h"
+#include "erasure/erasure_records.h"
 #include "erasure/erasure_sql.h"
 #include "model/handler_unit.h"
 #include "topic/topic_mark.h"
@@ -338,6 +340,11 @@ static enum status lock_and_rewrite(struct erasure_fold *fold, bool moves,
         return fold->count > 0 || may_miss_keys(fold->work, fold->declaration)
                    ? check_unsubscribed(fold, diag)
                    : STATUS_OK;
+    /* The new version reads none of the events, and the live table is
+     * redacted as a kept one. */
+    if (fold->count == 0 && !may_miss_keys(fold->work, fold->declaration) &&
+        erasure_work_is_kept(fold->work, fold->declaration->table))
+        return STATUS_OK;
     fold->consumer_id = row.id;
     if (may_miss_keys(fold->work, fold->declaration))
         status = checkpoint_lock_all(app->db, app->catalog, row.id, diag);
@@ -366,6 +373,13 @@ static enum status update_keyed(struct erasure_work *work,
         status = find_keys(&search, declaration_source(d, s), diag);
     if (status == STATUS_OK)
         status = lock_and_rewrite(&fold, search.moves, diag);
+    for (size_t i = 0; i < fold.count; i++)
+        if (!fold.models[i].foreign)
+            erasure_owners_note(work, d->name, fold.models[i].key,
+                                fold.models[i].sole ? OWNER_SUBJECT
+                                                    : OWNER_SHARED);
+    if (status == STATUS_OK)
+        status = erasure_records_declared(work, d, &fold.keys, diag);
     read_model_table_free(&fold.table);
     buffer_free(&search.keys);
     map_free(&fold.keys);
@@ -382,12 +396,14 @@ static enum status report_lost_events(struct erasure_work *work,
 {
     struct application *app = work->app;
     struct high_water_mark mark = {.start = 0};
+    const bool cleans = d->kind != DECLARATION_PROJECTION &&
+                        declaration_reads(d, TEXT_LITERAL(MESSAGE_FORGOTTEN));
     bool personal = false;
     enum status status = STATUS_OK;
 
     for (size_t i = 0; i < work->ntypes; i++)
         personal |= declaration_reads(d, work->types[i]);
-    if (personal && strcmp(d->source, TOPIC_EVENT_CAPTURE) == 0)
+    if (personal && !cleans && strcmp(d->source, TOPIC_EVENT_CAPTURE) == 0)
         status = topic_mark_read(&app->topics, app->db, app->catalog, d->source,
                                  &mark, diag);
     if (mark.start > 0)
@@ -407,13 +423,11 @@ static enum status update(struct erasure_work *work,
                           const struct declaration *d, struct diag *diag)
 {
     const bool keyed = d->kind == DECLARATION_PROJECTION;
-    const bool cleans = !keyed &&
-                        declaration_reads(d, TEXT_LITERAL(MESSAGE_FORGOTTEN));
     enum status status = work->nevent_ids > 0
                              ? erasure_work_report_previous(work, d, diag)
                              : STATUS_OK;
 
-    for (size_t s = 0; status == STATUS_OK && !cleans && s < d->nsources; s++)
+    for (size_t s = 0; status == STATUS_OK && s < d->nsources; s++)
         status = report_lost_events(work, declaration_source(d, s), diag);
     if (status != STATUS_OK)
         return status;
@@ -457,9 +471,10 @@ enum status erasure_projections_update(struct erasure_work *work,
     const struct declaration *list = script_declarations(work->app->script,
                                                          &count);
     bool *done = arena_alloc(&work->arena, count + 1);
-    enum status status = STATUS_OK;
+    enum status status;
 
     keep_earlier(work);
+    status = erasure_records_retired(work, diag);
     for (size_t i = 0; i < count; i++)
         done[i] = !declaration_is_projection(&list[i]);
     while (status == STATUS_OK && (next = next_of(list, count, done)) < count) {

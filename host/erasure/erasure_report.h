@@ -36,7 +36,6 @@ struct erasure_report {
     struct erasure_entries erased, remaining, obstacles;
     struct erasure_entries notified; /* the handlers of subject.Forgotten */
     struct erasure_entries warnings; /* signs of a mistaken request */
-    bool awaits; /* a SQL projection has yet to apply subject.Forgotten */
 };
 
 /** Adds a copy of the entry, or adds its count to an equal entry. `id` names a

@@ -1,6 +1,8 @@
 #include "erasure/erasure_sql.h"
 
 #include "consumer/store/checkpoint.h"
+#include "erasure/erasure_announce.h"
+#include "erasure/erasure_applied.h"
 #include "script/call/sql_text.h"
 
 #include <inttypes.h>
@@ -116,6 +118,19 @@ static const char *remedy(bool handles, bool current)
            "; forget the subject again, or rebuild it";
 }
 
+static enum status note_receiver(struct erasure_work *work,
+                                 const struct declaration *d, struct diag *diag)
+{
+    enum erasure_progress progress;
+    const char *reason;
+    const enum status status = erasure_applied_read(work, d, &progress, &reason,
+                                                    diag);
+
+    work->awaits |= erasure_announce_source(d) != NULL;
+    work->announces |= work->takes_new && progress == PROGRESS_SKIPPED;
+    return status;
+}
+
 enum status erasure_sql_check(struct erasure_work *work,
                               const struct declaration *d, struct diag *diag)
 {
@@ -125,8 +140,9 @@ enum status erasure_sql_check(struct erasure_work *work,
     enum status shadow, status;
     bool current, receives, missed;
 
-    if (!exposure.events && !exposure.states)
-        return STATUS_OK;
+    status = note_receiver(work, d, diag);
+    if (status != STATUS_OK || (!exposure.events && !exposure.states))
+        return status;
     shadow = erasure_work_check_shadow(work, d, diag);
     if (shadow != STATUS_OK && shadow != STATUS_REFUSED)
         return shadow;

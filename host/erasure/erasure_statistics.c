@@ -12,6 +12,7 @@ struct refresh {
     struct application *app;
     struct erasure_report *report;
     bool all;
+    struct map visited;
     /* the current table; `analyze` is TEXT_NONE if it has no sample values */
     struct text analyze;
     bool allowed, empty;
@@ -44,8 +45,13 @@ static enum status refresh_table(struct refresh *r, const char *table,
                                  bool of_messages, struct diag *diag)
 {
     struct erasure_entry entry = {.place = "statistics", .table = table};
-    enum status status = read_samples(r, table, of_messages, diag);
+    enum status status;
+    bool added;
 
+    (void)map_put(&r->visited, text_of(table), 0, &added);
+    if (!added)
+        return STATUS_OK;
+    status = read_samples(r, table, of_messages, diag);
     if (status != STATUS_OK || r->analyze.data == NULL)
         return status;
     if (r->allowed) {
@@ -134,5 +140,12 @@ enum status erasure_statistics_refresh(struct application *app, bool all,
         if (list[i].kind == DECLARATION_PROJECTION &&
             has_changed(&r, list[i].table))
             status = refresh_table(&r, list[i].table, false, diag);
-    return status == STATUS_OK ? refresh_typed(&r, diag) : status;
+    if (status == STATUS_OK)
+        status = refresh_typed(&r, diag);
+    for (size_t i = 0; status == STATUS_OK && i < report->erased.count; i++)
+        if (report->erased.items[i].table != NULL)
+            status = refresh_table(&r, report->erased.items[i].table, false,
+                                   diag);
+    map_free(&r.visited);
+    return status;
 }

@@ -1,5 +1,6 @@
 #include "erasure/erasure_texts.h"
 
+#include "erasure/erasure_recall.h"
 #include "schema/rights.h"
 #include "sql_statements.h"
 
@@ -8,22 +9,29 @@ struct place {
     enum table_id table;
     const char *column;
     const char *keys[2]; /* the primary key; its last column is first */
+    bool is_id;          /* the column is only reported */
 };
 
+/* clang-format off */
 static const struct place PLACES[] = {
-    {"errors", TABLE_OUTBOX_PUBLISHERS, "outage", {"publisher_name"}},
-    {"errors", TABLE_OUTBOX_PUBLISHERS, "pause_reason", {"publisher_name"}},
-    {"errors", TABLE_OUTBOX_CLAIMS, "last_error", {"row_id", "outbox_name"}},
-    {"errors", TABLE_INBOX_STATE, "last_error", {"inbox_name"}},
-    {"errors", TABLE_SCHEDULES, "last_error", {"schedule_name"}},
-    {"errors", TABLE_REBUILDS, "last_error", {"projection"}},
-    {"unique-texts", TABLE_JOB_UNIQUES, "unique_text", {"unique_text"}},
+    {"errors", TABLE_OUTBOX_PUBLISHERS, "outage", {"publisher_name"}, false},
+    {"errors", TABLE_OUTBOX_PUBLISHERS, "pause_reason", {"publisher_name"}, false},
+    {"errors", TABLE_OUTBOX_CLAIMS, "last_error", {"row_id", "outbox_name"}, false},
+    {"errors", TABLE_INBOX_STATE, "last_error", {"inbox_name"}, false},
+    {"errors", TABLE_SCHEDULES, "last_error", {"schedule_name"}, false},
+    {"errors", TABLE_REBUILDS, "last_error", {"projection"}, false},
+    {"unique-texts", TABLE_JOB_UNIQUES, "unique_text", {"unique_text"}, false},
+    {"ids", TABLE_INBOX, "message_id", {"inbox_name"}, true},
+    {"ids", TABLE_SKIPPED, "resolved_key", {"source_name"}, true},
+    {"ids", TABLE_COMMAND_RESULTS, "aggregate_id", {"aggregate_type"}, true},
 };
+/* clang-format on */
 
 struct search {
     struct erasure_work *work;
     const struct place *place;
     const char *table;
+    bool recalls;
     struct db_value *cells; /* per row: the text, then the keys */
     size_t count;
 };
@@ -37,10 +45,13 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
 {
     struct search *s = arg;
     struct erasure_work *work = s->work;
+    const struct text text = db_get_text(row, 2);
 
     (void)diag;
-    if (db_is_null(row, 2) ||
-        !erased_values_any(work->values, db_get_text(row, 2)))
+    if (s->recalls)
+        erasure_recall_find(work, erasure_recall_words(work, s->table, text),
+                            text);
+    if (!erased_values_any(work->values, text))
         return STATUS_OK;
     for (size_t i = 0; i < width_of(s->place); i++) {
         s->cells = arena_grow(&work->arena, s->cells, s->count,
@@ -54,7 +65,10 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
 static enum status read_rows(struct search *s, struct diag *diag)
 {
     const struct place *place = s->place;
-    const struct db_value values = erased_values_param(s->work->values);
+    const struct text all = TEXT_LITERAL("");
+    const struct db_value values = s->recalls
+                                       ? db_texts(&all, 1)
+                                       : erased_values_param(s->work->values);
     struct buffer source = BUFFER_EMPTY;
     struct db_sql sql;
 
@@ -105,22 +119,53 @@ static enum status delete_uniques(struct search *s, struct diag *diag)
     return status;
 }
 
+static void report_ids(const struct search *s)
+{
+    struct erasure_work *work = s->work;
+
+    for (size_t i = 0; i < s->count; i += 2) {
+        const struct text id = s->cells[i].as.text;
+        const struct erasure_entry entry = {
+            .place = s->place->word,
+            .table = s->table,
+            .name = s->cells[i + 1].as.text.data,
+            .reason = "an id holds an erased value, and stays until its row "
+                      "expires or is deleted",
+            .count = 1};
+
+        erasure_report_add(work->report, &work->report->remaining, &entry,
+                           erased_values_redact(work->values, id));
+        if (i / 2 < ERASURE_RECALL_ROWS)
+            erasure_recall_keep(work, erasure_recall_words(work, s->table, id),
+                                id);
+        work->partial = true;
+    }
+}
+
 static enum status redact_place(struct search *s, struct diag *diag)
 {
     struct erasure_work *work = s->work;
     bool exists = false, held = false;
-    enum status status = erasure_work_has_table(work, s->table, &exists, diag);
+    enum status status;
 
+    s->recalls = erasure_recall_has_rows(work, s->table);
+    if (work->values->count == 0 && !s->recalls)
+        return STATUS_OK;
+    status = erasure_work_has_table(work, s->table, &exists, diag);
     if (status == STATUS_OK && exists)
         status = rights_held(work->app->db, s->table,
-                             RIGHT_SELECT | RIGHT_UPDATE, &held, diag);
+                             s->place->is_id ? RIGHT_SELECT
+                                             : RIGHT_SELECT | RIGHT_UPDATE,
+                             &held, diag);
     if (status == STATUS_OK && exists && !held)
         erasure_work_remaining(work, s->place->word, s->table, NULL,
                                "the user lacks SELECT or UPDATE on the table; "
                                "check its texts yourself");
     if (status == STATUS_OK && held)
         status = read_rows(s, diag);
-    if (status != STATUS_OK || s->count == 0)
+    if (status == STATUS_OK && s->place->is_id)
+        report_ids(s);
+    if (status != STATUS_OK || s->count == 0 || s->place->is_id)
         return status;
     return s->place->table == TABLE_JOB_UNIQUES ? delete_uniques(s, diag)
                                                 : redact_rows(s, diag);
@@ -131,9 +176,8 @@ enum status erasure_texts_redact(struct erasure_work *work, struct diag *diag)
     const struct names *names = &work->app->settings->names;
     enum status status = db_flush(work->app->db, NULL, diag);
 
-    for (size_t i = 0; status == STATUS_OK && work->values->count > 0 &&
-                       i < sizeof(PLACES) / sizeof(PLACES[0]);
-         i++)
+    for (size_t i = 0;
+         status == STATUS_OK && i < sizeof(PLACES) / sizeof(PLACES[0]); i++)
         status = redact_place(
             &(struct search){.work = work,
                              .place = &PLACES[i],

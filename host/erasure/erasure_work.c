@@ -5,10 +5,13 @@
 #include "topic/event_page.h"
 #include "topic/event_stream.h"
 
+#include <strings.h>
+
 void erasure_work_free(struct erasure_work *work)
 {
     map_free(&work->links);
     map_free(&work->members);
+    map_free(&work->owners);
     map_free(&work->unstarted);
     buffer_free(&work->copies);
     arena_free(&work->arena);
@@ -27,6 +30,18 @@ struct erasure_topic *erasure_work_topic(struct erasure_work *work,
     topic->name = arena_string(&work->arena, text_of(name));
     topic->next = work->topics;
     work->topics = topic;
+    return topic;
+}
+
+struct erasure_topic *erasure_work_models(struct erasure_work *work,
+                                          const char *projection)
+{
+    struct buffer name = BUFFER_EMPTY;
+    struct erasure_topic *topic;
+
+    buffer_printf(&name, TOPIC_READ_MODEL "%s", projection);
+    topic = erasure_work_topic(work, name.data);
+    buffer_free(&name);
     return topic;
 }
 
@@ -150,6 +165,61 @@ void erasure_work_obstacle(struct erasure_work *work, const char *place,
     work->partial = true;
 }
 
+static void add_name(struct erasure_work *work, struct erasure_names *names,
+                     struct text name)
+{
+    names->items = arena_grow(&work->arena, names->items, names->count,
+                              sizeof(*names->items));
+    names->items[names->count++] = arena_string(&work->arena, name);
+}
+
+struct listing {
+    struct erasure_work *work;
+    struct erasure_names *names;
+};
+
+static enum status take_name(void *arg, struct db_rows *row, struct diag *diag)
+{
+    const struct listing *l = arg;
+
+    (void)diag;
+    add_name(l->work, l->names, db_get_text(row, 0));
+    return STATUS_OK;
+}
+
+enum status erasure_work_names(struct erasure_work *work,
+                               enum sql_statement statement, const char *param,
+                               struct erasure_names *names, struct diag *diag)
+{
+    *names = (struct erasure_names){.count = 0};
+    return db_rows_each(work->app->db,
+                        catalog_sql(work->app->catalog, statement),
+                        (struct db_value[]){db_string(param)}, 1, take_name,
+                        &(struct listing){work, names}, diag);
+}
+
+const struct declaration *
+erasure_work_projection(const struct erasure_work *work, const char *name)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(work->app->script,
+                                                         &count);
+
+    for (size_t i = 0; i < count; i++)
+        if (declaration_is_projection(&list[i]) &&
+            strcmp(list[i].name, name) == 0)
+            return &list[i];
+    return NULL;
+}
+
+bool erasure_work_is_kept(const struct erasure_work *work, const char *table)
+{
+    for (size_t i = 0; i < work->kept.count; i++)
+        if (strcasecmp(work->kept.items[i], table) == 0)
+            return true;
+    return false;
+}
+
 static struct shadow shadow_of(const struct erasure_work *work,
                                const struct declaration *d)
 {
@@ -174,9 +244,13 @@ enum status erasure_work_report_previous(struct erasure_work *work,
             "the previous version is kept for a rollback; drop it "
             "with `moontide rebuild --finish` after the switch");
         work->partial = true;
+        add_name(work, &work->kept, text_of(shadow.table));
+        if (shadow.phase == SHADOW_BUILDING)
+            add_name(work, &work->kept, text_of(shadow.live_table));
+        buffer_printf(&work->copies, SHADOW_UNERASED,
+                      shadow.phase == SHADOW_BUILDING ? shadow.live.id
+                                                      : shadow.row.id);
     }
-    if (status == STATUS_OK && shadow.phase > SHADOW_BUILDING)
-        buffer_printf(&work->copies, SHADOW_UNERASED, shadow.table);
     shadow_free(&shadow);
     return status;
 }

@@ -22,6 +22,11 @@ struct erasure_topic {
     size_t count;
 };
 
+struct erasure_names {
+    const char **items;
+    size_t count;
+};
+
 struct erasure_work {
     struct application *app;
     const struct erasure_order *order;
@@ -43,10 +48,13 @@ struct erasure_work {
     struct map links;  /* the ids, keys and streams of the subject's events */
     struct text *keys; /* the subject, and the keys of its events */
     size_t nkeys;
+    struct map owners;         /* see erasure/erasure_owners.h */
+    struct erasure_names kept; /* the tables of side-by-side rebuilds */
     struct map unstarted;   /* affected projections that were not subscribed */
     struct text *event_ids; /* of the subject's events, including typed ones */
     size_t nevent_ids;
     bool announces;       /* a new handler has missed subject.Forgotten */
+    bool awaits;          /* a SQL projection receives subject.Forgotten */
     int64_t fresh;        /* events that no earlier run covered */
     bool covered;         /* an earlier run has erased some of the events */
     bool changed;         /* a row was written */
@@ -73,6 +81,9 @@ void erasure_work_free(struct erasure_work *work);
 /** Returns the topic's list, which starts empty. */
 struct erasure_topic *erasure_work_topic(struct erasure_work *work,
                                          const char *name);
+/** Returns the list of a projection's own topic. */
+struct erasure_topic *erasure_work_models(struct erasure_work *work,
+                                          const char *projection);
 /** Appends a change, whose position must be the highest so far. */
 void erasure_work_add(struct erasure_work *work, struct erasure_topic *topic,
                       const struct erasure_change *change);
@@ -110,6 +121,18 @@ void erasure_work_obstacle(struct erasure_work *work, const char *place,
 enum status erasure_work_report_previous(struct erasure_work *work,
                                          const struct declaration *d,
                                          struct diag *diag) MUST_CHECK;
+
+bool erasure_work_is_kept(const struct erasure_work *work, const char *table);
+
+/** Returns the declaration of a keyed or SQL projection, or NULL. */
+const struct declaration *
+erasure_work_projection(const struct erasure_work *work, const char *name);
+
+/** Reads the first column of a statement. */
+enum status erasure_work_names(struct erasure_work *work,
+                               enum sql_statement statement, const char *param,
+                               struct erasure_names *names,
+                               struct diag *diag) MUST_CHECK;
 
 /** REFUSED during a side-by-side rebuild. */
 enum status erasure_work_check_shadow(struct erasure_work *work,

@@ -21,6 +21,8 @@ static enum status run_forget(struct op_call *call, struct diag *diag)
         .subject = op_text(call, "subject"),
         .dry_run = op_flag(call, "dry_run"),
         .force = op_flag(call, "force"),
+        /* A test host, which cannot be stopped, runs no consumer meanwhile. */
+        .waits = call->context.stop != NULL,
         .stop = call->context.stop,
     };
     enum status status;

@@ -35,7 +35,8 @@ bool side_by_side_check_kind(const struct shadow *s,
     return is_sql(d) == (table_swap_suffix(s->table) != NULL);
 }
 
-/* An erasure does not reach kept tables, so a rollback would undo it. */
+/* An erasure only redacts kept tables, so a rollback may restore derived data.
+ */
 static enum status check_erasures(const struct side_by_side_check *check,
                                   struct diag *diag)
 {
@@ -56,22 +57,25 @@ static enum status check_erasures(const struct side_by_side_check *check,
                                  "subjects, unless you add --force");
     if (status == STATUS_OK)
         status = db_begin_read(s->db, diag);
-    buffer_printf(&line, SHADOW_UNERASED, s->table);
-    if (status == STATUS_OK)
+    for (int i = 0; status == STATUS_OK && count == 0 && i < 2; i++) {
+        buffer_clear(&line);
+        buffer_printf(&line, SHADOW_UNERASED, i == 0 ? s->row.id : s->table);
         status = db_query_int64(s->db,
                                 catalog_sql(s->catalog, SQL_ERASURE_LEFT_IN),
                                 (struct db_value[]){db_string(line.data)}, 1,
                                 &count, &exists, diag);
+    }
     db_rollback(s->db);
     buffer_free(&line);
     if (status != STATUS_OK || count == 0)
         return status;
-    return refuse(check,
-                  "a subject was forgotten after the switch, and the previous "
-                  "table may still hold its data; use --side-by-side to replay "
-                  "the history, or add --force and run `moontide forget "
-                  "--resume` after the switch",
-                  diag);
+    return refuse(
+        check,
+        "a subject was forgotten during or after the rebuild, and the previous "
+        "table may still hold its data; use --side-by-side to replay "
+        "the history, or add --force and run `moontide forget "
+        "--resume` after the switch",
+        diag);
 }
 
 enum status side_by_side_check_request(const struct side_by_side_check *check,

@@ -70,6 +70,14 @@ dialect.each(function(database)
     for _ = 1, 2 do assert.same({ "job-requests Called 1" }, summary(rig.host:forget("C-1").remaining)) end
   end)
 
+  it("reports the ids that hold an erased value", function()
+    rig = erasure.start(database)
+    rig:append("of Ann", "Named", { customer = "C-1", name = "Ann" })
+    rig.app.db:execute [[INSERT INTO MOONTIDE_INBOX (id, inbox_name, message_id, resend, received_at)
+      SELECT id, 'mail', 'from Ann', 0, occurred_at FROM EVENT_STORE]]
+    for _ = 1, 2 do assert.same({ "ids - 1", "ids mail 1" }, summary(rig.host:forget("C-1").remaining)) end
+  end)
+
   it("redacts a stored outage", function()
     rig = erasure.start(database)
     name(rig, "C-1", "Ann")

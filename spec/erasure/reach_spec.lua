@@ -186,8 +186,9 @@ dialect.each(function(database)
     app:expect(1, "run", "--until-idle")
     app:ok("resume", "labels", "--accept")
     assert.matches("it missed subject.Forgotten", app:expect(1, "forget", "--resume").out)
-    for _ = 1, 2 do assert.is_true(app:json("forget", "C-1").complete) end
+    for _ = 1, 2 do assert.same({ "sql-projections labels -" }, summary(app:json("forget", "C-1").remaining)) end
     app:ok("run", "--until-idle")
+    assert.is_true(app:json("forget", "--resume").complete)
     assert.equal(0, app:count "labels")
     assert.equal(2, #app:events("--type", "subject.Forgotten"))
   end)

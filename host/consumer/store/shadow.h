@@ -12,7 +12,8 @@
 
 #define SHADOW_SUFFIX "@shadow"
 
-/* An erasure records a kept table that it could not reach with this line. */
+/* An erasure records the id of the previous version's consumer with this line.
+ * Version 0.3.0 recorded the kept table. */
 #define SHADOW_UNERASED "kept-tables %s\n"
 
 enum shadow_phase {
