@@ -10,6 +10,7 @@
 struct api {
     const struct admin_routes *routes;
     const struct application *app;
+    bool for_application;
     struct arena arena;
     struct buffer shapes; /* the members of an object, by name */
     struct map named;
@@ -189,6 +190,7 @@ static void api_members(struct result *r, const void *value)
         add_shape(api, s->name, s->shape);
     result_string(r, "version", MOONTIDE_VERSION);
     result_string(r, "url", base[0] != '\0' ? base : "/");
+    result_bool(r, "for_application", api->for_application);
     result_string(r, "problem_prefix", ADMIN_PROBLEM_PREFIX);
     result_strings(r, "problems", problems);
     result_list(r, "routes", RESULT_OF(struct admin_route, route_members),
@@ -222,9 +224,13 @@ static int build(lua_State *L)
 
 enum status admin_openapi_write(const struct admin_routes *routes,
                                 const struct application *app,
-                                struct buffer *out, struct diag *diag)
+                                bool for_application, struct buffer *out,
+                                struct diag *diag)
 {
-    struct api api = {.routes = routes, .app = app, .out = out};
+    struct api api = {.routes = routes,
+                      .app = app,
+                      .for_application = for_application,
+                      .out = out};
     enum status status;
 
     result_write(&(struct result){.out = &api.json, .arg = &api},
@@ -245,15 +251,21 @@ static void run(const struct op_context *context,
     struct diag diag;
 
     (void)count;
-    if (admin_openapi_write(request->routes, context->app, &request->response,
+    if (admin_openapi_write(request->routes, context->app,
+ op_flag(&request->call, "application"), &request->response,
                             &diag) == STATUS_OK)
         request->code = 200;
     else
         admin_problem(request, 500, "%s", diag.message);
 }
 
+static const struct op_param params[] = {
+    {.name = "application", .type = OP_FLAG, .doc = "omit the operator routes"},
+    {.name = NULL},
+};
+
 static const struct op op = {
-    .name = "openapi", .doc = "Describe this API", .params = op_no_params};
+    .name = "openapi", .doc = "Describe this API", .params = params};
 
 const struct admin_route admin_openapi_routes[] = {
     {.method = "GET",

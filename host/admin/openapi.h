@@ -11,10 +11,11 @@
 
 extern const struct admin_route admin_openapi_routes[];
 
-/** Appends the document. It needs no database. */
+/** Appends the document. It needs no database. `for_application` omits the
+ * operator routes. */
 enum status admin_openapi_write(const struct admin_routes *routes,
                                 const struct application *app,
-                                struct buffer *out,
+                                bool for_application, struct buffer *out,
                                 struct diag *diag) MUST_CHECK;
 
 #endif

@@ -8,14 +8,18 @@
 
 static struct aggregate_command target_of(const struct op_call *call)
 {
+    const char *expected = op_text(call, "expected");
+
     if (op_param_find(call->op, "decision") != NULL)
         return aggregate_decision(text_of(op_text(call, "decision")));
     return (struct aggregate_command){
         .aggregate = text_of(op_text(call, "aggregate")),
         .id = text_of(op_text(call, "id")),
         .name = text_of(op_text(call, "name")),
-        .has_expected = op_text(call, "expected") != NULL,
-        .expected = op_integer(call, "expected"),
+        .has_expected = expected != NULL && strcmp(expected, "any") != 0,
+        .expected = expected != NULL && strcmp(expected, "none") == 0
+                        ? MESSAGE_NO_SEQUENCE
+                        : op_integer(call, "expected"),
     };
 }
 
@@ -114,15 +118,19 @@ static void run(const struct op_context *context,
     mem_free(commands);
 }
 
+static const char *const expectations[] = {"any", "none", NULL};
+
 static const struct op_param params[] = {
     OP_PARAM_REQUIRED("aggregate", "the aggregate type"),
     OP_PARAM_REQUIRED("id", "the id of the aggregate"),
     OP_PARAM_REQUIRED("name", "the name of the command"),
     {.name = "expected",
      .type = OP_INTEGER,
+     .choices = expectations,
      .min = -1,
      .max = INT64_MAX,
-     .doc = "the sequence number of the aggregate's last event; -1: no event"},
+     .doc = "the sequence number of the aggregate's last event; -1 or none: "
+            "no event"},
     {.name = NULL},
 };
 

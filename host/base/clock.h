@@ -50,7 +50,7 @@ void clock_format(int64_t time_us, char out[CLOCK_TEXT_SIZE]);
 enum status clock_parse(struct text t, int64_t *time_us,
                         struct diag *diag) MUST_CHECK;
 
-/** Parses a duration such as "250ms", "10s", "5m", "2h", "7d", "1.5s" or a bare
+/** Parses a duration such as "250ms", "1.5s", "1h30m", "7d", "2w" or a bare
  * number of seconds. */
 enum status clock_parse_duration(struct text t, int64_t *us,
                                  struct diag *diag) MUST_CHECK;

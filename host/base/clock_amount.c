@@ -17,12 +17,14 @@ struct amount_kind {
     const char *too_fine;     /* error text for an inexact value */
     int64_t bare;             /* the unit of a number that has none */
     const struct unit *units; /* ends with a NULL name */
+    bool has_parts;           /* amounts can be added, as in "1h30m" */
 };
 
 static const struct unit duration_units[] = {
     {"ms", CLOCK_SECOND / 1000},     {"s", CLOCK_SECOND},
     {"m", CLOCK_SECOND * 60},        {"h", CLOCK_SECOND * 3600},
-    {"d", CLOCK_SECOND * 24 * 3600}, {NULL, 0},
+    {"d", CLOCK_SECOND * 24 * 3600}, {"w", CLOCK_SECOND * 7 * 24 * 3600},
+    {NULL, 0},
 };
 
 static const struct unit size_units[] = {
@@ -38,11 +40,12 @@ static const struct unit size_units[] = {
 
 static const struct amount_kind duration_kind = {
     .what = "duration",
-    .examples = "\"250ms\", \"10s\", \"5m\", \"2h\", \"7d\" or a number of "
-                "seconds",
+    .examples = "\"250ms\", \"10s\", \"5m\", \"1h30m\", \"7d\", \"2w\" or a "
+                "number of seconds",
     .too_fine = "it is finer than a microsecond",
     .bare = CLOCK_SECOND,
     .units = duration_units,
+    .has_parts = true,
 };
 
 static const struct amount_kind size_kind = {
@@ -129,10 +132,44 @@ static const char *read_amount(const struct amount_kind *kind, struct text t,
     return NULL;
 }
 
+/* Adds the parts of a text such as "1h30m". */
+static const char *read_parts(const struct amount_kind *kind, struct text t,
+                              int64_t *amount)
+{
+    const char *at = t.data, *end = text_end(t);
+    int64_t sum = 0, larger = INT64_MAX;
+
+    do {
+        const char *first = at, *name, *why;
+        int64_t part = 0, unit;
+
+        while (at < end && (is_digit(*at) || *at == '.'))
+            at++;
+        for (name = at; at < end && !is_digit(*at);)
+            at++;
+        why = read_amount(kind, (struct text){first, (size_t)(at - first)},
+                          &part);
+        if (why != NULL)
+            return why;
+        if (first != t.data && name == at)
+            return "its last number has no unit";
+        unit = unit_size(kind, (struct text){name, (size_t)(at - name)});
+        if (unit >= larger)
+            return "its units must go from large to small";
+        if (__builtin_add_overflow(sum, part, &sum))
+            return "it is too large";
+        larger = unit;
+    } while (at < end);
+    *amount = sum;
+    return NULL;
+}
+
 static enum status parse_amount(const struct amount_kind *kind, struct text t,
                                 int64_t *amount, struct diag *diag)
 {
-    const char *why = read_amount(kind, t, amount);
+    const char *why = kind->has_parts && t.len > 0
+                          ? read_parts(kind, t, amount)
+                          : read_amount(kind, t, amount);
     char shown[64];
 
     if (why == NULL)

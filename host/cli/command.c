@@ -164,10 +164,14 @@ static enum status take_command(struct cli *cli, struct buffer *read_json,
                                 struct aggregate_command *command,
                                 struct diag *diag)
 {
+    const char *expected = cli_value(cli, "expected");
     enum status status = take_id(cli, command, diag);
 
-    command->has_expected = !command->by_tags && cli_given(cli, "expected");
-    if (status == STATUS_OK && command->has_expected)
+    command->has_expected = !command->by_tags && expected != NULL &&
+                            strcmp(expected, "any") != 0;
+    if (command->has_expected && strcmp(expected, "none") == 0)
+        command->expected = MESSAGE_NO_SEQUENCE;
+    else if (status == STATUS_OK && command->has_expected)
         status = cli_integer(cli, "expected", 0, -1, INT64_MAX,
                              &command->expected, diag);
     if (status == STATUS_OK)

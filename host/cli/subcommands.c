@@ -42,6 +42,11 @@ static const struct cli_option forget_options[] = {
 
 static const char *const schema_words[] = {"print", "names", "upgrade", NULL};
 
+static const struct cli_option openapi_options[] = {
+    {.name = "application", .doc = "omit the operator routes"},
+    {.name = NULL},
+};
+
 static const struct cli_option schema_options[] = {
     {.name = "dialect",
      .argument = "D",
@@ -117,7 +122,7 @@ static const struct cli_option command_options[] = {
      .doc = "idempotency id: the command runs only once"},
     {.name = "expected",
      .argument = "N",
-     .doc = "require this sequence number of the last event; -1: no event"},
+     .doc = "require this sequence number of the last event, none or any"},
     {.name = "metadata",
      .argument = "JSON",
      .doc = "metadata object for the command and its events"},
@@ -256,7 +261,7 @@ const struct cli_subcommand cli_subcommands[] = {
      .arguments = "",
      .doc = "print the OpenAPI document of the application's HTTP API",
      .details = "Needs no database and no running host.",
-     .options = no_options,
+     .options = openapi_options,
      .run = cli_openapi},
     {.name = "schema",
      .arguments = "[print|names|upgrade]",

@@ -223,6 +223,10 @@ static enum status read_expected(struct line_reader *r, struct json_value value)
     struct text word = TEXT_NONE;
     enum status status;
 
+    if (text_equal(value.raw, TEXT_LITERAL("-1"))) {
+        r->event->expect = APPEND_NONE;
+        return STATUS_OK;
+    }
     if (value.kind == JSON_NUMBER) {
         r->event->expect = APPEND_AT;
         return read_integer(r, FIELD_EXPECTED, value, INT64_MAX,

@@ -76,12 +76,12 @@ static void take_sequence(lua_State *L, struct append_event *event)
 {
     lua_Number number = lua_tonumber(L, -1);
 
-    if (lua_type(L, -1) != LUA_TNUMBER || !(number >= 0) ||
+    if (lua_type(L, -1) != LUA_TNUMBER || !(number >= -1) ||
         number > SEQUENCE_MAX || number != floor(number))
         luaL_error(L, "event: expected must be \"any\", \"none\" or the "
                       "sequence number of the stream's last event, from 0");
-    event->expect = APPEND_AT;
-    event->expected = (int64_t)number;
+    event->expect = number < 0 ? APPEND_NONE : APPEND_AT;
+    event->expected = number < 0 ? 0 : (int64_t)number;
 }
 
 static void take_expected(lua_State *L, struct append_event *event)

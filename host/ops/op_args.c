@@ -122,7 +122,8 @@ static enum status parse_choice(const struct op_arg *arg, struct diag *diag)
     for (size_t i = 0; choices[i] != NULL; i++)
         if (strcmp(choices[i], arg->text) == 0)
             return STATUS_OK;
-    diag_append(diag, " takes one of ");
+    diag_append(diag, " takes %sone of ",
+                arg->param->type == OP_INTEGER ? "a whole number or " : "");
     for (size_t i = 0; choices[i] != NULL; i++)
         diag_append(diag, "%s, ", choices[i]);
     return diag_append(diag, "not '%.100s'", arg->text);
@@ -133,6 +134,8 @@ static enum status parse_integer(struct op_arg *arg, struct diag *diag)
     const struct op_param *param = arg->param;
     char *end;
 
+    if (param->choices != NULL && isalpha((unsigned char)arg->text[0]))
+        return parse_choice(arg, diag);
     errno = 0;
     arg->number = strtoll(arg->text, &end, 10);
     if (end != arg->text && *end == '\0' && errno == 0 &&

@@ -31,7 +31,7 @@ struct op_param {
     const char *name;     /* "older_than"; the option is --older-than */
     const char *argument; /* the value's name in help: "AGE" */
     const char *doc;
-    const char *const *choices;
+    const char *const *choices; /* for an OP_INTEGER, besides the numbers */
     int64_t min, max; /* range of an OP_INTEGER */
     int64_t fallback; /* default of an OP_INTEGER or OP_DURATION */
     size_t member;    /* see OP_INTO in op_subject.h */

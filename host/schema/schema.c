@@ -150,6 +150,46 @@ static enum status add_differences(struct db *db, const struct names *names,
     return STATUS_REFUSED;
 }
 
+/* A table that lacks most columns is not worth a list of differences. A prefix
+ * would abandon the tables of an installation that exists already. */
+static enum status check_owner(const struct names *names,
+                               const struct finding *finding, const char *table,
+                               enum table_id like, struct diag *diag)
+{
+    size_t lacking = 0, count = 0;
+
+    for (const char *const *c = columns_wanted(like); *c != NULL; c++, count++)
+        lacking += !columns_has(&finding->columns, table, *c);
+    if (2 * lacking <= count)
+        return STATUS_OK;
+    return diag_set(
+        diag, STATUS_REFUSED,
+        "the database already has a table %s, which is not Moontide's; %s",
+        table,
+        has_table(finding, names->table[TABLE_SCHEMA_VERSION])
+            ? "give Moontide's table another name in schema.tables "
+              "(schema.prefix would rename the tables in use too)"
+            : "set schema.prefix, for example to \"mt_\", to give Moontide's "
+              "tables other names");
+}
+
+static enum status check_owners(const struct names *names,
+                                const struct finding *finding,
+                                struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < names_tables(names); i++) {
+        enum table_id like;
+        const char *name = names_table(names, i, &like);
+
+        if (name != NULL && has_table(finding, name) &&
+            (finding->wanted & TABLE_BIT(like)) != 0)
+            status = check_owner(names, finding, name, like, diag);
+    }
+    return status;
+}
+
 static enum status check_columns(struct db *db, const struct names *names,
                                  const struct finding *finding,
                                  struct diag *diag)
@@ -233,7 +273,9 @@ static enum status inspect(struct db *db, const struct schema_options *options,
     /* The upgrade handles an older version's columns. */
     if (finding->version < SCHEMA_VERSION)
         return STATUS_OK;
-    status = check_columns(db, options->names, finding, diag);
+    status = check_owners(options->names, finding, diag);
+    if (status == STATUS_OK)
+        status = check_columns(db, options->names, finding, diag);
     if (status == STATUS_OK)
         status = check_types(db, options->names, finding, diag);
     if (status != STATUS_OK || finding->missing > 0)

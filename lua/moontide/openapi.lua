@@ -155,7 +155,7 @@ local WRITERS = {
     { "replace", { type = "boolean" } }, { "priority", { type = "integer" } } },
   { name = "append", schema = "NewEvent", required = { "aggregate_type", "aggregate_id" },
     { "aggregate_type", NAME }, { "aggregate_id", NAME }, { "expected", { anyOf = {
-      { type = "integer", format = "int64", minimum = 0 }, { type = "string", enum = { "any", "none" } } } } } },
+      { type = "integer", format = "int64", minimum = -1 }, { type = "string", enum = { "any", "none" } } } } } },
 }
 
 --- openapi-python-client drops the operations whose body is an `anyOf` of one reference.
@@ -233,6 +233,37 @@ local function undeclared_types(api)
   return names
 end
 
+local APPLICATION_SCOPES = { write = true, ["read-models"] = true, events = true, history = true, forget = true }
+
+---@param route table
+---@return boolean
+local function serves_application(route)
+  for _, scope in ipairs(route.scopes) do
+    if APPLICATION_SCOPES[scope] then return true end
+  end
+  return false
+end
+
+--- Removes the host's own schemas to which nothing refers.
+---@param shapes table<string, any> these schemas, by name
+function Document:prune(shapes)
+  local by_name, used = {}, { Problem = true }
+  local function follow(value)
+    for name in json.encode(value):gmatch '"#/components/schemas/(%w+)"' do
+      if not used[name] then
+        used[name] = true
+        follow(by_name[name])
+      end
+    end
+  end
+  for _, member in ipairs(self.schemas) do by_name[member[1]] = member[2] end
+  follow(self.paths)
+  for i = #self.schemas, 1, -1 do
+    local name = self.schemas[i][1]
+    if shapes[name] and not used[name] then table.remove(self.schemas, i) end
+  end
+end
+
 ---@param api table
 ---@return string
 return function(api)
@@ -243,11 +274,13 @@ return function(api)
   local methods = {}
   for _, route in ipairs(api.routes) do
     document.routes[route.name] = document.routes[route.name] or route
-    if not methods[route.path] then
-      methods[route.path] = {}
-      put(document.paths, route.path, methods[route.path])
+    if not api.for_application or serves_application(route) then
+      if not methods[route.path] then
+        methods[route.path] = {}
+        put(document.paths, route.path, methods[route.path])
+      end
+      methods[route.path][route.method:lower()] = document:operation(route, route.path, {})
     end
-    methods[route.path][route.method:lower()] = document:operation(route, route.path, {})
   end
   for _, name in ipairs { "NewEvent", "NewCapturedEvent", "DeclaredEvent" } do document:reserve(name) end
   for _, owner in ipairs(api.aggregates) do document:commands(owner) end
@@ -255,6 +288,7 @@ return function(api)
     if consumer.projects then document:projection(consumer) end
   end
   document:events(api.event_types, undeclared_types(api))
+  if api.for_application then document:prune(api.shapes) end
   return json.encode {
     openapi = "3.1.0", info = { title = "Moontide", version = api.version }, servers = { { url = api.url } },
     components = {

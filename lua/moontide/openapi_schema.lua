@@ -91,10 +91,15 @@ function M.param(param)
   local kind = param.type
   local schema = { type = (kind == "uuid" or kind == "duration") and "string" or kind, description = param.doc,
     format = ({ uuid = "uuid", integer = "int64" })[kind], enum = param.choices,
-    pattern = kind == "duration" and "^[0-9]+(\\.[0-9]+)?(ms|s|m|h|d)?$" or nil }
+    pattern = kind == "duration"
+      and "^[0-9]+(\\.[0-9]+)?((ms|s|m|h|d|w)([0-9]+(\\.[0-9]+)?(ms|s|m|h|d))*)?$" or nil }
   if kind == "integer" then
     schema.minimum, schema.maximum = json.raw(tostring(param.min)), json.raw(tostring(param.max))
     schema.default = param.default ~= 0 and json.raw(tostring(param.default)) or nil
+    if param.choices then
+      schema.enum, schema.description = nil, nil
+      return { description = param.doc, anyOf = { schema, { type = "string", enum = param.choices } } }
+    end
   end
   return param.list and { type = "array", items = schema } or schema
 end

@@ -53,7 +53,7 @@ dialect.each(function(database)
           ["append: unknown option expectd"] = function() host:append("a", "b", { joined }, { expectd = 1 }) end,
           ["run: unknown option failurs"] = function() host:run { failurs = true } end,
           ["event: expected must be \"any\", \"none\" or the sequence number"] = function()
-            host:append("a", "b", { joined }, { expected = -1 })
+            host:append("a", "b", { joined }, { expected = -2 })
           end,
           ["event: 'revision' must be a whole number from 0"] = function()
             host:append("a", "b", { moontide.event("a", {}, { revision = 2 ^ 32 }) })

@@ -63,6 +63,11 @@ dialect.each(function(database)
       assert.same({ [200] = 8 }, (together(8, function() return "/v1/events", { added "C", added "C" }, key end)))
       assert.equal(409, api:post("/v1/events", added "D", key).code)
       assert.equal(29, app:count())
+      for id, code in pairs { A = 409, Z = 200 } do
+        local event = added(id)
+        event.expected = -1
+        assert.equal(code, api:post("/v1/events", event).code)
+      end
     end)
 
     it("runs commands", function()
@@ -73,6 +78,11 @@ dialect.each(function(database)
       assert.same({ true, first.json.events }, { again.json.repeated, again.json.events })
       assert.equal(5, read("totals/A", again).json.state.total)
       assert.equal(409, api:post(path .. "add?expected=-1", { by = 5 }).code)
+      assert.equal(409, api:post(path .. "add?expected=none", { by = 5 }).code)
+      assert.equal(200, api:post(path .. "nothing?expected=any", {}).code)
+      assert.matches("a whole number or one of any, none", api:post(path .. "nothing?expected=some", {}).json.detail)
+      app:fails(3, "command", "counter", "A", "nothing", "--expected", "none")
+      app:ok("command", "counter", "A", "nothing", "--expected", "any")
       assert.matches("expected 4", app:fails(3, "command", "counter", "A", "nothing", "--expected", "4"))
       local rejected = api:post(path .. "add", { by = -6 }).json
       assert.same({ 422, "negative", { total = 5 } }, { rejected.status, rejected.reason, rejected.details })

@@ -31,6 +31,21 @@ local function misfit(document, schema, value, path)
 end
 
 dialect.only("sqlite", function(database)
+  it("omits the operator routes and their schemas for an application", function()
+    local app, api = troubled.serve(database)
+    finally(function() app:close() end)
+    local text = app:ok("openapi", "--application")
+    local whole, part = api:get("/openapi.json").json, application.json.decode(text)
+    assert.same(part, api:get("/openapi.json?application=true").json)
+    for path, methods in pairs(part.paths) do assert.same(whole.paths[path], methods) end
+    for name in text:gmatch '"#/components/schemas/(%w+)"' do assert.is_table(part.components.schemas[name], name) end
+    for path, wanted in pairs { ["/v1/events"] = true, ["/v1/read-models/orders"] = true, ["/v1/status"] = false,
+      ["/v1/commands/{aggregate}/{id}/{name}"] = true, ["/v1/jobs"] = false, ["/v1/jobs/retry"] = false } do
+      assert.same({ true, wanted }, { whole.paths[path] ~= nil, part.paths[path] ~= nil }, path)
+    end
+    assert.same({ true, false }, { whole.components.schemas.Job ~= nil, part.components.schemas.Job ~= nil })
+  end)
+
   it("describes the result of every operation; see host/admin/result_shapes.c", function()
     local app, api = troubled.serve(database)
     finally(function() app:close() end)

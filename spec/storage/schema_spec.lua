@@ -285,6 +285,14 @@ dialect.each(function(database)
       every_verb_fails(3, "table CONSUMERS has no column state")
     end)
 
+    for _, name in ipairs { "OUTBOX", "CONSUMERS" } do
+      it("gets one line that names schema.prefix if it is another program's " .. name, function()
+        app.db:execute(("CREATE TABLE %s (id INTEGER, aggregate_type TEXT, name TEXT, payload TEXT)"):format(name))
+        assert.matches("^[^\n]*a table " .. name .. ", which is not Moontide's; set schema.prefix[^;\n]*\n$",
+          app:fails(3, "run", "--until-idle"))
+      end)
+    end
+
     it("may have more columns", function()
       app:append { {} }
       app.db:execute "ALTER TABLE EVENT_STORE ADD COLUMN note TEXT"

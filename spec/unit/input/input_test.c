@@ -199,7 +199,7 @@ static void reads_expected_as_number_or_word(void **state)
                  "f:1: expected must be a sequence number, \"any\" or "
                  "\"none\", not another word");
     expect_error(GOOD ",\"expected\":true}", "f:1: expected must be");
-    expect_error(GOOD ",\"expected\":-1}",
+    expect_error(GOOD ",\"expected\":-2}",
                  "f:1: expected must be a whole number from 0");
     expect_error(GOOD ",\"expected\":9223372036854775808}",
                  "not 9223372036854775808");
