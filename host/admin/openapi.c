@@ -252,8 +252,8 @@ static void run(const struct op_context *context,
 
     (void)count;
     if (admin_openapi_write(request->routes, context->app,
- op_flag(&request->call, "application"), &request->response,
-                            &diag) == STATUS_OK)
+                            op_flag(&request->call, "application"),
+                            &request->response, &diag) == STATUS_OK)
         request->code = 200;
     else
         admin_problem(request, 500, "%s", diag.message);

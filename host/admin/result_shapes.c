@@ -179,7 +179,8 @@ const struct admin_shape admin_result_shapes[] = {
     SHAPE("tags.prune", "TagRules"),
     SHAPE("read-models.show", "ReadModel"),
     SHAPE("read-models.list", {
-        "read_models": ["ReadModel"], "cursor": "string|null"}),
+        "read_models": ["ReadModel"], "cursor": "string|null",
+        "total?": "integer"}),
     SHAPE("read-models.at", {
         "key": "string", "state": "any", "position": "integer",
         "topic": "string", "notes": ["string"]}),

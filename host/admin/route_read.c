@@ -11,7 +11,7 @@ static void prepare(struct admin_request *request)
 {
     const struct op_read *read = request->call.data;
 
-    request->waits = read->wait > 0;
+    request->waits = read->wait.position > 0;
     if (!admin_access_require(request,
                               text_of(op_text(&request->call, "projection"))))
         return;

@@ -21,9 +21,12 @@ struct amount_kind {
 };
 
 static const struct unit duration_units[] = {
-    {"ms", CLOCK_SECOND / 1000},     {"s", CLOCK_SECOND},
-    {"m", CLOCK_SECOND * 60},        {"h", CLOCK_SECOND * 3600},
-    {"d", CLOCK_SECOND * 24 * 3600}, {"w", CLOCK_SECOND * 7 * 24 * 3600},
+    {"ms", CLOCK_SECOND / 1000},
+    {"s", CLOCK_SECOND},
+    {"m", CLOCK_SECOND * 60},
+    {"h", CLOCK_SECOND * 3600},
+    {"d", CLOCK_SECOND * 24 * 3600},
+    {"w", CLOCK_SECOND * 7 * 24 * 3600},
     {NULL, 0},
 };
 

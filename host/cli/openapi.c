@@ -12,7 +12,8 @@ enum status cli_openapi(struct cli *cli, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     admin_routes_build(&routes);
-    status = admin_openapi_write(&routes, &app, cli_given(cli, "application"), &out, diag);
+    status = admin_openapi_write(&routes, &app, cli_given(cli, "application"),
+                                 &out, diag);
     fwrite(buffer_text(&out).data, 1, out.len, cli->out);
     buffer_free(&out);
     arena_free(&routes.arena);

@@ -6,13 +6,15 @@
 #include "ops/live_fields.h"
 #include "ops/op_read_models.h"
 
+#include <inttypes.h>
+
 struct reader {
     struct cli *cli;
     const struct declaration *declaration;
     struct read_progress progress;
     struct arena arena;
     struct read_table table;
-    size_t count;
+    int64_t count;
 };
 
 /* --- one read model ------------------------------------------------------ */
@@ -68,7 +70,10 @@ static enum status read_all(struct reader *reader, struct application *app,
     if (status == STATUS_OK)
         status = live_fields_adapt(app, &live, &reader->arena, diag);
     if (status == STATUS_OK)
-        status = read_model_read(app->db, &live, on_read_model, reader, diag);
+        status = cli_given(reader->cli, "count")
+                     ? read_model_count(app->db, &live, &reader->count, diag)
+                     : read_model_read(app->db, &live, on_read_model, reader,
+                                       diag);
     db_rollback(app->db);
     if (status != STATUS_OK)
         status = read_model_explain(app->db, request->declaration,
@@ -83,6 +88,14 @@ static enum status print_all(struct reader *reader, struct application *app,
     struct cli *cli = reader->cli;
     enum status status;
 
+    if (cli_given(cli, "count")) {
+        status = read_all(reader, app, request, diag);
+        if (status == STATUS_OK)
+            fprintf(cli->out,
+                    cli->json ? "{\"total\":%" PRId64 "}\n" : "%" PRId64 "\n",
+                    reader->count);
+        return status;
+    }
     if (!cli->json)
         read_table_begin(&reader->table, reader->declaration, cli->color_out);
     status = read_all(reader, app, request, diag);
@@ -159,10 +172,11 @@ static enum status check_materialize(const struct cli *cli, struct diag *diag)
             diag, STATUS_USAGE,
             "--materialize computes one read model: specify its key");
     if (cli_given(cli, "where") || cli_given(cli, "order") ||
-        cli_given(cli, "limit"))
-        return diag_set(diag, STATUS_USAGE,
-                        "--materialize computes one read model: --where, "
-                        "--order and --limit cannot be combined with it");
+        cli_given(cli, "limit") || cli_given(cli, "count"))
+        return diag_set(
+            diag, STATUS_USAGE,
+            "--materialize computes one read model: --where, "
+            "--order and --limit cannot be combined with it, nor can --count");
     return STATUS_OK;
 }
 

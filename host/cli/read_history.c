@@ -113,7 +113,7 @@ static enum status check_options(const struct cli *cli, struct diag *diag)
 {
     static const char *const others[] = {
         "where",       "order", "wait", "timeout", "past-dead-letters",
-        "materialize", NULL};
+        "materialize", "count", NULL};
 
     if (!cli_given(cli, "history") && !cli_given(cli, "at"))
         return diag_set(diag, STATUS_USAGE,

@@ -3,6 +3,7 @@
 #include "base/json.h"
 #include "base/json_member.h"
 #include "ops/live_fields.h"
+#include "ops/read_where.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -25,8 +26,8 @@ static const struct op_param params[] = {
     {.name = "where",
      .argument = "F=V",
      .repeated = true,
-     .doc = "compare a field with =, !=, <, <=, > or >=; F= and F=null match "
-            "absent values"},
+     .doc = "compare a field or key with =, !=, <, <=, >, >=, ^= (a prefix) or "
+            "'F in A,B'; F= and F=null match absent values"},
     {.name = "order",
      .argument = "F",
      .doc = "order by a field or by key; F:desc or -F for descending"},
@@ -40,6 +41,7 @@ static const struct op_param params[] = {
     {.name = "cursor",
      .no_option = true,
      .doc = "the cursor of the previous page"},
+    {.name = "count", .type = OP_FLAG, .doc = "count all matches"},
     OP_PARAM_REQUIRED("projection", "the name of the projection"),
     {.name = "key", .no_option = true, .doc = "the key of a read model"},
     {.name = "wait",
@@ -57,7 +59,7 @@ static const struct op_param wait_params[] = {
     {.name = NULL},
 };
 
-#define SHOW_PARAMS (params + 4)
+#define SHOW_PARAMS (params + 5)
 
 enum status op_read_projection(const struct script *script, const char *name,
                                const struct declaration **found,
@@ -103,48 +105,6 @@ const char *op_read_current_name(const struct script *script, const char *name)
     return current;
 }
 
-static enum status parse_where(const char *given, struct arena *arena,
-                               struct read_model_where *where,
-                               struct diag *diag)
-{
-    /* Comparison operators. Longer spellings come first, so that a prefix does
-     * not match instead. */
-    static const struct {
-        const char *spelling, *compare;
-        bool refused;
-    } operators[] = {
-        {"<=>", NULL, true},  {"=>", NULL, true},  {"=<", NULL, true},
-        {"!==", "!=", false}, {"!=", "!=", false}, {"<>", "!=", false},
-        {"==", NULL, false},  {"=", NULL, false},  {"<=", "<=", false},
-        {">=", ">=", false},  {"<", "<", false},   {">", ">", false},
-    };
-    size_t len = strcspn(given, "=!<>");
-
-    for (size_t i = 0; len > 0 && i < sizeof(operators) / sizeof(*operators);
-         i++) {
-        const char *spelling = operators[i].spelling;
-
-        if (strncmp(given + len, spelling, strlen(spelling)) != 0)
-            continue;
-        if (operators[i].refused)
-            return diag_set(
-                diag, STATUS_USAGE,
-                "--where has no operator %s in '%.200s'; use <= or >=, or "
-                "FIELD==VALUE for a value that starts with =, < or >",
-                spelling, given);
-        *where = (struct read_model_where){
-            .field = arena_string(arena, (struct text){given, len}),
-            .value = given + len + strlen(spelling),
-            .compare = operators[i].compare,
-        };
-        return STATUS_OK;
-    }
-    return diag_set(diag, STATUS_USAGE,
-                    "--where takes FIELD=VALUE or a comparison like "
-                    "FIELD>=VALUE, not '%.200s'",
-                    given);
-}
-
 /* Converts the sort order "FIELD:desc" to "-FIELD", and "FIELD:asc" to
  * "FIELD". */
 static const char *parse_order(const char *given, struct buffer *out)
@@ -164,17 +124,21 @@ static const char *parse_order(const char *given, struct buffer *out)
     return out->data;
 }
 
-static enum status parse_wait(const char *given, const char *name,
-                              struct op_read *read, struct diag *diag)
+static enum status parse_wait(struct op_call *call, const char *name,
+                              struct diag *diag)
 {
+    struct read_chain *wait = &((struct op_read *)call->data)->wait;
+    const char *given = op_text(call, name);
     const char *colon = strrchr(given, ':');
     const char *digits = colon != NULL ? colon + 1 : given;
     char *end;
 
+    wait->arena = &call->arena;
+    wait->past_dead_letters = op_flag(call, "past_dead_letters");
     if (colon != NULL)
-        read->wait_topic = (struct text){given, (size_t)(colon - given)};
+        wait->topic = (struct text){given, (size_t)(colon - given)};
     errno = 0;
-    read->wait = strtoll(digits, &end, 10);
+    wait->position = strtoll(digits, &end, 10);
     if (digits[0] >= '0' && digits[0] <= '9' && *end == '\0' && errno == 0)
         return STATUS_OK;
     return diag_set(diag, STATUS_USAGE,
@@ -247,12 +211,12 @@ static enum status check_list(struct op_call *call, struct diag *diag)
     buffer_free(&order);
     while (status == STATUS_OK &&
            (given = op_text_at(call, "where", request->nwhere)) != NULL)
-        status = parse_where(given, &call->arena, &where[request->nwhere++],
-                             diag);
+        status = read_where_parse(given, &call->arena,
+                                  &where[request->nwhere++], diag);
     if (status == STATUS_OK && (given = op_text(call, "cursor")) != NULL)
         status = parse_cursor(given, &call->arena, request, diag);
-    if (status == STATUS_OK && (given = op_text(call, "wait")) != NULL)
-        status = parse_wait(given, "wait", read, diag);
+    if (status == STATUS_OK && op_given(call, "wait"))
+        status = parse_wait(call, "wait", diag);
     return status;
 }
 
@@ -268,7 +232,7 @@ static enum status check_wait(struct op_call *call, struct diag *diag)
     struct op_read *read = op_data(call, sizeof(*read));
 
     read->request.key = op_text(call, "key");
-    return parse_wait(op_text(call, "position"), "position", read, diag);
+    return parse_wait(call, "position", diag);
 }
 
 static enum status check_kind(const struct op_call *call,
@@ -290,7 +254,7 @@ void op_read_waited(struct op_call *call)
     buffer_append_char(&call->json, '{');
     json_member_string(&call->json, &first, "projection",
                        op_text(call, "projection"));
-    json_member_int64(&call->json, &first, "position", read->wait);
+    json_member_int64(&call->json, &first, "position", read->wait.position);
     buffer_append_char(&call->json, '}');
 }
 
@@ -298,37 +262,37 @@ enum status op_read_ready(const struct op_call *call,
                           struct read_progress *progress, int64_t waited_us,
                           bool *ready, struct diag *diag)
 {
-    const struct op_read *read = call->data;
+    struct read_chain *wait = &((struct op_read *)call->data)->wait;
     const struct declaration *d = progress->declaration;
     enum status status = check_kind(call, d, diag);
 
     *ready = false;
     if (status != STATUS_OK)
         return status;
-    if (read->wait > 0 && read->wait_topic.data == NULL && d->nsources > 1)
+    if (wait->position > 0 && wait->topic.data == NULL && d->nsources > 1)
         return diag_set(diag, STATUS_USAGE,
                         "projection '%s' has several sources; name the topic "
                         "to wait for, as in %s:%" PRId64,
-                        d->name, d->source, read->wait);
-    while (
-        progress != NULL && read->wait_topic.data != NULL &&
-        !text_equal(read->wait_topic, text_of(progress->declaration->source)))
-        progress = progress->next;
-    if (progress == NULL)
+                        d->name, d->source, wait->position);
+    if (wait->topic.data != NULL &&
+        !read_chain_reaches(progress->app->script, d, wait->topic))
         return diag_set(diag, STATUS_USAGE,
                         "projection '%s' reads %s, not " TEXT_FORMAT, d->name,
                         d->nsources > 1 ? "other topics" : d->source,
-                        TEXT_ARGS(read->wait_topic));
-    status = read_progress_check(progress, read->request.key, read->wait,
-                                 op_flag(call, "past_dead_letters"), ready,
-                                 diag);
+                        TEXT_ARGS(wait->topic));
+    status = wait->topic.data != NULL
+                 ? read_chain_check(wait, progress, op_text(call, "key"), ready,
+                                    diag)
+                 : read_progress_check(progress, op_text(call, "key"),
+                                       wait->position, wait->past_dead_letters,
+                                       ready, diag);
     if (status != STATUS_OK || *ready ||
         waited_us < op_integer(call, "timeout"))
         return status;
     return diag_set(diag, STATUS_BUSY,
                     "projection '%s' has not applied position %" PRId64
                     " yet; see `moontide status %s`",
-                    d->name, read->wait, d->name);
+                    d->name, wait->position, d->name);
 }
 
 void op_read_json(struct buffer *out, const struct read_progress *progress,
@@ -349,6 +313,7 @@ struct page {
     int64_t count;
     struct buffer cursor; /* set when the page is full */
     bool more;
+    int64_t total;
 };
 
 static enum status take_row(void *arg, struct text key, struct text state,
@@ -381,6 +346,8 @@ static enum status read_page(struct page *page,
     enum status status = live_fields_adapt(app, &request, &page->call->arena,
                                            diag);
 
+    if (status == STATUS_OK && op_flag(page->call, "count"))
+        status = read_model_count(app->db, &request, &page->total, diag);
     return status == STATUS_OK
                ? read_model_read(app->db, &request, take_row, page, diag)
                : status;
@@ -415,6 +382,8 @@ enum status op_read_page(struct op_call *call,
     }
     buffer_append_char(&call->json, ']');
     json_member_string(&call->json, &first, "cursor", cursor);
+    if (op_flag(call, "count"))
+        json_member_int64(&call->json, &first, "total", page.total);
     buffer_append_char(&call->json, '}');
     buffer_free(&page.cursor);
     return status;

@@ -7,7 +7,7 @@
 
 #include "model/projection/read_model.h"
 #include "ops/ops.h"
-#include "ops/read_progress.h"
+#include "ops/read_chain.h"
 
 enum { OP_READ_LIST, OP_READ_SHOW, OP_READ_WAIT };
 extern const struct op op_read_models[];
@@ -15,9 +15,8 @@ extern const struct op op_read_models[];
 /** The data of a checked call. */
 struct op_read {
     struct read_model_request request; /* without the declaration */
-    /* Topic to wait for; if .data is NULL, the projection's source topic. */
-    struct text wait_topic;
-    int64_t wait;
+    /* If its topic is TEXT_NONE, the wait is for the projection's source. */
+    struct read_chain wait;
 };
 
 /** Finds a projection by name. USAGE if it is unknown, suggesting the nearest

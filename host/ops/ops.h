@@ -32,9 +32,9 @@ struct op_param {
     const char *argument; /* the value's name in help: "AGE" */
     const char *doc;
     const char *const *choices; /* for an OP_INTEGER, besides the numbers */
-    int64_t min, max; /* range of an OP_INTEGER */
-    int64_t fallback; /* default of an OP_INTEGER or OP_DURATION */
-    size_t member;    /* see OP_INTO in op_subject.h */
+    int64_t min, max;           /* range of an OP_INTEGER */
+    int64_t fallback;           /* default of an OP_INTEGER or OP_DURATION */
+    size_t member;              /* see OP_INTO in op_subject.h */
     enum op_type type;
     enum op_role role;
     bool required;

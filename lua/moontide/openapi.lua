@@ -135,7 +135,8 @@ function Document:projection(projection)
     local one = self:schema(name .. " read model",
       schemas.shape { "key", "state", "position", key = "string", state = state, position = "integer" })
     local page = self:schema(name .. " page",
-      schemas.shape { "read_models", "cursor", read_models = { one }, cursor = "string|null" })
+      schemas.shape { "read_models", "cursor", "total?", read_models = { one }, cursor = "string|null",
+        ["total?"] = "integer" })
     self:form("read-models.show", values,
       { id = ("read-models.%s.show"):format(name), summary = "Read one read model of " .. name, result = one })
     self:form("read-models.list", values,

@@ -6,13 +6,44 @@
 #include "db/shape.h"
 #include "model/field_value.h"
 
-#define WHERE_MAX 32
+#define WHERE_MAX  32
+#define VALUES_MAX 1000 /* of all conditions together */
+
+/* A statement while it is written. */
+struct query {
+    const struct db *db;
+    const struct read_model_request *request;
+    struct arena arena;
+    struct buffer sql;
+    struct db_value *params;
+    size_t nparams;
+};
+
+static void add_param(struct query *q, struct db_value value)
+{
+    q->params = arena_grow(&q->arena, q->params, q->nparams, sizeof(value));
+    q->params[q->nparams++] = value;
+}
+
+static enum status add_value(struct query *q,
+                             const struct declaration_field *field,
+                             const char *text, struct diag *diag)
+{
+    struct db_value value;
+    enum status status = field_value_parse(field, text_of(text), &q->arena,
+                                           &value, diag);
+
+    if (status == STATUS_OK)
+        add_param(q, db_column_value(q->db, declaration_field_kind(field->type),
+                                     value, &q->arena));
+    return status;
+}
 
 /* Finds a declared field. Returns NULL and sets USAGE, suggesting the nearest
  * name, if there is none. */
 static const struct declaration_field *
 find_field(const struct declaration *declaration, const char *name,
-           bool key_too, struct diag *diag)
+           struct diag *diag)
 {
     const char **names;
     const char *nearest;
@@ -23,8 +54,7 @@ find_field(const struct declaration *declaration, const char *name,
     names = mem_alloc((declaration->nfields + 2) * sizeof(*names));
     for (size_t i = 0; i < declaration->nfields; i++)
         names[i] = declaration->fields[i].name;
-    if (key_too)
-        names[declaration->nfields] = "key";
+    names[declaration->nfields] = "key";
     nearest = text_nearest(name, names);
     (void)diag_set(
         diag, STATUS_USAGE, "projection '%s' declares no field '%s'%s%s%s",
@@ -49,78 +79,154 @@ static bool asks_for_none(const char *value)
     return value[0] == '\0' || strcmp(value, "null") == 0;
 }
 
-static enum status add_conditions(const struct db *db,
-                                  const struct read_model_request *request,
-                                  struct arena *arena, struct buffer *sql,
-                                  struct db_value *params, size_t *nparams,
+static enum status add_comparison(struct query *q,
+                                  const struct declaration_field *field,
+                                  const struct read_model_where *where,
                                   struct diag *diag)
 {
-    for (size_t i = 0; i < request->nwhere; i++) {
-        const struct read_model_where *where = &request->where[i];
-        const struct declaration_field *field = find_field(
-            request->declaration, where->field, false, diag);
-        enum status status;
-        bool negated = where->compare != NULL && where->compare[0] == '!';
-        bool range = where->compare != NULL && !negated;
-        bool none;
+    const bool range = strchr("<>", where->compare[0]) != NULL;
+    const size_t before = q->nparams;
+    bool none = false;
 
-        if (field == NULL)
-            return STATUS_USAGE;
-        none = !range && asks_for_none(where->value);
-        status = field_value_parse(field, text_of(where->value), arena,
-                                   &params[*nparams], diag);
-        if (status != STATUS_OK && !none) {
-            if (diag != NULL)
-                diag->status = STATUS_USAGE;
-            return STATUS_USAGE;
-        }
-        buffer_append_string(sql, i == 0 ? " WHERE (" : " AND (");
-        print_column(db, field, sql);
-        if (none)
-            buffer_append_string(sql, " IS NULL");
-        if (status == STATUS_OK) {
-            if (none) {
-                buffer_append_string(sql, " OR ");
-                print_column(db, field, sql);
-            }
-            params[*nparams] = db_column_value(
-                db, declaration_field_kind(field->type), params[*nparams],
-                arena);
-            buffer_printf(sql, " %s ?", range ? where->compare : "=");
-            ++*nparams;
-        }
-        buffer_append_string(sql, negated ? ") IS NOT TRUE" : ")");
+    for (size_t i = 0; i < where->count; i++) {
+        const bool absent = !range && asks_for_none(where->values[i]);
+
+        none |= absent;
+        if (add_value(q, field, where->values[i], diag) != STATUS_OK && !absent)
+            return diag->status = STATUS_USAGE;
     }
-    if (request->key != NULL) {
-        params[*nparams] = db_string(request->key);
-        buffer_append_string(sql, request->nwhere == 0 ? " WHERE " : " AND ");
-        buffer_append_string(sql, "\"read_model_id\" = ?");
-        ++*nparams;
+    if (none) {
+        print_column(q->db, field, &q->sql);
+        buffer_append_string(&q->sql, " IS NULL");
+    }
+    if (q->nparams == before) {
+        buffer_append_string(&q->sql, none ? "" : "1 = 0");
+        return STATUS_OK;
+    }
+    buffer_append_string(&q->sql, none ? " OR " : "");
+    print_column(q->db, field, &q->sql);
+    if (q->nparams == before + 1) {
+        buffer_printf(&q->sql, " %s ?", range ? where->compare : "=");
+        return STATUS_OK;
+    }
+    for (size_t i = before; i < q->nparams; i++)
+        buffer_append_string(&q->sql, i == before ? " IN (?" : ", ?");
+    buffer_append_char(&q->sql, ')');
+    return STATUS_OK;
+}
+
+/* Returns the first text after all that start with the prefix, or NULL if there
+ * is none. The prefix is valid UTF-8. */
+static const char *text_after(const char *prefix, struct arena *arena)
+{
+    const size_t chars = text_utf8_length(text_of(prefix));
+    char *next = arena_alloc_zero(arena, strlen(prefix) + 5);
+
+    for (size_t kept = chars; kept-- > 0;) {
+        const size_t at = text_utf8_prefix_chars(text_of(prefix), kept);
+        const unsigned char *last = (const unsigned char *)prefix + at;
+        size_t size = *last < 0x80   ? 1
+                      : *last < 0xE0 ? 2
+                      : *last < 0xF0 ? 3
+                                     : 4;
+        uint32_t code = size == 1 ? *last : *last & (0xFFU >> (size + 1));
+
+        for (size_t i = 1; i < size; i++)
+            code = code << 6 | (last[i] & 0x3FU);
+        code = code == 0xD7FF ? 0xE000 : code + 1; /* past the surrogates */
+        if (code > 0x10FFFF)
+            continue;
+        memcpy(next, prefix, at);
+        size = code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
+        for (size_t i = size - 1; i > 0; i--, code >>= 6)
+            next[at + i] = (char)(0x80 | (code & 0x3F));
+        next[at] = (char)(size == 1 ? code : (0xF00U >> size & 0xFF) | code);
+        return next;
+    }
+    return NULL;
+}
+
+/* Text columns sort by code point, so a range can use their index. */
+static enum status add_prefix(struct query *q,
+                              const struct declaration_field *field,
+                              const char *prefix, struct diag *diag)
+{
+    const char *after;
+
+    if (field->type != FIELD_TEXT && field->type != FIELD_ENUM)
+        return diag_set(diag, STATUS_USAGE,
+                        READ_MODEL_PREFIX " needs text, and '%s' has the type "
+                                          "%s; use >= and <",
+                        field->name, declaration_field_word(field->type));
+    if (!text_utf8_valid(text_of(prefix)))
+        return diag_set(diag, STATUS_USAGE, "the prefix is not valid UTF-8");
+    print_column(q->db, field, &q->sql);
+    buffer_append_string(&q->sql, " >= ?");
+    add_param(q, db_string(prefix));
+    after = text_after(prefix, &q->arena);
+    if (after != NULL) {
+        buffer_append_string(&q->sql, " AND ");
+        print_column(q->db, field, &q->sql);
+        buffer_append_string(&q->sql, " < ?");
+        add_param(q, db_string(after));
     }
     return STATUS_OK;
 }
 
-static enum status add_cursor(const struct db *db,
-                              const struct read_model_request *request,
-                              struct arena *arena, struct buffer *sql,
-                              struct db_value *params, size_t *nparams,
-                              struct diag *diag)
+static enum status add_conditions(struct query *q, struct diag *diag)
 {
+    static const struct declaration_field key = {.name = "read_model_id",
+                                                 .type = FIELD_TEXT};
+    const struct read_model_request *request = q->request;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < request->nwhere; i++) {
+        const struct read_model_where *where = &request->where[i];
+        const struct declaration_field *field = strcmp(where->field, "key") == 0
+                                                    ? &key
+                                                    : find_field(
+                                                          request->declaration,
+                                                          where->field, diag);
+
+        if (field == NULL)
+            return STATUS_USAGE;
+        if (q->nparams + where->count > VALUES_MAX)
+            return diag_set(diag, STATUS_USAGE,
+                            "the conditions have more than %d values",
+                            VALUES_MAX);
+        buffer_append_string(&q->sql, i == 0 ? " WHERE (" : " AND (");
+        status = strcmp(where->compare, READ_MODEL_PREFIX) == 0
+                     ? add_prefix(q, field, where->values[0], diag)
+                     : add_comparison(q, field, where, diag);
+        buffer_append_string(&q->sql,
+                             where->compare[0] == '!' ? ") IS NOT TRUE" : ")");
+    }
+    if (request->key != NULL) {
+        buffer_append_string(&q->sql,
+                             request->nwhere == 0 ? " WHERE " : " AND ");
+        buffer_append_string(&q->sql, "\"read_model_id\" = ?");
+        add_param(q, db_string(request->key));
+    }
+    return status;
+}
+
+static enum status add_cursor(struct query *q, struct diag *diag)
+{
+    const struct read_model_request *request = q->request;
     bool descending = request->order[0] == '-';
     const char *after = descending ? "<" : ">";
     const struct declaration_field *field = NULL;
-    struct buffer name = BUFFER_EMPTY;
+    struct buffer name = BUFFER_EMPTY, *sql = &q->sql;
 
     if (strcmp(request->order + descending, "key") != 0) {
         field = find_field(request->declaration, request->order + descending,
-                           true, diag);
+                           diag);
         if (field == NULL)
             return STATUS_USAGE;
         if (request->after_value != NULL &&
-            field_value_parse(field, text_of(request->after_value), arena,
-                              &params[*nparams], diag) != STATUS_OK)
+            add_value(q, field, request->after_value, diag) != STATUS_OK)
             return diag_wrap(diag, "cursor");
-        print_column(db, field, &name);
+        print_column(q->db, field, &name);
     }
     buffer_append_string(sql, request->nwhere > 0 || request->key != NULL
                                   ? " AND ("
@@ -130,17 +236,14 @@ static enum status add_cursor(const struct db *db,
     } else if (request->after_value == NULL) {
         buffer_printf(sql, "%s IS NULL AND \"read_model_id\" > ?", name.data);
     } else {
-        params[*nparams] = db_column_value(
-            db, declaration_field_kind(field->type), params[*nparams], arena);
-        params[*nparams + 1] = params[*nparams];
-        *nparams += 2;
+        add_param(q, q->params[q->nparams - 1]);
         buffer_printf(sql, "%s %s= ? AND (%s %s ? OR \"read_model_id\" > ?)",
                       name.data, after, name.data, after);
         if (field->optional)
             buffer_printf(sql, " OR %s IS NULL", name.data);
     }
     buffer_append_char(sql, ')');
-    params[(*nparams)++] = db_string(request->after_key);
+    add_param(q, db_string(request->after_key));
     buffer_free(&name);
     return STATUS_OK;
 }
@@ -156,7 +259,7 @@ static enum status add_order(const struct db *db,
     order += falling;
     buffer_append_string(sql, " ORDER BY ");
     if (strcmp(order, "key") != 0) {
-        field = find_field(request->declaration, order, true, diag);
+        field = find_field(request->declaration, order, diag);
         if (field == NULL)
             return STATUS_USAGE;
         if (request->paged && field->optional) {
@@ -185,28 +288,47 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
                      diag);
 }
 
-static enum status run(struct db *db, struct text sql,
-                       const struct db_value *params, size_t nparams,
-                       read_model_fn fn, void *arg, struct diag *diag)
+static enum status begin(struct query *q, const char *columns,
+                         struct diag *diag)
+{
+    if (read_model_check(q->request->declaration, diag) != STATUS_OK)
+        return STATUS_USAGE;
+    if (q->request->nwhere > WHERE_MAX)
+        return diag_set(diag, STATUS_USAGE, "more than %d conditions",
+                        WHERE_MAX);
+    buffer_printf(&q->sql, "SELECT %s FROM ", columns);
+    db_print_name(q->db, q->request->declaration->table, &q->sql);
+    buffer_append_string(&q->sql, " AS t");
+    return add_conditions(q, diag);
+}
+
+/* Runs the query if `status` is OK, and frees it. */
+static enum status finish(struct db *db, struct query *q, enum status status,
+                          db_row_fn fn, void *arg, struct diag *diag)
 {
     struct buffer text = BUFFER_EMPTY;
-    struct taker taker = {fn, arg};
     size_t count;
-    enum status status = placeholder_rewrite(sql, db_dialect(db), &text, &count,
-                                             diag);
-    /* With DB_PERSON, a text parameter takes the column's type, such as date or
-     * time. */
-    const struct db_sql statement = db_sql_make(buffer_text(&text), DB_PERSON);
 
     if (status == STATUS_OK)
-        status = db_rows_each(db, &statement, params, nparams, take_row, &taker,
+        status = placeholder_rewrite(buffer_text(&q->sql), db_dialect(db),
+                                     &text, &count, diag);
+    if (status == STATUS_OK) {
+        /* With DB_PERSON, a text parameter takes the column's type, such as
+         * date or time. */
+        const struct db_sql statement = db_sql_make(buffer_text(&text),
+                                                    DB_PERSON);
+
+        status = db_rows_each(db, &statement, q->params, q->nparams, fn, arg,
                               diag);
+    }
     /* SQLSTATE class 22 means that the database cannot represent a caller's
      * value. */
-    if (status == STATUS_PERMANENT && diag != NULL &&
+    if (status == STATUS_PERMANENT &&
         strstr(diag->message, "(SQLSTATE 22") != NULL)
         status = diag->status = STATUS_USAGE;
     buffer_free(&text);
+    buffer_free(&q->sql);
+    arena_free(&q->arena);
     return status;
 }
 
@@ -258,35 +380,37 @@ enum status read_model_read(struct db *db,
                             const struct read_model_request *request,
                             read_model_fn fn, void *arg, struct diag *diag)
 {
-    struct db_value params[WHERE_MAX + 5];
-    struct arena arena = ARENA_EMPTY;
-    struct buffer sql = BUFFER_EMPTY;
-    size_t nparams = 0;
-    enum status status;
+    struct query q = {.db = db, .request = request};
+    struct taker taker = {fn, arg};
+    enum status status = begin(&q, "\"read_model_id\", \"state\"", diag);
 
-    if (read_model_check(request->declaration, diag) != STATUS_OK)
-        return STATUS_USAGE;
-    if (request->nwhere > WHERE_MAX)
-        return diag_set(diag, STATUS_USAGE, "more than %d conditions",
-                        WHERE_MAX);
-    buffer_append_string(&sql, "SELECT \"read_model_id\", \"state\" FROM ");
-    db_print_name(db, request->declaration->table, &sql);
-    buffer_append_string(&sql, " AS t");
-    status = add_conditions(db, request, &arena, &sql, params, &nparams, diag);
     if (status == STATUS_OK && request->after_key != NULL)
-        status = add_cursor(db, request, &arena, &sql, params, &nparams, diag);
+        status = add_cursor(&q, diag);
     if (status == STATUS_OK)
-        status = add_order(db, request, &sql, diag);
-    if (status == STATUS_OK && request->limit > 0) {
-        params[nparams] = db_integer(request->limit);
-        buffer_append_string(&sql, " LIMIT ?");
-        ++nparams;
+        status = add_order(db, request, &q.sql, diag);
+    if (request->limit > 0) {
+        buffer_append_string(&q.sql, " LIMIT ?");
+        add_param(&q, db_integer(request->limit));
     }
-    if (status == STATUS_OK)
-        status = run(db, buffer_text(&sql), params, nparams, fn, arg, diag);
-    buffer_free(&sql);
-    arena_free(&arena);
-    return status;
+    return finish(db, &q, status, take_row, &taker, diag);
+}
+
+static enum status take_count(void *count, struct db_rows *row,
+                              struct diag *diag)
+{
+    (void)diag;
+    *(int64_t *)count = db_get_int64(row, 0);
+    return STATUS_OK;
+}
+
+enum status read_model_count(struct db *db,
+                             const struct read_model_request *request,
+                             int64_t *count, struct diag *diag)
+{
+    struct query q = {.db = db, .request = request};
+    enum status status = begin(&q, "count(*)", diag);
+
+    return finish(db, &q, status, take_count, count, diag);
 }
 
 enum status read_model_explain(struct db *db,

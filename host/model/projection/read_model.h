@@ -8,12 +8,17 @@
 #include "db/db.h"
 #include "model/declaration.h"
 
+#define READ_MODEL_IN     "in"
+#define READ_MODEL_PREFIX "^="
+
 struct read_model_where {
-    const char *field; /* a declared field */
-    /* The value to compare, converted to the field's type. "" and "null" also
-     * match an absent field. */
-    const char *value;
-    const char *compare; /* "!=", "<", "<=", ">" or ">="; NULL: "=" */
+    const char *field; /* a declared field, or "key" */
+    /* The values to compare, converted to the field's type. "" and "null" also
+     * match an absent field. Only READ_MODEL_IN takes other than one value. */
+    const char *const *values;
+    size_t count;
+    /* "=", "!=", "<", "<=", ">", ">=", READ_MODEL_IN or READ_MODEL_PREFIX */
+    const char *compare;
 };
 
 struct read_model_request {
@@ -41,6 +46,11 @@ enum status read_model_read(struct db *db,
                             const struct read_model_request *request,
                             read_model_fn fn, void *arg,
                             struct diag *diag) MUST_CHECK;
+
+/** Counts all matches of the request, whatever its order, cursor and limit. */
+enum status read_model_count(struct db *db,
+                             const struct read_model_request *request,
+                             int64_t *count, struct diag *diag) MUST_CHECK;
 
 /** Returns USAGE unless the declaration is a keyed projection. */
 enum status read_model_check(const struct declaration *declaration,
