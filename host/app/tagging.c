@@ -1,25 +1,33 @@
 #include "app/tagging.h"
 
 #include "app/optional_tables.h"
+#include "app/running_hosts.h"
 #include "app/tries.h"
+#include "sql_statements.h"
 
 #define CATCH_UP_US CLOCK_SECOND
 
-bool tagging_is_used(const struct script *script)
+bool tagging_has_form(const struct script *script, enum tag_form form)
 {
     const struct event_types *types = script != NULL
                                           ? script_event_types(script)
                                           : NULL;
 
     for (size_t i = 0; types != NULL && i < types->count; i++)
-        if (types->items[i].ntags > 0)
-            return true;
+        for (size_t k = 0; k < types->items[i].ntags; k++)
+            if (types->items[i].tags[k].form == form)
+                return true;
     return false;
 }
 
-/* The result has no handler, so it cannot index events. */
-static struct tag_index rules_of(struct application *app,
-                                 const struct script *script)
+bool tagging_is_used(const struct script *script)
+{
+    return tagging_has_form(script, TAG_TEXT) ||
+           tagging_has_form(script, TAG_TYPE);
+}
+
+struct tag_index tagging_rules(struct application *app,
+                               const struct script *script)
 {
     return (struct tag_index){
         .db = app->db,
@@ -32,14 +40,51 @@ static struct tag_index rules_of(struct application *app,
 
 struct tag_index tagging_index(struct application *app, struct script *script)
 {
-    struct tag_index index = rules_of(app, script);
+    struct tag_index index = tagging_rules(app, script);
 
     index.handler = script_handler(script);
     return index;
 }
 
+/* The trigger of 0.3.0 would leave every such event to the scripts, and a host
+ * of 0.3.0 would disagree with the others about equal values. */
+enum status tagging_obstacle(struct application *app,
+                             enum tagging_obstacle *obstacle, struct diag *diag)
+{
+    int64_t current = 1;
+    bool found, older = false;
+    enum status status = STATUS_OK;
+
+    if (event_tags_by_trigger(app->db))
+        status = db_query_int64(
+            app->db, catalog_sql(app->catalog, SQL_SCHEMA_TAGS_STATE), NULL, 0,
+            &current, &found, diag);
+    if (status == STATUS_OK)
+        status = running_hosts_has_older(app, &older, diag);
+    *obstacle = current == 0 ? TAGGING_OLD_ROUTINES
+                : older      ? TAGGING_OLDER_HOST
+                             : TAGGING_FREE;
+    return status;
+}
+
+enum status tagging_try_change(struct application *app,
+                               const struct script *script, enum tag_change how,
+                               size_t *changed, struct diag *diag)
+{
+    struct tag_index index = tagging_rules(app, script);
+    enum tagging_obstacle obstacle = TAGGING_FREE;
+    enum status status = tagging_has_form(script, TAG_VALUE)
+                             ? tagging_obstacle(app, &obstacle, diag)
+                             : STATUS_OK;
+
+    index.withholds_values = obstacle != TAGGING_FREE;
+    return status == STATUS_OK ? tag_rules_change(&index, how, changed, diag)
+                               : status;
+}
+
 struct changing {
-    struct tag_index index;
+    struct application *app;
+    const struct script *script;
     enum tag_change how;
     size_t changed;
 };
@@ -48,14 +93,14 @@ static enum status change_once(void *arg, struct diag *diag)
 {
     struct changing *c = arg;
 
-    return tag_rules_change(&c->index, c->how, &c->changed, diag);
+    return tagging_try_change(c->app, c->script, c->how, &c->changed, diag);
 }
 
 enum status tagging_change(struct application *app, const struct script *script,
                            enum tag_change how, size_t *changed,
                            struct diag *diag)
 {
-    struct changing c = {rules_of(app, script), how, 0};
+    struct changing c = {app, script, how, 0};
     bool seals;
     enum status status = optional_tables_require(app, TAGGING_TABLES, diag);
 

@@ -9,9 +9,6 @@
 /* Number of script records kept per machine. */
 #define KEPT 50
 
-#define INTERVAL_MIN_US CLOCK_SECOND
-#define INTERVAL_MAX_US (30 * CLOCK_SECOND)
-
 void script_record_free(struct script_record *record)
 {
     buffer_free(&record->declared);
@@ -104,6 +101,8 @@ enum status script_record_write(struct application *app,
     status = db_begin(app->db, diag);
     if (status == STATUS_OK)
         status = db_now(app->db, &now, diag);
+    if (status == STATUS_OK && record->live)
+        status = running_hosts_record(app, host, true, diag);
     if (status == STATUS_OK)
         status = insert(app, host, name, now, record, diag);
     if (status == STATUS_OK)
@@ -114,15 +113,6 @@ enum status script_record_write(struct application *app,
     return status;
 }
 
-int64_t script_record_interval(const struct application *app)
-{
-    int64_t interval = app->settings->lease_duration_us / 3;
-
-    if (interval < INTERVAL_MIN_US)
-        return INTERVAL_MIN_US;
-    return interval < INTERVAL_MAX_US ? interval : INTERVAL_MAX_US;
-}
-
 enum status script_record_seen(struct application *app, const struct uuid *host,
                                bool ended, struct diag *diag)
 {
@@ -131,6 +121,8 @@ enum status script_record_seen(struct application *app, const struct uuid *host,
 
     if (status == STATUS_OK)
         status = db_now(app->db, &now, diag);
+    if (status == STATUS_OK && ended)
+        status = running_hosts_record(app, host, false, diag);
     if (status == STATUS_OK) {
         const struct db_value params[] = {
             db_uuid(*host), ended ? db_null() : db_timestamp(now)};
@@ -154,8 +146,7 @@ enum status script_record_is_alone(struct application *app,
     bool found;
     enum status status = db_now(app->db, &now, diag);
 
-    params[1] = db_timestamp(now - SCRIPT_RECORD_MISSED *
-                                       script_record_interval(app));
+    params[1] = db_timestamp(now - running_hosts_timeout(app));
     if (status == STATUS_OK)
         status = db_query_int64(
             app->db, catalog_sql(app->catalog, SQL_SCRIPT_VERSION_OTHERS),

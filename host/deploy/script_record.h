@@ -7,12 +7,8 @@
 #ifndef HOST_DEPLOY_SCRIPT_RECORD_H
 #define HOST_DEPLOY_SCRIPT_RECORD_H
 
-#include "app/application.h"
+#include "app/running_hosts.h"
 #include "base/digest.h"
-
-/* A host counts as stopped after it has missed this many calls of
- * script_record_seen. */
-#define SCRIPT_RECORD_MISSED 4
 
 /* Column width in characters; longer text is truncated. */
 #define SCRIPT_RECORD_TEXT 4000
@@ -36,11 +32,6 @@ enum status script_record_write(struct application *app,
                                 const struct uuid *host,
                                 const struct script_record *record,
                                 struct diag *diag) MUST_CHECK;
-
-/** The interval at which a host calls script_record_seen. The interval depends
- * on lease.duration, so a killed host counts as stopped soon after its leases
- * expire. */
-int64_t script_record_interval(const struct application *app);
 
 /**
  * Confirms that the host still runs its version or, with `ended`, has stopped.

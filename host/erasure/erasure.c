@@ -15,6 +15,8 @@
 #include "erasure/erasure_statistics.h"
 #include "erasure/erasure_streams.h"
 #include "erasure/erasure_texts.h"
+#include "model/field_value.h"
+#include "model/tags/tag_values.h"
 
 #include <ctype.h>
 #include <stdio.h>
@@ -99,6 +101,24 @@ static void list_spellings(struct erasure_subject *subject, struct arena *arena)
         subject->plain[i] = erased_values_plain(subject->spellings[i]);
 }
 
+/* Typed events have no tags, so their fields give the kind. */
+static void take_kind(struct erasure_subject *subject,
+                      const struct event_types *types, struct arena *arena)
+{
+    subject->as_tag = (struct tag){.name = subject->tag,
+                                   .value = subject->value};
+    tag_values_fill(types, &subject->as_tag, arena);
+    for (size_t i = 0; i < types->count; i++) {
+        const struct event_type *type = &types->items[i];
+
+        if (type->layout != NULL && type->personal != NULL &&
+            text_equal(type->personal->subject, subject->tag))
+            tag_values_fill_as(
+                field_value_kind(erasure_indexes_subject(type)->field),
+                &subject->as_tag, arena);
+    }
+}
+
 static enum status take_subject(struct run *r, struct diag *diag)
 {
     static const struct uuid space = {{0x5b, 0x0d, 0x7a, 0x36, 0x92, 0xc4, 0x4e,
@@ -116,6 +136,7 @@ static enum status take_subject(struct run *r, struct diag *diag)
                         "the subject must be UTF-8 text of 1 to %d characters",
                         MESSAGE_KEY_MAX);
     list_spellings(subject, r->report->arena);
+    take_kind(subject, script_event_types(r->app->script), r->report->arena);
     of_tag = uuid_v5(&space, subject->tag);
     subject->id = uuid_v5(&of_tag, subject->value);
     for (size_t i = 0; i < PERSONAL_TOKEN_LEN / 2; i++)

@@ -7,6 +7,7 @@
 #include "erasure/erasure_indexes.h"
 #include "erasure/erasure_recall.h"
 #include "erasure/erasure_search.h"
+#include "model/field_value.h"
 #include "model/typed/typed_store.h"
 #include "sql_statements.h"
 #include "topic/erased_events.h"
@@ -391,20 +392,38 @@ static enum status take_unfinished(void *arg, struct db_rows *row,
 /* Converts the subject to the field's type. Returns false if the column must be
  * compared as text instead, which no index can serve. */
 static bool convert_subject(const struct declaration_field *field,
-                            struct text subject, struct db_value *value)
+                            struct text subject, struct arena *arena,
+                            struct db_value *value)
 {
-    struct uuid id;
+    const char *wanted;
     char *end;
     const int64_t number = strtoll(subject.data, &end, 10);
 
+    if (field_value_kind(field) != CANONICAL_NONE &&
+        field_value_from_text(field, subject, arena, value, &wanted))
+        return field->type != FIELD_TIME; /* no parameter has that type */
     *value = db_text_value(subject);
-    if (field->type == FIELD_UUID && uuid_parse(subject, &id))
-        *value = db_uuid(id);
-    else if (field->type == FIELD_INTEGER && *end == '\0')
+    if (field->type == FIELD_INTEGER && *end == '\0')
         *value = db_integer(number);
     else
         return field->type == FIELD_TEXT || field->type == FIELD_ENUM;
     return true;
+}
+
+/* Some databases print a time with all six digits of its fraction. */
+static enum status find_padded_time(const struct typed_env *env,
+                                    const struct db_sql *sql,
+                                    const struct tag *subject,
+                                    struct typed_search *s, struct diag *diag)
+{
+    char padded[] = "00:00:00.000000";
+    const struct db_value value = db_string(padded);
+
+    if (subject->kind != CANONICAL_TIME ||
+        subject->canonical.len == strlen(padded))
+        return STATUS_OK;
+    memcpy(padded, subject->canonical.data, subject->canonical.len);
+    return db_rows_each(env->db, sql, &value, 1, take_typed_id, s, diag);
 }
 
 static enum status find_typed(struct erasure_work *work,
@@ -427,7 +446,7 @@ static enum status find_typed(struct erasure_work *work,
     buffer_append_char(&source, ')');
     sql = erasure_work_sql(
         work,
-        convert_subject(member->field, work->subject->value, &subject)
+        convert_subject(member->field, work->subject->value, s->arena, &subject)
             ? SQL_ERASURE_TYPED_EQUAL
             : SQL_ERASURE_TYPED,
         source.data);
@@ -440,6 +459,8 @@ static enum status find_typed(struct erasure_work *work,
         status = db_rows_each(env->db, &sql, &subject, 1, take_typed_id, s,
                               diag);
     }
+    if (status == STATUS_OK && member->field->type == FIELD_TIME)
+        status = find_padded_time(env, &sql, &work->subject->as_tag, s, diag);
     return status == STATUS_OK
                ? typed_store_load(env, s->events, s->count, diag)
                : status;

@@ -43,8 +43,8 @@ const struct typed_node *erasure_indexes_subject(const struct event_type *type)
     return member;
 }
 
-/* Returns NULL if the type needs no index. No index serves a subject of another
- * type, because an erasure converts that column to text. */
+/* Returns NULL if the type needs no index. Only the usual types of ids get
+ * one. */
 static const struct db_shape_column *
 subject_column(const struct event_types *types, const struct event_type *type)
 {

@@ -24,7 +24,7 @@ static void add(struct search *s, const struct message *event)
 }
 
 static enum status read_tagged(struct search *s, struct tag_index *index,
-                               const struct tag *tag, struct diag *diag)
+                               struct tag *tag, struct diag *diag)
 {
     enum status status = STATUS_OK;
     int64_t after = 0;
@@ -139,7 +139,7 @@ enum status erasure_search_store(struct erasure_work *work,
     const struct names *names = &work->app->settings->names;
     const struct erasure_subject *subject = work->subject;
     struct tag_index index = tagging_index(work->app, work->app->script);
-    struct tag tag = {subject->tag, subject->value};
+    struct tag tag = subject->as_tag;
     struct search s = {.work = work};
     const bool tagged = has_tag(work);
     const enum status complete = tagged
@@ -149,6 +149,7 @@ enum status erasure_search_store(struct erasure_work *work,
 
     for (size_t i = 0; status == STATUS_OK && tagged && i < subject->nspellings;
          i++) {
+        tag = subject->as_tag; /* an unfinished index of values helps too */
         tag.value = subject->spellings[i];
         status = read_tagged(&s, &index, &tag, diag);
     }

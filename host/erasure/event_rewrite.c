@@ -1,6 +1,7 @@
 #include "erasure/event_rewrite.h"
 
 #include "erasure/json_splice.h"
+#include "model/tags/tag_values.h"
 
 #include <ctype.h>
 #include <strings.h>
@@ -79,6 +80,7 @@ bool event_rewrite_is_subject(const struct erasure_subject *subject,
                               struct text text)
 {
     return text_equal(text, subject->value) ||
+           tag_values_equal(&subject->as_tag, text) ||
            (subject->nspellings > 1 && text.len == subject->value.len &&
             strncasecmp(text.data, subject->value.data, text.len) == 0);
 }

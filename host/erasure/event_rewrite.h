@@ -14,6 +14,8 @@
 
 struct erasure_subject {
     struct text tag, value;
+    struct tag
+        as_tag; /* both, and the canonical text if it is compared by value */
     /* The value, and for a UUID also its lower and upper case. */
     struct text spellings[3], plain[3]; /* plain: see erased_values_plain */
     size_t nspellings;

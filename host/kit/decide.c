@@ -203,11 +203,11 @@ static enum status run(struct deciding *d, struct buffer *out)
     const struct handler_call call = call_of(d, &d->message);
     struct handler_decision decision;
     int64_t sequence = (int64_t)command->count;
-    enum status status = d->handler.ops->state_initial(d->handler.code, &call,
-                                                       SLOT, &d->failure);
+    enum status status = command->by_tags ? take_query(d) : STATUS_OK;
 
-    if (status == STATUS_OK && command->by_tags)
-        status = take_query(d);
+    if (status == STATUS_OK)
+        status = d->handler.ops->state_initial(d->handler.code, &call, SLOT,
+                                               &d->failure);
     if (status == STATUS_OK)
         status = apply_all(d, command->events, command->count, 0);
     if (status == STATUS_OK)

@@ -10,19 +10,34 @@
 #ifndef HOST_MODEL_EVENT_TYPES_H
 #define HOST_MODEL_EVENT_TYPES_H
 
+#include "base/canonical.h"
 #include "consumer/store/failure.h"
 #include "model/declaration.h"
 #include "model/event_personal.h"
 
 #define EVENT_TAGS_MAX 64 /* own tags of a type; see declare_tags.lua */
 
-/** A tag of an event type, or of the types that it may split into. */
+/** What a rule adds to the index. Programs of 0.3.0 know only TAG_TEXT. */
+enum tag_form {
+    TAG_TEXT,   /* "email": the text of top-level members */
+    TAG_NESTED, /* "email:nested": the text of nested members */
+    TAG_VALUE,  /* "starts:timestamp": the canonical text of all members */
+    TAG_TYPE,   /* "$Opened": the value "" for each event of that type */
+};
+
+/** A rule for a tag of an event type, or of the types that it may split into.
+ */
 struct event_tag {
-    struct text name;
-    const struct text *members; /* none if only the parts have the tag */
+    struct text name; /* of the rule */
+    struct text tag;
+    enum tag_form form;
+    enum canonical_kind kind; /* of TAG_VALUE */
+    const struct text
+        *members; /* of TAG_TEXT, unless only parts have the tag */
     size_t nmembers;
     /* A JSON object by stored revision: the list of members to read, or a
-     * string if upcast steps must run. It changes when the tag's values do. */
+     * string if upcast steps must run. It changes when the tag's values do. The
+     * other forms have {"members": list} in place of the list. */
     struct text paths;
 };
 
@@ -36,7 +51,7 @@ struct event_type {
     /* types that a step may split the event into; may be empty */
     const struct text *into;
     size_t ninto;
-    const struct event_tag *tags; /* sorted by name */
+    const struct event_tag *tags; /* by tag, and TAG_TEXT first */
     size_t ntags;
     bool has_fields; /* appends validate the payload against `fields` */
     const struct declaration_field *fields; /* sorted by name */

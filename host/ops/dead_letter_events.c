@@ -2,6 +2,7 @@
 
 #include "app/tagging.h"
 #include "base/map.h"
+#include "model/tags/tag_values.h"
 #include "topic/event_stream.h"
 
 #include <stdlib.h>
@@ -69,7 +70,8 @@ static enum status add_tag(struct dead_letter_events *e,
         struct message *events = NULL;
         size_t count = 0;
 
-        tag.value = e->values[i];
+        tag = (struct tag){.name = tag.name, .value = e->values[i]};
+        tag_values_fill(index->types, &tag, &e->call->arena);
         status = tag_index_read(index, &tag, 1, 0, e->limit + 1,
                                 &e->call->arena, &events, &count, diag);
         add(e, events, count, "tag", tag.name);
@@ -88,11 +90,12 @@ static enum status add_tagged(struct dead_letter_events *e, struct diag *diag)
     for (size_t i = 0; i < types->count; i++)
         for (size_t k = 0; status == STATUS_OK && k < types->items[i].ntags;
              k++) {
-            const struct tag tag = {types->items[i].tags[k].name,
-                                    TEXT_LITERAL("")};
-            bool added;
+            const struct tag tag = {.name = types->items[i].tags[k].name,
+                                    .value = TEXT_LITERAL("")};
+            bool added = false;
 
-            map_put(&names, tag.name, 0, &added);
+            if (types->items[i].tags[k].form == TAG_TEXT)
+                map_put(&names, tag.name, 0, &added);
             if (added)
                 status = add_tag(e, &index, tag, diag);
         }

@@ -36,7 +36,7 @@ struct op_event_reader {
     int64_t upto;  /* the readable end of the topic at the last refresh */
     int64_t limit; /* messages still wanted */
     size_t page_bytes;
-    const struct tag *tags; /* an event must have all of them */
+    struct tag *tags; /* an event must have all of them */
     size_t ntags;
 };
 

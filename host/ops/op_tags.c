@@ -3,6 +3,7 @@
 #include "app/tagging.h"
 #include "app/tries.h"
 #include "base/json_member.h"
+#include "model/tags/tag_values.h"
 #include "schema/schema.h"
 
 #define SLICE_US (CLOCK_SECOND / 5) /* between two checks of the stop flag */
@@ -110,7 +111,8 @@ static bool is_declared(const struct application *app, struct text name)
 
     for (size_t i = 0; types != NULL && i < types->count; i++)
         for (size_t k = 0; k < types->items[i].ntags; k++)
-            if (text_equal(types->items[i].tags[k].name, name))
+            if (types->items[i].tags[k].form == TAG_TEXT &&
+                text_equal(types->items[i].tags[k].name, name))
                 return true;
     return false;
 }
@@ -135,8 +137,10 @@ enum status op_tags_open(struct op_call *call, const struct application *app,
             return diag_set(diag, STATUS_USAGE,
                             "no event type declares the tag '" TEXT_FORMAT "'",
                             TEXT_ARGS(name));
-        tags[reader->ntags++] = (struct tag){name,
-                                             text_of(given + name.len + 1)};
+        tags[reader->ntags] = (struct tag){
+            .name = name, .value = text_of(given + name.len + 1)};
+        tag_values_fill(script_event_types(app->script), &tags[reader->ntags++],
+                        &call->arena);
     }
     return STATUS_OK;
 }

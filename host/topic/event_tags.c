@@ -16,6 +16,36 @@ void tag_rows_add(struct tag_rows *rows, struct text tag, int64_t position)
                                                   position};
 }
 
+static int row_by_tag(const void *a, const void *b)
+{
+    const struct tag_row *x = a, *y = b;
+
+    return text_compare(x->tag, y->tag);
+}
+
+static int row_by_position(const void *a, const void *b)
+{
+    const struct tag_row *x = a, *y = b;
+
+    return (x->position > y->position) - (x->position < y->position);
+}
+
+void tag_rows_distinct(struct tag_rows *rows, size_t first, bool by_position)
+{
+    int (*order)(const void *, const void *) = by_position ? row_by_position
+                                                           : row_by_tag;
+    size_t kept = first + 1;
+
+    if (rows->count <= kept)
+        return;
+    qsort(rows->items + first, rows->count - first, sizeof(*rows->items),
+          order);
+    for (size_t i = kept; i < rows->count; i++)
+        if (order(&rows->items[kept - 1], &rows->items[i]) != 0)
+            rows->items[kept++] = rows->items[i];
+    rows->count = kept;
+}
+
 bool event_tags_by_trigger(const struct db *db)
 {
     return (db_abilities(db) & DB_CAN_SEQUENCE) != 0;

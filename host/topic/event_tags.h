@@ -32,6 +32,10 @@ struct tag_rows {
 
 void tag_rows_add(struct tag_rows *rows, struct text tag, int64_t position);
 
+/** Sorts the rows from `first` on by position or else by tag, and keeps one row
+ * for each. */
+void tag_rows_distinct(struct tag_rows *rows, size_t first, bool by_position);
+
 /** Whether a trigger indexes new events in this database. */
 bool event_tags_by_trigger(const struct db *db);
 

@@ -8,7 +8,7 @@ local fail, describe, sorted_keys = take.fail, take.describe, take.sorted_keys
 
 local decision = { COMMAND = "decide" }
 
-local KEYS = { "query", "optional_tags", "initial", "apply", "args", "run" }
+local KEYS = { "query", "optional_tags", "query_types", "initial", "apply", "args", "run" }
 
 ---@param d table
 ---@param spec table
@@ -22,6 +22,7 @@ function decision.build(d, spec)
   d.initial = take.a_function(d, spec, "initial")
   d.own_query = take.a_function(d, spec, "query")
   d.optional_tags = take.list(d, "optional_tags", spec.optional_tags) or {}
+  d.query_types = take.list(d, "query_types", spec.query_types) or {}
   d.handlers, d.types = take.by_type(d, "apply", spec.apply, "an apply")
   d.commands, d.command_args = { decision.COMMAND }, {}
   d.command_functions = { [decision.COMMAND] = take.a_function(d, spec, "run") }
@@ -63,14 +64,28 @@ local function is_applied(d, tags_of, wanted)
   return false
 end
 
+--- Checks an item with types only, and adds an item with the implicit tag of each.
+---@param d table
+---@param where string
+---@param wanted any
+---@param items table[]
+local function add_types(d, where, wanted, items)
+  if not is_list(wanted) then fail(d, "%s.types must list at least one event type", where) end
+  for _, event_type in ipairs(take.list(d, where .. ".types", wanted) or {}) do
+    if not take.contains(d.query_types, event_type) then
+      fail(d, '%s has no tag; add tags, or select all events of the type with query_types = { "%s" }',
+        where, event_type)
+    end
+    items[#items + 1] = { tags = { ["$" .. event_type] = "" } }
+  end
+end
+
 --- An item that can match no event would let every command pass.
 ---@param d table
 ---@param tags_of table<string, table> the tags of each event type
 ---@param where string
----@param item any
+---@param item table
 local function check_item(d, tags_of, where, item)
-  if type(item) ~= "table" then fail(d, "%s is %s, not a table with tags", where, describe(item)) end
-  take.only(d, item, { "tags", "types" }, where .. ": ")
   if type(item.tags) ~= "table" or next(item.tags) == nil or item.tags[1] ~= nil then
     fail(d, "%s has no tag, or a nil value; write tags = { name = value }", where)
   end
@@ -107,19 +122,36 @@ local function is_selected(d, event_type, tags, items)
 end
 
 ---@param d table
+---@param event_type string a key of `apply`
+---@return boolean
+local function needs_tags(d, event_type)
+  return event_type ~= "*" and not take.contains(d.query_types, event_type)
+end
+
+---@param d table
 ---@param tags_of table<string, table>
 ---@return fun(args: any): table[]
 local function checked_query(d, tags_of)
   local query = d.own_query
   return function(args)
-    local items = query(args)
-    if type(items) == "table" and items.tags ~= nil and items[1] == nil then items = { items } end
-    if not is_list(items) then
+    local given, items = query(args), {}
+    if type(given) == "table" and (given.tags or given.types) and given[1] == nil then given = { given } end
+    if not is_list(given) then
       fail(d, "query must return a list of items, like { { tags = { course = args.course } } }")
     end
-    for i, item in ipairs(items) do check_item(d, tags_of, "query item " .. i, item) end
+    for i, item in ipairs(given) do
+      local where = "query item " .. i
+      if type(item) ~= "table" then fail(d, "%s is %s, not a table with tags", where, describe(item)) end
+      take.only(d, item, { "tags", "types" }, where .. ": ")
+      if item.tags == nil and item.types ~= nil then
+        add_types(d, where, item.types, items)
+      else
+        check_item(d, tags_of, where, item)
+        items[#items + 1] = item
+      end
+    end
     for _, event_type in ipairs(d.types) do
-      if event_type ~= "*" and not is_selected(d, event_type, tags_of[event_type], items) then
+      if needs_tags(d, event_type) and not is_selected(d, event_type, tags_of[event_type], items) then
         fail(d, 'apply["%s"] would never run, because no query item matches the type, which has the tags %s; '
           .. "correct its tags or the query, or list a tag that only some queries use in optional_tags",
           event_type, table.concat(sorted_keys(tags_of[event_type]), ", "))
@@ -130,15 +162,26 @@ local function checked_query(d, tags_of)
 end
 
 ---@param declarations table[] of all kinds
-function decision.check_all(declarations)
-  local tags_of = {}
+---@param add_implicit fun(event_type: table)
+function decision.check_all(declarations, add_implicit)
+  local tags_of, stored = {}, {}
   for _, d in ipairs(declarations) do
+    if d.kind == "event_type" and not d.typed then stored[d.name] = d end
     if d.kind == "event_type" and next(d.tags) then tags_of[d.name] = d.tags end
   end
   for _, d in ipairs(declarations) do
     if d.kind == "decision" then
+      for _, event_type in ipairs(d.query_types) do
+        if not stored[event_type] then
+          fail(d, 'query_types: "%s" is not a declared type of the event store; add moontide.event_type "%s" {}',
+            event_type, event_type)
+        elseif not (d.handlers[event_type] or d.handlers["*"]) then
+          fail(d, 'query_types: event type "%s" has no apply', event_type)
+        end
+        add_implicit(stored[event_type])
+      end
       for _, event_type in ipairs(d.types) do
-        if event_type ~= "*" and not tags_of[event_type] then
+        if needs_tags(d, event_type) and not tags_of[event_type] then
           fail(d, 'apply["%s"] would never run, because the type has no tags; declare them, as in '
             .. 'moontide.event_type "%s" { tags = { "member" } }', event_type, event_type)
         end

@@ -1,6 +1,6 @@
 --- Tags of event types. `take` fills d.tags (tag name -> members of the newest
 -- payload). `check_all` then fills d.tag_rules, a sorted list of
--- { name, members, paths }; see model/event_types.h.
+-- { name, tag, form, members, paths }; see model/event_types.h.
 local name, native = ...
 if type(native) ~= "table" then
   native = require "moontide.core"
@@ -13,7 +13,8 @@ local fail, describe, sorted_keys = take.fail, take.describe, take.sorted_keys
 
 local tags = {}
 
-local NAME_MAX, COUNT_MAX = 64, 64
+local NAME_MAX, COUNT_MAX, RULE_NAME_MAX = 64, 64, 255
+local BY_VALUE = { timestamp = true, time = true, uuid = true, decimal = true }
 
 ---@param d table
 ---@param tag any
@@ -48,11 +49,28 @@ function tags.take(d, spec)
   end
 end
 
+--- Gives a type the implicit tag that all of its events have.
+---@param d table the event type
+function tags.add_implicit(d)
+  if #d.name >= RULE_NAME_MAX then fail(d, "is in query_types, so its name must be under %d bytes", RULE_NAME_MAX) end
+  d.implicit = { ["$" .. d.name] = {} }
+end
+
+--- The members that a path can lead through: "a" and "a.b" for "a.b.c".
+---@param path string
+---@return string[]
+local function outer_members(path)
+  local list = {}
+  for dot in path:gmatch "()%." do list[#list + 1] = path:sub(1, dot - 1) end
+  return list
+end
+
 --- A member that an upcast step renames or removes would tag no old event.
 ---@param d table
 ---@param tag string
 ---@param member string
-local function check_kept(d, tag, member)
+---@param inner string the rest of the tag's path
+local function check_kept(d, tag, member, inner)
   for revision = d.revision - 1, d.oldest, -1 do
     local step = d.upcast[revision]
     if type(step) ~= "table" then return end
@@ -63,8 +81,22 @@ local function check_kept(d, tag, member)
     if removed or renamed[member] then
       fail(d, 'tag "%s": upcast[%d] %s; declare "%s" in fields if new events have it again', tag, revision,
         removed and ('removes the member "%s", so remove it from tags'):format(member)
-          or ('renames the member "%s", so write tags = { %s = "%s" }'):format(member, tag, renamed[member]), member)
+          or ('renames the member "%s", so write tags = { %s = "%s" }'):format(member, tag, renamed[member] .. inner),
+        member)
     end
+  end
+end
+
+--- Adds the field at each path below a record, and whether the path is nested.
+---@param fields table[]
+---@param prefix string
+---@param found table<string, table> as path -> { field, nested }
+local function add_fields(fields, prefix, found)
+  for _, field in ipairs(fields) do
+    found[prefix .. field.name] = { field = field, nested = prefix ~= "" }
+    local record = field
+    while record.inner and record.type ~= "record" do record = record.inner[1] end
+    if record.inner then add_fields(record.inner, prefix .. field.name .. ".", found) end
   end
 end
 
@@ -72,22 +104,45 @@ end
 ---@param d table
 ---@param tag string
 ---@param member string
-local function check_member(d, tag, member)
-  local names = {}
-  for i, field in ipairs(d.fields or {}) do
-    names[i] = field.name
-    if field.name == member then
-      local item = field.type ~= "record" and field.inner and field.inner[1] or field
-      if item.inner then
-        fail(d, 'tag "%s": the field "%s" must be a single value or a list of single values', tag, member)
-      end
-      return
+---@param kinds table<string, boolean> receives a type that is compared by value
+---@return boolean nested whether the member may be nested
+local function check_member(d, tag, member, kinds)
+  local declared, open, outer = {}, not d.fields or d.extra_fields, outer_members(member)
+  add_fields(d.fields or {}, "", declared)
+  if declared[member] then
+    local field = declared[member].field
+    local item = field.type ~= "record" and field.inner and field.inner[1] or field
+    if item.inner then
+      fail(d, 'tag "%s": the field "%s" must be a single value or a list of single values', tag, member)
+    end
+    if BY_VALUE[item.type] then kinds[item.type] = true end
+    return declared[member].nested
+  end
+  for _, path in ipairs(outer) do
+    local record = declared[path] and declared[path].field
+    while record and record.inner and record.type ~= "record" do record = record.inner[1] end
+    open = open or record and record.extra_fields
+  end
+  if not open then fail(d, 'tag "%s": fields has no "%s"%s', tag, member, take.hint(member, sorted_keys(declared))) end
+  check_kept(d, tag, member, "")
+  for _, path in ipairs(outer) do
+    if not declared[path] then check_kept(d, tag, path, member:sub(#path + 1)) end
+  end
+  return #outer > 0
+end
+
+--- Whether a step changes a member that a path leads through.
+---@param step table
+---@param path string
+---@return boolean
+local function moves_outer(step, path)
+  for _, outer in ipairs(outer_members(path)) do
+    if take.contains(step.remove or {}, outer) or (step.default or {})[outer] ~= nil then return true end
+    for from, to in pairs(step.rename or {}) do
+      if from == outer or to == outer then return true end
     end
   end
-  if d.fields and not d.extra_fields then
-    fail(d, 'tag "%s": fields has no "%s"%s', tag, member, take.hint(member, names))
-  end
-  check_kept(d, tag, member)
+  return false
 end
 
 --- The members that a step reads to produce `members`, or nil if only running
@@ -99,6 +154,7 @@ local function before_step(step, members)
   if type(step) ~= "table" then return nil end
   local renamed, earlier = step.rename or {}, {}
   for _, member in ipairs(members) do
+    if moves_outer(step, member) then return nil end
     if not take.contains(step.remove or {}, member) then
       if step.default and step.default[member] ~= nil then return nil end
       if renamed[member] == nil then earlier[member] = true end
@@ -114,6 +170,9 @@ end
 ---@class moontide.TagScope
 ---@field types table<string, table> event types by name
 ---@field handled table<string, boolean> the types that a declaration has a handler for
+---@field kinds table<string, table<string, boolean>> by tag, the types that are compared by value
+---@field nested table<table, table<string, boolean>> by event type, the tags that may have a nested member
+---@field ever_nested table<string, boolean> those tags of all types
 ---@field digest_of fun(step: function, d: table): string
 
 --- A text that changes when these upcast steps do.
@@ -141,10 +200,12 @@ local function add_parts(scope, d, found, seen)
     local part = scope.types[into]
     if part and not seen[part] then
       seen[part] = true
-      for tag, members in pairs(part.tags) do
-        local steps = steps_text(scope, part, part.oldest, part.revision)
-        found[tag] = found[tag] or {}
-        found[tag][("%s %s %s"):format(part.name, table.concat(members, ","), steps)] = true
+      for _, own in ipairs { part.tags, part.implicit } do
+        for tag, members in pairs(own) do
+          local steps = steps_text(scope, part, part.oldest, part.revision)
+          found[tag] = found[tag] or {}
+          found[tag][("%s %s %s"):format(part.name, table.concat(members, ","), steps)] = true
+        end
       end
       add_parts(scope, part, found, seen)
     end
@@ -155,16 +216,18 @@ end
 ---@param d table
 ---@param tag string
 ---@param parts table<string, boolean>? the parts that have the tag
+---@param wrapped boolean? puts each list into an object, which the trigger of 0.3.0 leaves to the scripts
 ---@return string
-local function paths_of(scope, d, tag, parts)
+local function paths_of(scope, d, tag, parts, wrapped)
   -- A renamed type is split at its newest revision too; see event_renamed.h.
   local renamed = #d.into > 0 and not take.contains(d.into, d.name) and not scope.handled[d.name]
   local members, known = d.tags[tag] or {}, d.revision -- `members` are those of revision `known`
-  local paths = {}
+  local paths, constant = {}, #d.into == 0 and d.implicit and d.implicit[tag]
   for revision = d.revision, d.oldest, -1 do
-    local earlier = not renamed and revision == known - 1 and before_step(d.upcast[revision], members)
+    local earlier = not renamed and revision == known - 1 and (constant or before_step(d.upcast[revision], members))
     if earlier then members, known = earlier, revision end
-    paths[tostring(revision)] = not renamed and revision == known and native.array(members)
+    local list = wrapped and { members = native.array(members) } or native.array(members)
+    paths[tostring(revision)] = not renamed and revision == known and list
       or table.concat({ table.concat(members, ","), steps_text(scope, d, math.min(revision, known - 1), known),
         table.concat(sorted_keys(parts or {}), ";") }, " ")
   end
@@ -178,11 +241,32 @@ local function take_rules(scope, d)
   add_parts(scope, d, parts, { [d] = true })
   for tag in pairs(parts) do names[tag] = true end
   for tag in pairs(d.tags) do names[tag] = true end
-  if #sorted_keys(d.tags) > COUNT_MAX then fail(d, "has more than %d tags", COUNT_MAX) end
+  for tag in pairs(d.implicit or {}) do names[tag] = true end
   d.tag_rules = {}
-  for i, tag in ipairs(sorted_keys(names)) do
-    for _, member in ipairs(d.tags[tag] or {}) do check_member(d, tag, member) end
-    d.tag_rules[i] = { name = tag, members = d.tags[tag], paths = paths_of(scope, d, tag, parts[tag]) }
+  for _, tag in ipairs(sorted_keys(names)) do
+    local implicit, forms = tag:sub(1, 1) == "$", sorted_keys(scope.kinds[tag] or {})
+    table.insert(d.tag_rules, { name = tag, tag = tag, form = implicit and "type" or "text",
+      members = d.tags[tag], paths = paths_of(scope, d, tag, parts[tag], implicit) })
+    if scope.nested[d][tag] or parts[tag] and scope.ever_nested[tag] then table.insert(forms, 1, "nested") end
+    for _, form in ipairs(forms) do
+      table.insert(d.tag_rules, { name = tag .. ":" .. form, tag = tag, form = form,
+        paths = paths_of(scope, d, tag, parts[tag], true) })
+    end
+  end
+end
+
+---@param scope moontide.TagScope
+---@param d table
+local function take_forms(scope, d)
+  if #sorted_keys(d.tags) > COUNT_MAX then fail(d, "has more than %d tags", COUNT_MAX) end
+  scope.nested[d] = {}
+  for _, tag in ipairs(sorted_keys(d.tags)) do
+    scope.kinds[tag] = scope.kinds[tag] or {}
+    for _, member in ipairs(d.tags[tag]) do
+      if check_member(d, tag, member, scope.kinds[tag]) then
+        scope.nested[d][tag], scope.ever_nested[tag] = true, true
+      end
+    end
   end
 end
 
@@ -195,9 +279,12 @@ function tags.check_all(declarations, inspect, library)
     digests[step] = digests[step] or digest(inspect, step, function(value) return library(value, d.returned_by) end)
     return digests[step]
   end
-  local scope = { types = {}, handled = {}, digest_of = digest_of }
+  local scope = { types = {}, handled = {}, kinds = {}, nested = {}, ever_nested = {}, digest_of = digest_of }
   for _, d in ipairs(declarations) do
-    if d.kind == "event_type" then scope.types[d.name] = d end
+    if d.kind == "event_type" then
+      scope.types[d.name] = d
+      take_forms(scope, d)
+    end
     for _, handled in ipairs(d.types or {}) do scope.handled[handled] = true end
   end
   for _, d in ipairs(declarations) do

@@ -59,6 +59,12 @@ class Dispatch(Operation):
         return (f"support.outcome(notes, ctx:dispatch({target}, "
                 f"{{ account = key, amount = {self.amount} }}{options}))")
 
+    def declaration(self) -> str:
+        """The way in which a decision selects its events does not change its result."""
+        if not self.decision:
+            return "total"
+        return "varied_decision" if self.has_id else "decision"
+
     def failure_classes(self) -> tuple[str, ...]:
         return ("error",) if self.amount == BROKEN_AMOUNT else ()
 
@@ -113,5 +119,7 @@ def declarations(body: Body) -> list[str]:
         if isinstance(operation, Publish):
             found.add("support.publisher(NAME)")
         elif isinstance(operation, Dispatch):
-            found.add("support.decision(NAME)" if operation.decision else "support.total(NAME)")
+            found.add(f"support.{operation.declaration()}(NAME)")
+    if "support.varied_decision(NAME)" in found:
+        found.discard("support.decision(NAME)")
     return sorted(found)

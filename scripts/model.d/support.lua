@@ -174,4 +174,33 @@ function support.decision(name)
   }
 end
 
+--- Like support.decision, but selects by type, or by a nested decimal that each amount spells differently.
+---@param name string
+---@return table[]
+function support.varied_decision(name)
+  local t, decided, unit = moontide.types, name .. ".Decided", name .. "_unit"
+  local run = add(decided, name .. "_decided")
+  local function one(args) return ("0"):rep(args.amount % 3) .. "1." .. ("0"):rep(args.amount % 5 + 1) end
+  return {
+    moontide.event_type(decided) { tags = { [name] = "account", [unit] = "units.size" }, extra_fields = true,
+      fields = { units = t.list(t.record { size = t.decimal(9, 5) }) } },
+    moontide.decision(name .. "_decision") {
+      query_types = { decided },
+      query = function(args)
+        if args.amount % 4 == 0 then return { types = { decided } } end
+        return { tags = { [name] = args.account, [unit] = one(args) } }
+      end,
+      initial = function(args) return { account = args.account } end,
+      apply = { [decided] = function(state, event, args)
+        if event.payload.account == args.account and state.account == args.account then apply(state, event) end
+      end },
+      run = function(state, args)
+        local event = run(state, args)
+        if (state.total or 0) + args.amount >= 0 then event.payload.units = { { size = one(args) } } end
+        return event
+      end,
+    },
+  }
+end
+
 return support

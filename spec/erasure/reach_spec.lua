@@ -111,6 +111,21 @@ dialect.each(function(database)
     end
     assert.same({}, holders(rig, "Ann"))
   end)
+
+  it("finds typed events by any spelling of their subject", function()
+    rig = erasure.start(database, [[
+      for kind, field in pairs { timestamp = t.timestamp(), time = t.time(), decimal = t.decimal(6, 2) } do
+        add(moontide.event_type(kind) { store = "typed", recorded = true,
+          fields = { customer = field, name = t.text() }, personal = { subject = "customer", erase = { name = "" } } })
+      end
+    ]])
+    for kind, spellings in pairs { timestamp = { "2030-03-01T10:00:00+01:00", "2030-03-01T09:00:00.0Z" },
+      time = { "09:00:00.50", "09:00:00.500" }, decimal = { "1.5", "01.500" } } do
+      rig.host:emit(kind, { customer = spellings[1], name = "Ann" })
+      assert.same({ ("typed-events %s 1"):format(kind) }, summary(rig.host:forget(spellings[2]).erased))
+    end
+    assert.same({}, holders(rig, "Ann"))
+  end)
 end)
 
 dialect.each(function(database)

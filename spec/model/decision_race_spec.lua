@@ -106,6 +106,20 @@ dialect.each(function(database)
       assert.matches("rejected: full", decision:wait(30).err)
     end)
 
+    it("waits for a slow writer of another spelling, or of a type that it selects", function()
+      app:write("handlers/spec.lua", tagged.HEAD .. tagged.NESTED:gsub('"guests.mail" }',
+        "%0, extra_fields = true, fields = { guests = t.record { mail = t.decimal(4, 2) } }"))
+      app:ok("tags", "index")
+      for event_type, item in pairs { Met = '{"tags": {"guest": "1.50"}}', Closed = '{"types": ["Closed"]}' } do
+        local slow = app.db:hold("BEGIN IMMEDIATE;"
+          .. tagged.append_sql(database, event_type, event_type, '{"n": 7, "guests": {"mail": "01.5"}}'))
+        local decision = app:start("decide", "met", '{"query": ' .. item .. "}")
+        process.wait_until(function() return slow.blocks() or not decision:alive() end, 15, "the decision")
+        slow.commit()
+        assert.matches("rejected: 7\n", decision:wait(30).err)
+      end
+    end)
+
     if database.sql_dialect ~= "postgres" then return end
 
     it("does not wait for a writer of other tags", function()

@@ -46,6 +46,33 @@ tagged.COURSES = [[return {
   },
 }]]
 
+--- "met" rejects with the events that a query selects.
+tagged.NESTED = [[return {
+  moontide.event_type "Met" { tags = { guest = "guests.mail" } },
+  moontide.event_type "Closed" {},
+  moontide.decision "met" {
+    query_types = { "Closed" },
+    query = function(args) return args.query end,
+    apply = { ["*"] = function(state, event) state[#state + 1] = event.payload.n end },
+    run = function(state) return moontide.reject(state[1] and table.concat(state, " ") or "none") end,
+  },
+}]]
+
+--- Consecutive numbers per series, without a tag.
+tagged.INVOICES = [[return {
+  moontide.event_type "Invoiced" {},
+  moontide.decision "invoice" {
+    args = { series = t.text(), first = t.integer() },
+    query_types = { "Invoiced" },
+    query = function() return { types = { "Invoiced" } } end,
+    initial = function(args) return { next = args.first } end,
+    apply = { Invoiced = function(state, event, args)
+      if event.payload.series == args.series then state.next = event.payload.number + 1 end
+    end },
+    run = function(state, args) return moontide.event("Invoiced", { series = args.series, number = state.next }) end,
+  },
+}]]
+
 tagged.HEAD = 'local moontide = require "moontide"\nlocal t = moontide.types\n'
 
 --- The SQL that appends one event through moontide_append, or on SQLite as a program without tags would.

@@ -165,10 +165,13 @@ enum status aggregate_tags_load(struct dispatch *d, struct diag *diag)
     return status;
 }
 
+/* Another spelling of a queried value has a lock of its own. */
 static bool is_queried(const struct tag_query *query, const struct tag *tag)
 {
+    const struct tag exact = {.name = tag->name, .value = tag->value};
+
     for (size_t i = 0; i < query->count; i++)
-        if (tag_is_in(tag, query->items[i].tags, query->items[i].ntags))
+        if (tag_is_in(&exact, query->items[i].tags, query->items[i].ntags))
             return true;
     return false;
 }

@@ -9,16 +9,14 @@
 
 #define PAGE_EVENTS 1000
 #define PAGE_BYTES  ((size_t)8 * 1024 * 1024)
-/* A decision finishes a backfill of up to this many positions itself. */
-#define SHORT_BACKFILL 1000
-#define BRIEF_PAGES    3
-#define FIRST_PROBE    64 /* rows that the search for the rarest tag reads */
+#define BRIEF_PAGES 3
+#define FIRST_PROBE 64 /* rows that the search for the rarest tag reads */
 
 /* One round of indexing. */
 struct step {
     const struct tag_index *index;
-    const struct tag *tags; /* only the rules with these names; NULL: all */
-    size_t ntags;
+    struct text *names; /* only the rules with these names; NULL: all */
+    size_t nnames;
     struct arena arena;
     struct tag_rules all;
     struct tag_rules rules; /* those to work on */
@@ -30,10 +28,10 @@ struct step {
 
 static bool is_wanted(const struct step *s, struct text name)
 {
-    for (size_t i = 0; i < s->ntags; i++)
-        if (text_equal(s->tags[i].name, name))
+    for (size_t i = 0; i < s->nnames; i++)
+        if (text_equal(s->names[i], name))
             return true;
-    return s->tags == NULL;
+    return s->names == NULL;
 }
 
 /* Whether other scripts use the rule for an event type that these scripts do
@@ -45,12 +43,8 @@ static bool is_foreign(const struct tag_index *index,
            event_types_find(index->types, rule->type) == NULL;
 }
 
-static enum status read_rules(struct step *s, struct diag *diag)
+static void select_rules(struct step *s)
 {
-    enum status status;
-
-    arena_reset(&s->arena);
-    status = tag_rules_read(s->index, &s->arena, &s->all, diag);
     s->rules = (struct tag_rules){
         arena_alloc(&s->arena, s->all.count * sizeof(*s->all.items) + 1), 0};
     for (size_t i = 0; i < s->all.count; i++)
@@ -58,6 +52,15 @@ static enum status read_rules(struct step *s, struct diag *diag)
              is_foreign(s->index, &s->all.items[i])) &&
             is_wanted(s, s->all.items[i].name))
             s->rules.items[s->rules.count++] = s->all.items[i];
+}
+
+static enum status read_rules(struct step *s, struct diag *diag)
+{
+    enum status status;
+
+    arena_reset(&s->arena);
+    status = tag_rules_read(s->index, &s->arena, &s->all, diag);
+    select_rules(s);
     return status;
 }
 
@@ -92,6 +95,7 @@ static bool add_tags(struct step *s, const struct message *message,
                      struct tag_rows *rows)
 {
     const struct handler *handler = &s->index->handler;
+    const size_t first = rows->count;
     struct tag *tags;
     size_t count;
 
@@ -101,11 +105,13 @@ static bool add_tags(struct step *s, const struct message *message,
         return false;
     }
     for (size_t i = 0; i < count; i++) {
-        char digest[TAG_DIGEST_LEN + 1];
+        struct tag_digests digests;
 
-        tag_rules_digest(s->index, &tags[i], digest);
-        tag_rows_add(rows, text_of(digest), message->position);
+        tag_rules_digests(s->index, &tags[i], &digests);
+        for (size_t k = 0; k < digests.count; k++)
+            tag_rows_add(rows, text_of(digests.items[k]), message->position);
     }
+    tag_rows_distinct(rows, first, false);
     return true;
 }
 
@@ -293,7 +299,7 @@ static enum status check_rule(const struct step *s,
                  "`moontide tags index --again` to use these",
                  rule == NULL ? "no" : "another definition of the",
                  TEXT_ARGS(tag->name), type->name);
-    else if (rule->backfill_to - rule->indexed_to > SHORT_BACKFILL)
+    else if (tag_rules_is_behind(rule))
         diag_set(diag, STATUS_REFUSED,
                  "the tag \"" TEXT_FORMAT "\" is being indexed, at position "
                  "%" PRId64 " of %" PRId64 "; wait for a running host to "
@@ -316,6 +322,15 @@ static enum status refuse_foreign(const struct tag_rule *rule, int64_t position,
     return refusal_mark(diag, REFUSAL_TAGS);
 }
 
+static bool has_name(const struct tag_query *query, struct text name)
+{
+    for (size_t i = 0; i < query->count; i++)
+        for (size_t k = 0; k < query->items[i].ntags; k++)
+            if (text_equal(query->items[i].tags[k].name, name))
+                return true;
+    return false;
+}
+
 enum status tag_index_check_unknown(const struct tag_index *index,
                                     const struct tag_query *query,
                                     const struct message *message,
@@ -324,15 +339,10 @@ enum status tag_index_check_unknown(const struct tag_index *index,
     struct step s = {.index = index};
     enum status status = read_rules(&s, diag);
 
-    for (size_t i = 0; i < query->count; i++) {
-        s.tags = query->items[i].tags;
-        s.ntags = query->items[i].ntags;
-        for (size_t k = 0; status == STATUS_OK && k < s.all.count; k++)
-            if (text_equal(s.all.items[k].type, message->type) &&
-                is_wanted(&s, s.all.items[k].name))
-                status = refuse_foreign(&s.all.items[k], message->position,
-                                        diag);
-    }
+    for (size_t k = 0; status == STATUS_OK && k < s.all.count; k++)
+        if (text_equal(s.all.items[k].type, message->type) &&
+            has_name(query, s.all.items[k].name))
+            status = refuse_foreign(&s.all.items[k], message->position, diag);
     arena_free(&s.arena);
     return status;
 }
@@ -362,11 +372,43 @@ static enum status refuse_behind(struct diag *diag)
     return refusal_mark(diag, REFUSAL_TAGS);
 }
 
-enum status tag_index_complete(const struct tag_index *index,
-                               const struct tag *tags, size_t count,
-                               struct diag *diag)
+static void want(struct step *s, struct text name, struct arena *arena)
 {
-    struct step s = {.index = index, .tags = tags, .ntags = count};
+    if (s->names != NULL && is_wanted(s, name))
+        return;
+    s->names = arena_grow(arena, s->names, s->nnames, sizeof(name));
+    s->names[s->nnames++] = name;
+}
+
+/* Chooses the rules that a reader of the tag needs. A further form of a tag is
+ * behind on its own only when it is new, and nothing is refused for that. */
+static void want_tag(struct step *s, struct tag *tag, struct arena *arena)
+{
+    const struct event_types *types = s->index->types;
+
+    want(s, tag->name, arena);
+    for (size_t i = 0; i < types->count; i++)
+        for (size_t k = 0; k < types->items[i].ntags; k++) {
+            const struct event_tag *form = &types->items[i].tags[k];
+
+            if (!text_equal(form->tag, tag->name) || is_wanted(s, form->name) ||
+                (form->form == TAG_VALUE && form->kind != tag->kind))
+                continue;
+            /* check_rule refuses a missing rule for nested members. */
+            if (tag_rules_are_ready(&s->all, types, form->name) ||
+                (form->form == TAG_NESTED &&
+                 !tag_rules_have(&s->all, form->name)))
+                want(s, form->name, arena);
+            else if (form->form == TAG_VALUE)
+                tag->kind = CANONICAL_NONE;
+        }
+}
+
+enum status tag_index_complete(const struct tag_index *index, struct tag *tags,
+                               size_t count, struct diag *diag)
+{
+    struct step s = {.index = index};
+    struct arena names = ARENA_EMPTY;
     enum status status = tag_trigger_require(index, diag);
     bool more;
 
@@ -374,6 +416,9 @@ enum status tag_index_complete(const struct tag_index *index,
         status = begin(&s, diag);
     if (status == STATUS_CONFLICT)
         event_tags_trust(index->store, 0);
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        want_tag(&s, &tags[i], &names);
+    select_rules(&s);
     more = status == STATUS_OK && has_work(&s);
     if (status == STATUS_OK)
         status = check_rules(&s, diag);
@@ -391,13 +436,14 @@ enum status tag_index_complete(const struct tag_index *index,
                  s.unreadable, s.failure.reason);
         status = refusal_mark(diag, REFUSAL_TAGS);
     }
+    arena_free(&names);
     arena_free(&s.arena);
     return status;
 }
 
-enum status tag_index_digest(const struct tag_index *index,
-                             const struct tag *tag,
-                             char out[TAG_DIGEST_LEN + 1], struct diag *diag)
+enum status tag_index_digests(const struct tag_index *index,
+                              const struct tag *tag,
+                              struct tag_digests *digests, struct diag *diag)
 {
     if (*event_tags_key(index->store) == '\0') {
         struct arena arena = ARENA_EMPTY;
@@ -414,7 +460,7 @@ enum status tag_index_digest(const struct tag_index *index,
                  "tags index`");
         return refusal_mark(diag, REFUSAL_TAGS);
     }
-    tag_rules_digest(index, tag, out);
+    tag_rules_digests(index, tag, digests);
     return STATUS_OK;
 }
 
@@ -422,13 +468,17 @@ static enum status read_page(const struct tag_index *index,
                              const struct tag *tag, int64_t after, size_t limit,
                              struct tag_rows *rows, struct diag *diag)
 {
-    char digest[TAG_DIGEST_LEN + 1];
-    enum status status = tag_index_digest(index, tag, digest, diag);
+    struct tag_digests digests;
+    enum status status = tag_index_digests(index, tag, &digests, diag);
 
-    return status == STATUS_OK
-               ? event_tags_page(index->store, index->db, text_of(digest),
-                                 after, limit, rows, diag)
-               : status;
+    for (size_t i = 0; status == STATUS_OK && i < digests.count; i++)
+        status = event_tags_page(index->store, index->db,
+                                 text_of(digests.items[i]), after, limit, rows,
+                                 diag);
+    tag_rows_distinct(rows, 0, true);
+    if (rows->count > limit)
+        rows->count = limit;
+    return status;
 }
 
 enum status tag_index_rarest(const struct tag_index *index,
@@ -468,11 +518,10 @@ static bool has_all(const struct tag_index *index,
            tag_item_is_in(item, tags, count);
 }
 
-enum status tag_index_read(const struct tag_index *index,
-                           const struct tag *tags, size_t ntags, int64_t after,
-                           size_t limit, struct arena *arena,
-                           struct message **messages, size_t *count,
-                           struct diag *diag)
+enum status tag_index_read(const struct tag_index *index, struct tag *tags,
+                           size_t ntags, int64_t after, size_t limit,
+                           struct arena *arena, struct message **messages,
+                           size_t *count, struct diag *diag)
 {
     const struct tag_item item = {.tags = tags, .ntags = ntags};
     const size_t page_size = limit < PAGE_EVENTS ? limit : PAGE_EVENTS;

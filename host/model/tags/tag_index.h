@@ -23,16 +23,17 @@ enum status tag_index_update(struct tag_index *index, int64_t until_us,
  * if the rules do not agree with the scripts, if a trigger may have missed
  * events, or if an event cannot be read.
  * With index->brief, also if more than a few pages of other work remain.
+ * Clears the kind of each tag that cannot be compared by value yet.
  */
-enum status tag_index_complete(const struct tag_index *index,
-                               const struct tag *tags, size_t count,
-                               struct diag *diag) MUST_CHECK;
+enum status tag_index_complete(const struct tag_index *index, struct tag *tags,
+                               size_t count, struct diag *diag) MUST_CHECK;
 
-/** Writes the keyed digest of a tag. REFUSED if no tag was ever declared. */
-enum status tag_index_digest(const struct tag_index *index,
-                             const struct tag *tag,
-                             char out[TAG_DIGEST_LEN + 1],
-                             struct diag *diag) MUST_CHECK;
+/** Like tag_rules_digests, but reads the rules if necessary. REFUSED if no tag
+ * was ever declared. */
+enum status tag_index_digests(const struct tag_index *index,
+                              const struct tag *tag,
+                              struct tag_digests *digests,
+                              struct diag *diag) MUST_CHECK;
 
 /** Sets *rarest to the index of the tag with the fewest events. The cost
  * follows that number. */
@@ -42,11 +43,10 @@ enum status tag_index_rarest(const struct tag_index *index,
 
 /** Reads up to `limit` indexed events after a position that have all of the
  * tags, in order, into `arena`. Call tag_index_complete first. */
-enum status tag_index_read(const struct tag_index *index,
-                           const struct tag *tags, size_t ntags, int64_t after,
-                           size_t limit, struct arena *arena,
-                           struct message **messages, size_t *count,
-                           struct diag *diag) MUST_CHECK;
+enum status tag_index_read(const struct tag_index *index, struct tag *tags,
+                           size_t ntags, int64_t after, size_t limit,
+                           struct arena *arena, struct message **messages,
+                           size_t *count, struct diag *diag) MUST_CHECK;
 
 /** Replaces all tags of these distinct events with the tags of their given
  * payloads, in the caller's transaction. */

@@ -19,6 +19,8 @@ enum {
 };
 #define NKEYS 2
 
+#define SHORT_BACKFILL 1000 /* positions */
+
 static const struct db_column COLUMNS[NCOLUMNS] = {
     [TYPE] = {"event_type", DB_TEXT, DB_KEY},
     [NAME] = {"tag_name", DB_TEXT, DB_KEY},
@@ -187,23 +189,58 @@ enum status tag_rules_write(const struct tag_index *index, enum db_bulk what,
     return status;
 }
 
-const struct tag_rule *tag_rules_find(const struct tag_rules *rules,
-                                      const struct event_type *type,
-                                      const struct event_tag *tag)
+static const struct tag_rule *find(const struct tag_rules *rules,
+                                   const struct event_type *type,
+                                   struct text name)
 {
     for (size_t i = 0; i < rules->count; i++)
-        if (text_equal(rules->items[i].name, tag->name) &&
+        if (text_equal(rules->items[i].name, name) &&
             text_equal(rules->items[i].type, text_of(type->name)))
             return &rules->items[i];
     return NULL;
 }
 
+const struct tag_rule *tag_rules_find(const struct tag_rules *rules,
+                                      const struct event_type *type,
+                                      const struct event_tag *tag)
+{
+    return find(rules, type, tag->name);
+}
+
+bool tag_rules_have(const struct tag_rules *rules, struct text name)
+{
+    for (size_t i = 0; i < rules->count; i++)
+        if (text_equal(rules->items[i].name, name))
+            return true;
+    return false;
+}
+
+bool tag_rules_is_behind(const struct tag_rule *rule)
+{
+    return rule->backfill_to - rule->indexed_to > SHORT_BACKFILL;
+}
+
+bool tag_rules_are_ready(const struct tag_rules *rules,
+                         const struct event_types *types, struct text name)
+{
+    for (size_t i = 0; i < types->count; i++)
+        for (size_t k = 0; k < types->items[i].ntags; k++) {
+            const struct tag_rule *rule;
+
+            if (!text_equal(types->items[i].tags[k].name, name))
+                continue;
+            rule = find(rules, &types->items[i], name);
+            if (rule == NULL || !rule->agrees || tag_rules_is_behind(rule))
+                return false;
+        }
+    return true;
+}
+
 /* The trigger in sql/postgres/schema/60-tags.sql computes the same digest. */
-static void digest_with(const char *key, const struct tag *tag,
+static void digest_with(const char *key, struct text name, struct text value,
                         char out[TAG_DIGEST_LEN + 1])
 {
-    const struct text parts[] = {text_of(key), tag->name, TEXT_LITERAL("="),
-                                 tag->value};
+    const struct text parts[] = {text_of(key), name, TEXT_LITERAL("="), value};
     unsigned char hash[crypto_hash_sha256_BYTES];
     crypto_hash_sha256_state state;
 
@@ -215,10 +252,13 @@ static void digest_with(const char *key, const struct tag *tag,
     sodium_bin2hex(out, TAG_DIGEST_LEN + 1, hash, TAG_DIGEST_LEN / 2);
 }
 
-void tag_rules_digest(const struct tag_index *index, const struct tag *tag,
-                      char out[TAG_DIGEST_LEN + 1])
+void tag_rules_digests(const struct tag_index *index, const struct tag *tag,
+                       struct tag_digests *digests)
 {
-    digest_with(event_tags_key(index->store), tag, out);
+    digests->count = tag_has_two_texts(tag) ? 2 : 1;
+    for (size_t i = 0; i < digests->count; i++)
+        digest_with(event_tags_key(index->store), tag->name,
+                    i == 0 ? tag->value : tag->canonical, digests->items[i]);
 }
 
 /* --- changing the rules --------------------------------------------------- */
@@ -260,6 +300,18 @@ static struct text paths_merged(struct text stored, struct text declared,
     return merged;
 }
 
+/* Once a tag has a rule for its values, each further type needs one too. */
+static bool may_store(const struct change *c, const struct event_type *type,
+                      const struct event_tag *tag)
+{
+    const struct tag_rule *text = find(&c->stored, type, tag->tag);
+
+    if (tag->form == TAG_VALUE && c->index->withholds_values &&
+        !tag_rules_have(&c->stored, tag->name))
+        return false;
+    return c->how != TAGS_REPAIR || (text != NULL && text->agrees);
+}
+
 static void plan_rule(struct change *c, const struct event_type *type,
                       const struct event_tag *tag)
 {
@@ -273,8 +325,10 @@ static void plan_rule(struct change *c, const struct event_type *type,
         .backfill_to = c->end,
     };
 
+    if (!may_store(c, type, tag))
+        return;
     if (stored != NULL && c->how != TAGS_AGAIN) {
-        if (c->how == TAGS_ADD || stored->revision > type->revision)
+        if (c->how != TAGS_DECLARE || stored->revision > type->revision)
             return;
         if (stored->agrees) {
             rule.paths = paths_merged(stored->paths, tag->paths, &c->arena);
@@ -284,7 +338,7 @@ static void plan_rule(struct change *c, const struct event_type *type,
             rule.backfill_to = stored->backfill_to;
         }
     }
-    digest_with("", &(struct tag){tag->name, rule.type}, pending);
+    digest_with("", tag->name, rule.type, pending);
     pending[0] = '?';
     rule.pending_tag = arena_copy(&c->arena, text_of(pending));
     add_rule(&c->written, &rule, &c->arena);
@@ -296,7 +350,7 @@ static enum status plan(struct change *c, struct diag *diag)
     enum status status = tag_rules_read(c->index, &c->arena, &c->stored, diag);
 
     c->written = (struct tag_rules){.count = 0};
-    if (status != STATUS_OK || c->how == TAGS_REPAIR)
+    if (status != STATUS_OK)
         return status;
     if (c->how == TAGS_PRUNE) {
         for (size_t i = 0; i < c->stored.count; i++)

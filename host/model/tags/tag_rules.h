@@ -20,6 +20,7 @@ struct tag_index {
     struct handler handler;
     bool brief;            /* the caller is a handler, which has a time limit */
     bool alone;            /* see event_tags_lock */
+    bool withholds_values; /* no tag may start to be compared by value */
     int64_t pending_after; /* where tag_index_update continues; initially 0 */
 };
 
@@ -60,19 +61,38 @@ const struct tag_rule *tag_rules_find(const struct tag_rules *rules,
                                       const struct event_type *type,
                                       const struct event_tag *tag);
 
+/** Whether any event type has a rule with this name. */
+bool tag_rules_have(const struct tag_rules *rules, struct text name);
+
+/** Whether the rule's backfill is too long for a decision to finish. */
+bool tag_rules_is_behind(const struct tag_rule *rule);
+
+/** Whether each declared rule with this name is stored, agrees, and is not
+ * behind. */
+bool tag_rules_are_ready(const struct tag_rules *rules,
+                         const struct event_types *types, struct text name);
+
 /** The last position that an event has drawn. */
 enum status tag_rules_end(const struct tag_index *index, int64_t *end,
                           struct diag *diag) MUST_CHECK;
 
-/** Writes the digest of a tag. The rules must have been read once. */
-void tag_rules_digest(const struct tag_index *index, const struct tag *tag,
-                      char out[TAG_DIGEST_LEN + 1]);
+/** The keyed digests of a tag's exact text and, if it differs, of its canonical
+ * text. */
+struct tag_digests {
+    char items[2][TAG_DIGEST_LEN + 1];
+    size_t count;
+};
+
+/** The rules must have been read once. */
+void tag_rules_digests(const struct tag_index *index, const struct tag *tag,
+                       struct tag_digests *digests);
 
 enum tag_change {
     TAGS_ADD,     /* stores only the rules that are missing */
     TAGS_DECLARE, /* stores new and changed rules, but no older revision */
     TAGS_AGAIN,   /* stores every declared rule, and restarts its backfill */
-    TAGS_REPAIR,  /* only replaces bad triggers, without a long wait */
+    TAGS_REPAIR,  /* without a long wait: replaces bad triggers, and adds the
+                   * missing forms of the stored tags */
     TAGS_PRUNE,   /* deletes the rules that the scripts do not declare */
 };
 

@@ -61,9 +61,22 @@ struct opening {
     struct arena *arena;
     struct tag *tags; /* of all queries */
     size_t ntags;
-    /* For each item of each query, the digest of its rarest tag. */
-    struct texts rarest;
+    /* For each item of each query, the digests of its rarest tag. */
+    struct texts *rarest;
+    size_t nitems;
 };
+
+static enum status add_digests(const struct opening *o, const struct tag *tag,
+                               struct texts *list, struct diag *diag)
+{
+    struct tag_digests digests;
+    enum status status = tag_index_digests(o->index, tag, &digests, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < digests.count; i++)
+        add_text(list, arena_copy(o->arena, text_of(digests.items[i])),
+                 o->arena);
+    return status;
+}
 
 static enum status take_digests(struct opening *o, struct tag_selection *s,
                                 struct diag *diag)
@@ -73,12 +86,10 @@ static enum status take_digests(struct opening *o, struct tag_selection *s,
     for (size_t i = 0; i < s->query.count; i++)
         for (size_t k = 0; k < s->query.items[i].ntags; k++) {
             const struct tag *tag = &s->query.items[i].tags[k];
-            char digest[TAG_DIGEST_LEN + 1];
-            enum status status = tag_index_digest(o->index, tag, digest, diag);
+            enum status status = add_digests(o, tag, &digests, diag);
 
             if (status != STATUS_OK)
                 return status;
-            add_text(&digests, arena_copy(o->arena, text_of(digest)), o->arena);
             o->tags = arena_grow(o->arena, o->tags, o->ntags, sizeof(*tag));
             o->tags[o->ntags++] = *tag;
         }
@@ -87,21 +98,34 @@ static enum status take_digests(struct opening *o, struct tag_selection *s,
     return STATUS_OK;
 }
 
+/* Gives the queries the kinds that tag_index_complete has left. */
+static void take_kinds(const struct opening *o,
+                       struct tag_selection **selections, size_t count)
+{
+    const struct tag *tag = o->tags;
+
+    for (size_t n = 0; n < count; n++)
+        for (size_t i = 0; i < selections[n]->query.count; i++)
+            for (size_t k = 0; k < selections[n]->query.items[i].ntags; k++)
+                selections[n]->query.items[i].tags[k].kind = tag++->kind;
+}
+
 static enum status take_rarest(struct opening *o, const struct tag_selection *s,
                                struct diag *diag)
 {
-    const struct text *digests = s->digests;
-
     for (size_t i = 0; i < s->query.count; i++) {
         const struct tag_item *item = &s->query.items[i];
+        struct texts digests = {NULL, 0};
         size_t rarest;
         enum status status = tag_index_rarest(o->index, item->tags, item->ntags,
                                               &rarest, diag);
 
+        if (status == STATUS_OK)
+            status = add_digests(o, &item->tags[rarest], &digests, diag);
         if (status != STATUS_OK)
             return status;
-        add_text(&o->rarest, digests[rarest], o->arena);
-        digests += item->ntags;
+        o->rarest = arena_grow(o->arena, o->rarest, o->nitems, sizeof(digests));
+        o->rarest[o->nitems++] = digests;
     }
     return STATUS_OK;
 }
@@ -146,15 +170,16 @@ static enum status load(const struct tag_index *index,
 static enum status find(struct opening *o, struct tag_selection **selections,
                         size_t count, struct diag *diag)
 {
-    const struct text *rarest = o->rarest.items;
+    const struct texts *rarest = o->rarest;
     struct tag_rows rows = {.arena = o->arena};
     struct texts wanted = {NULL, 0};
     struct message *loaded;
     size_t nloaded;
     enum status status;
 
-    for (size_t i = 0; i < o->rarest.count; i++)
-        add_text(&wanted, rarest[i], o->arena);
+    for (size_t i = 0; i < o->nitems; i++)
+        for (size_t k = 0; k < rarest[i].count; k++)
+            add_text(&wanted, rarest[i].items[k], o->arena);
     wanted.count = distinct(wanted.items, wanted.count, sizeof(*wanted.items),
                             by_text);
     status = event_tags_all(o->index->store, o->index->db, wanted.items,
@@ -167,8 +192,9 @@ static enum status find(struct opening *o, struct tag_selection **selections,
     for (size_t i = 0; i < count; i++) {
         struct tag_selection *s = selections[i];
 
-        for (size_t k = 0; k < s->query.count; k++)
-            take_positions(s, *rarest++, &rows);
+        for (size_t k = 0; k < s->query.count; k++, rarest++)
+            for (size_t n = 0; n < rarest->count; n++)
+                take_positions(s, rarest->items[n], &rows);
         s->count = distinct(s->positions, s->count, sizeof(*s->positions),
                             by_number);
         s->loaded = loaded;
@@ -195,6 +221,7 @@ enum status tag_selections_open(const struct tag_index *index,
                              locked.count, index->alone, diag);
     if (status == STATUS_OK)
         status = tag_index_complete(index, o.tags, o.ntags, diag);
+    take_kinds(&o, selections, count);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         status = take_rarest(&o, selections[i], diag);
     return status == STATUS_OK ? find(&o, selections, count, diag) : status;

@@ -19,6 +19,7 @@
 #include "ops/status/status_shadow.h"
 #include "ops/status/status_table.h"
 #include "ops/status/status_table_source.h"
+#include "ops/status/status_tags.h"
 #include "ops/status/status_word.h"
 #include "sql_statements.h"
 #include "topic/high_water_mark.h"
@@ -219,6 +220,8 @@ enum status status_read(struct application *app,
     status = status_tables_read(app, request, report, diag);
     if (status == STATUS_OK && request->consumer == NULL)
         status = status_keys_add(app, request, report, diag);
+    if (status == STATUS_OK && request->consumer == NULL)
+        status = status_tags_read(app, request, report, diag);
     if (status != STATUS_OK) {
         status_report_free(report);
         return status;

@@ -58,7 +58,7 @@ enum status status_scripts_read(struct application *app,
     size_t running = 0;
     enum status status = db_now(app->db, &reading.gone_at, diag);
 
-    reading.gone_at -= SCRIPT_RECORD_MISSED * script_record_interval(app);
+    reading.gone_at -= running_hosts_timeout(app);
     if (status == STATUS_OK)
         status = db_rows_each(
             app->db, catalog_sql(app->catalog, SQL_SCRIPT_VERSIONS_READ),

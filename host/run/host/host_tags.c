@@ -9,16 +9,21 @@
 #define SLICE_US  (CLOCK_SECOND / 50) /* consumers run between two slices */
 
 /* A migration may hold the event table, so a failure only delays the repair. */
-static enum status repair(struct host *host, const struct tag_index *index,
-                          struct diag *diag)
+static enum status repair(struct host *host, struct diag *diag)
 {
+    struct application *app = host->app;
     size_t changed;
-    enum status status = tag_rules_change(index, TAGS_REPAIR, &changed, diag);
+    enum status status;
 
+    if (!event_tags_by_trigger(app->db) &&
+        !tagging_has_form(app->script, TAG_VALUE) &&
+        !tagging_has_form(app->script, TAG_NESTED))
+        return STATUS_OK;
+    status = tagging_try_change(app, app->script, TAGS_REPAIR, &changed, diag);
     if (status != STATUS_CONFLICT && status != STATUS_PERMANENT)
         return status;
     log_write(&host->app->log, LOG_WARN, NULL,
-              "cannot repair the trigger of the tag index yet: %s",
+              "cannot update the rules or the trigger of the tag index yet: %s",
               diag->message);
     return STATUS_OK;
 }
@@ -56,9 +61,9 @@ enum status host_tags_step(struct host *host, bool *worked, struct diag *diag)
         return STATUS_OK;
     index = tagging_index(host->app, host->app->script);
     index.pending_after = tags->pending_after;
-    if (now >= tags->repair_at && event_tags_by_trigger(index.db)) {
+    if (now >= tags->repair_at) {
         tags->repair_at = now + REPAIR_US;
-        status = repair(host, &index, diag);
+        status = repair(host, diag);
         if (status != STATUS_OK)
             return status;
     }

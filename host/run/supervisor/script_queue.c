@@ -88,7 +88,7 @@ enum status script_queue_step(struct script_queue *queue,
         queue->logged = false;
         drop_first(queue);
     }
-    if (queue->live && now - queue->seen_at >= script_record_interval(app)) {
+    if (queue->live && now - queue->seen_at >= running_hosts_interval(app)) {
         status = script_record_seen(app, &queue->host, false, diag);
         if (status == STATUS_OK)
             queue->seen_at = now;

@@ -60,7 +60,9 @@ static int apply_part(lua_State *L, struct handler_job *job)
     handler_parts_push_event(L, job);
     if (job->call->query != NULL && !decision_call_matches(L, job))
         return 0;
-    lua_call(L, 2, LUA_MULTRET);
+    if (job->call->query != NULL)
+        decision_call_push_args(L);
+    lua_call(L, job->call->query != NULL ? 3 : 2, LUA_MULTRET);
     one = returned_one(L, first, shown, sizeof(shown));
     if (one && lua_isnil(L, -1)) /* `apply` changed the state in place */
         return 0;
@@ -470,8 +472,7 @@ declared_arguments(const struct handler_job *job)
     return NULL;
 }
 
-/* Returns false if the arguments do not have their declared types. */
-static bool push_arguments(lua_State *L, struct handler_job *job)
+bool aggregate_call_push_arguments(lua_State *L, struct handler_job *job)
 {
     const struct declaration *d = job->call->declaration;
     const struct declaration_field *record = declared_arguments(job);
@@ -505,7 +506,7 @@ int aggregate_call_enter_command(lua_State *L)
     /* If the arguments cannot be decoded, report the command as invalid instead
      * of as a script error. */
     job->decision->invalid = true;
-    if (!push_arguments(L, job))
+    if (!aggregate_call_push_arguments(L, job))
         return 0;
     push_ctx(L, job);
     job->decision->invalid = false;

@@ -31,4 +31,8 @@ enum status aggregate_call_command(void *self, const struct handler_call *call,
                                    struct handler_decision *decision,
                                    struct failure *failure) MUST_CHECK;
 
+/** Pushes the arguments of job->command. Returns false, and fails the job, if
+ * they do not have their declared types. */
+bool aggregate_call_push_arguments(lua_State *L, struct handler_job *job);
+
 #endif

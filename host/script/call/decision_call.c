@@ -1,5 +1,7 @@
 #include "script/call/decision_call.h"
 
+#include "model/tags/tag_values.h"
+#include "script/call/aggregate_call.h"
 #include "script/call/tag_call.h"
 #include "script/value/value.h"
 
@@ -20,9 +22,9 @@ static void take_tags(lua_State *L, struct handler_job *job,
     struct tag *tags = NULL;
 
     for (lua_pushnil(L); lua_next(L, table) != 0; lua_pop(L, 1)) {
-        const struct tag tag = {
-            copy_text(L, table + 1, job->arena),
-            tag_call_value(job->code, L, table + 2, job->arena)};
+        struct tag tag = {
+            .name = copy_text(L, table + 1, job->arena),
+            .value = tag_call_value(job->code, L, table + 2, job->arena)};
 
         if (tag.value.data == NULL)
             luaL_error(L,
@@ -30,6 +32,7 @@ static void take_tags(lua_State *L, struct handler_job *job,
                        "is a %s; it must be a string, a number or a boolean",
                        d->file, d->line, d->name, lua_tostring(L, table + 1),
                        value_type_name(L, table + 2));
+        tag_values_fill(&job->code->set->event_types, &tag, job->arena);
         tags = arena_grow(job->arena, tags, item->ntags, sizeof(tag));
         tags[item->ntags++] = tag;
     }
@@ -74,7 +77,27 @@ void decision_call_query(lua_State *L, struct handler_job *job)
         take_types(L, job->arena, &items[i]);
         lua_pop(L, 1);
     }
-    job->decision->query = (struct tag_query){items, count};
+    job->decision->query = (struct tag_query){items, count, job->command->args};
+}
+
+/* The arguments are decoded once per decision, and kept in the registry. */
+#define ARGS_KEY "moontide.decision_args"
+
+void decision_call_keep_args(lua_State *L, struct handler_job *job)
+{
+    const struct handler_command command = {
+        .name = job->call->declaration->commands[0],
+        .args = job->call->query->args};
+
+    job->command = &command;
+    if (aggregate_call_push_arguments(L, job))
+        lua_setfield(L, LUA_REGISTRYINDEX, ARGS_KEY);
+    job->command = NULL;
+}
+
+void decision_call_push_args(lua_State *L)
+{
+    lua_getfield(L, LUA_REGISTRYINDEX, ARGS_KEY);
 }
 
 static bool admits_type(const struct tag_item *item, struct text type)

@@ -1,6 +1,7 @@
 #include "script/call/handler_run.h"
 
 #include "consumer/core/attempt_slot.h"
+#include "script/call/decision_call.h"
 #include "script/call/event_renamed.h"
 #include "script/call/handler_slots.h"
 #include "script/call/returned.h"
@@ -139,14 +140,20 @@ void handler_run_push_initial(lua_State *L, struct handler_job *job)
     char where[LIMITS_TEXT_SIZE], shown[128];
     bool one;
 
+    if (job->call->query != NULL)
+        decision_call_keep_args(L, job);
     if (initial == LUA_NOREF) {
         lua_newtable(L);
         return;
     }
     lua_rawgeti(L, LUA_REGISTRYINDEX, initial);
     lua_pushvalue(L, -1);
-    lua_pushlstring(L, job->call->key.data != NULL ? job->call->key.data : "",
-                    job->call->key.len);
+    if (job->call->query != NULL)
+        decision_call_push_args(L);
+    else
+        lua_pushlstring(L,
+                        job->call->key.data != NULL ? job->call->key.data : "",
+                        job->call->key.len);
     lua_call(L, 1, LUA_MULTRET);
     one = returned_one(L, top + 2, shown, sizeof(shown));
     if (one && lua_istable(L, -1)) {

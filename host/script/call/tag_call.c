@@ -1,5 +1,6 @@
 #include "script/call/tag_call.h"
 
+#include "model/tags/tag_values.h"
 #include "script/call/event_renamed.h"
 #include "script/call/upcast.h"
 #include "script/value/big_number.h"
@@ -33,46 +34,99 @@ struct text tag_call_value(struct handler_code *code, lua_State *L, int index,
     return arena_copy(arena, buffer_text(number));
 }
 
-/* Pops a value, and adds it if it can be a tag. */
-static void add_value(struct handler_code *code, lua_State *L, struct text name,
-                      struct tag_list *list)
-{
-    const struct tag tag = {
-        name, tag_call_value(code, L, lua_gettop(L), list->arena)};
+/* Collects the values of one tag of one event. */
+struct walk {
+    struct handler_code *code;
+    lua_State *L;
+    const struct event_type *type;
+    struct text name;
+    struct tag_list *list;
+};
 
-    lua_pop(L, 1);
-    if (tag.value.data == NULL || tag_is_in(&tag, list->items, list->count))
+static void add_tag(const struct walk *w, struct text value)
+{
+    struct tag tag = {.name = w->name, .value = value};
+    struct tag_list *list = w->list;
+
+    if (value.data == NULL || tag_is_in(&tag, list->items, list->count))
         return;
+    tag_values_fill_for(w->type, &tag, list->arena);
     list->items = arena_grow(list->arena, list->items, list->count,
                              sizeof(tag));
     list->items[list->count++] = tag;
 }
 
+/* Pops a value, and adds it if it can be a tag. */
+static void add_value(const struct walk *w)
+{
+    add_tag(w, tag_call_value(w->code, w->L, lua_gettop(w->L), w->list->arena));
+    lua_pop(w->L, 1);
+}
+
+static void push_member(lua_State *L, struct text name)
+{
+    lua_pushlstring(L, name.data, name.len);
+    lua_rawget(L, -2);
+}
+
+static int length_of_top(lua_State *L)
+{
+    return lua_istable(L, -1) ? (int)lua_objlen(L, -1) : 0;
+}
+
+static void descend(const struct walk *w, struct text path);
+
+/* Adds the values at a path in the table on top of the stack. A dot is either
+ * part of a name or the end of one. */
+static void add_path(const struct walk *w, struct text path)
+{
+    lua_State *L = w->L;
+
+    luaL_checkstack(L, 8, "the payload is nested too deeply");
+    push_member(L, path);
+    for (int n = 1, length = length_of_top(L); n <= length; n++) {
+        lua_rawgeti(L, -1, n);
+        add_value(w);
+    }
+    add_value(w);
+    for (size_t dot = 0; dot < path.len; dot++) {
+        if (path.data[dot] != '.')
+            continue;
+        push_member(L, (struct text){path.data, dot});
+        descend(w, (struct text){path.data + dot + 1, path.len - dot - 1});
+    }
+}
+
+/* Pops a value, and continues the path in it or in each of its items. */
+static void descend(const struct walk *w, struct text path)
+{
+    lua_State *L = w->L;
+
+    if (lua_istable(L, -1))
+        add_path(w, path);
+    for (int n = 1, length = length_of_top(L); n <= length; n++) {
+        lua_rawgeti(L, -1, n);
+        descend(w, path);
+    }
+    lua_pop(L, 1);
+}
+
 void tag_call_add(struct handler_code *code, lua_State *L, struct text type,
                   struct tag_list *list)
 {
-    const struct event_type *declared = event_types_find(
-        &code->set->event_types, type);
-    const int payload = lua_gettop(L);
+    struct walk w = {code, L, event_types_find(&code->set->event_types, type),
+                     TEXT_NONE, list};
 
-    if (declared == NULL || !lua_istable(L, payload))
-        return;
-    luaL_checkstack(L, 8, NULL);
-    for (size_t i = 0; i < declared->ntags; i++) {
-        const struct event_tag *tag = &declared->tags[i];
+    for (size_t i = 0; w.type != NULL && i < w.type->ntags; i++) {
+        const struct event_tag *tag = &w.type->tags[i];
 
-        for (size_t k = 0; k < tag->nmembers; k++) {
-            int length;
-
-            lua_pushlstring(L, tag->members[k].data, tag->members[k].len);
-            lua_rawget(L, payload);
-            length = lua_istable(L, -1) ? (int)lua_objlen(L, -1) : 0;
-            for (int n = 1; n <= length; n++) {
-                lua_rawgeti(L, payload + 1, n);
-                add_value(code, L, tag->name, list);
-            }
-            add_value(code, L, tag->name, list);
-        }
+        w.name = tag->tag;
+        /* The rules of a type that splits include the tags of its parts. */
+        if (tag->form == TAG_TYPE &&
+            text_equal((struct text){w.name.data + 1, w.name.len - 1}, type))
+            add_tag(&w, TEXT_LITERAL(""));
+        for (size_t k = 0; lua_istable(L, -1) && k < tag->nmembers; k++)
+            add_path(&w, tag->members[k]);
     }
 }
 

@@ -22,6 +22,15 @@ static int *take_steps(const struct declare_build *b)
     return steps;
 }
 
+static void take_form(struct text word, struct event_tag *tag)
+{
+    tag->kind = canonical_kind_of(word);
+    tag->form = tag->kind != CANONICAL_NONE                ? TAG_VALUE
+                : text_equal(word, TEXT_LITERAL("nested")) ? TAG_NESTED
+                : text_equal(word, TEXT_LITERAL("type"))   ? TAG_TYPE
+                                                           : TAG_TEXT;
+}
+
 static void take_tags(const struct declare_build *b, struct event_type *type)
 {
     struct declare_build rule = *b;
@@ -34,6 +43,8 @@ static void take_tags(const struct declare_build *b, struct event_type *type)
         lua_rawgeti(b->L, -1, (int)i + 1);
         rule.at = lua_gettop(b->L);
         tags[i].name = declare_text(&rule, "name");
+        tags[i].tag = declare_text(&rule, "tag");
+        take_form(declare_text(&rule, "form"), &tags[i]);
         tags[i].members = declare_texts(&rule, "members", &tags[i].nmembers);
         tags[i].paths = declare_text(&rule, "paths");
         lua_pop(b->L, 1);

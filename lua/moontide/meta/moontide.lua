@@ -597,7 +597,7 @@ function moontide.source(name) end
 ---@field into? string[] types of the parts that a step may split an event into
 ---@field fields? table<string, moontide.Type> payload fields, validated on append
 ---@field extra_fields? boolean allows undeclared members, also in nested records
----@field tags? table<integer|string, string|string[]> payload members that decisions select by, or members by tag name
+---@field tags? table<integer|string, string|string[]> members or paths that decisions select by, also by tag name
 ---@field personal? moontide.Personal the members that `moontide forget` replaces
 ---@field store? "log" | "typed" "typed": a table of its own instead of a topic
 ---@field recorded? boolean typed: store it even without a deferred listener
@@ -651,15 +651,16 @@ function moontide.aggregate(name) end
 
 --- Matches the events that have all of the tags and, if given, one of the types.
 ---@class moontide.QueryItem
----@field tags table<string, string|number|boolean>
----@field types? string[]
+---@field tags? table<string, string|number|boolean>
+---@field types? string[] without `tags`, each must be in `query_types`
 
 ---@class moontide.DecisionSpec
 ---@field args? table<string, moontide.Type> checked before `query` runs
 ---@field query fun(args: any): moontide.QueryItem | moontide.QueryItem[] selects the events that match any item
 ---@field optional_tags? string[] tags that `query` uses only for some arguments
----@field initial? fun(): table the state before the first event; default {}
----@field apply table<string, moontide.Apply> events of other types are skipped
+---@field query_types? string[] the event types that `query` selects without tags
+---@field initial? fun(args: any): table the state before the first event; default {}
+---@field apply table<string, fun(state: table, event: moontide.Event, args: any): table?> other types are skipped
 ---@field run moontide.Command
 
 --- Declares a command that decides on the events with given tags, in any stream.

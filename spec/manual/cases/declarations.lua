@@ -80,9 +80,14 @@ cases["decisions: Two limits at once (2)"] = function(case, code)
   assert.rejected(host:decide("order", { customer = "C-2" }), "blocked")
 end
 
+cases["decisions: Selecting by type"] = function(case, code)
+  local host = case:open(code)
+  for number = 1, 2 do assert.equal(number, host:decide("create_invoice", {}).events[1].payload.number) end
+end
+
 cases["decisions: Tags"] = function(case, code)
   local host = case:open("return " .. code)
-  case:give("student", "S-1", "student.Moved", { student = "S-1", from = "A", to = "B", tutor_id = 42 })
+  case:give("student", "S-1", "student.Moved", { student = "S-1", from = "A", to = "B", tutor = { id = 42 } })
   for tag, count in pairs { ["student=S-1"] = 1, ["course=A"] = 1, ["course=B"] = 1, ["tutor=42"] = 1,
     ["course=a"] = 0 } do
     assert.equal(count, #host:call("events.list", { tag = { tag } }).events, tag)

@@ -7,6 +7,14 @@ CREATE TABLE IF NOT EXISTS ${event_tags_table} (
     PRIMARY KEY (tag, global_position)
 );
 
+-- When this script runs again, its table locks must not deadlock with appends
+-- and decisions. They all hold this lock in shared mode.
+DO $wait$
+BEGIN
+    PERFORM pg_advisory_xact_lock(to_regclass('${tag_rules_table}')::oid::integer, 1);
+END
+$wait$;
+
 -- A hash index has no order, so the planner never scans it in place of the
 -- primary key.
 CREATE INDEX IF NOT EXISTS idx_${event_tags_table}_pos
@@ -37,10 +45,96 @@ CREATE TABLE IF NOT EXISTS ${tag_heads_table} (
 CREATE INDEX IF NOT EXISTS idx_${tag_heads_table}_decided
     ON ${tag_heads_table} (decided) WHERE decided > 0;
 
+-- The canonical text of a value, as in host/base/canonical.c, or NULL if it is
+-- not of that kind.
+CREATE OR REPLACE FUNCTION ${event_tags_table}_canonical(kind text, value text)
+RETURNS text
+LANGUAGE plpgsql IMMUTABLE STRICT
+AS $canonical$
+DECLARE
+    clock CONSTANT text := '(?:[01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]';
+    part  text[];
+    day   date;
+    utc   timestamp;
+BEGIN
+    IF kind = 'uuid' THEN
+        RETURN CASE WHEN value ~ '^[0-9A-Fa-f]{8}(?:-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}$'
+                    THEN lower(value COLLATE "C") END;
+    ELSIF kind = 'time' THEN
+        RETURN CASE WHEN value ~ ('^' || clock || '(?:[.][0-9]{1,9})?$')
+                    THEN left(value, 8) || rtrim(rtrim(substr(value, 9, 7), '0'), '.') END;
+    ELSIF kind = 'decimal' AND value ~ '^[+-]?[0-9]+(?:[.][0-9]+)?$' THEN
+        part := ARRAY[ltrim(split_part(value, '.', 1), '+-0'),
+                      rtrim(split_part(value, '.', 2), '0')];
+        RETURN CASE WHEN part[1] || part[2] = '' THEN '0'
+                    WHEN length(part[1] || part[2]) <= 65
+                    THEN CASE WHEN left(value, 1) = '-' THEN '-' ELSE '' END
+                         || coalesce(nullif(part[1], ''), '0')
+                         || rtrim('.' || part[2], '.') END;
+    ELSIF kind <> 'timestamp' OR value !~ (
+              '^[0-9]{4}-(?:0[1-9]|1[0-2])-[0-3][0-9][Tt ]' || clock
+              || '(?:[.][0-9]{1,9}0*)?(?:[Zz]|[+-](?:[01][0-9]|2[0-3])(?::?[0-5][0-9])?)$')
+    THEN
+        RETURN NULL;
+    END IF;
+    -- The server has no year 0, and the calendar repeats after 400 years.
+    day := make_date(left(value, 4)::integer + 400, substr(value, 6, 2)::integer, 1)
+           + (substr(value, 9, 2)::integer - 1);
+    part[1] := ltrim(substr(value, 20), '.0123456789'); -- the offset
+    part[2] := substr(left(value, -length(part[1])), 21); -- the fraction
+    part[3] := rpad(replace(substr(part[1], 2), ':', ''), 4, '0');
+    utc := day + substr(value, 12, 8)::time
+           + make_interval(0, 0, 0, 0, left(part[3], 2)::integer, right(part[3], 2)::integer)
+             * CASE WHEN left(part[1], 1) = '-' THEN 1 ELSE -1 END;
+    RETURN CASE WHEN extract(day FROM day) = substr(value, 9, 2)::integer
+                 AND extract(year FROM utc) BETWEEN 400 AND 10399
+                THEN lpad((extract(year FROM utc)::integer - 400)::text, 4, '0')
+                     || to_char(utc, '-MM-DD"T"HH24:MI:SS.') || rpad(part[2], 6, '0') || 'Z'
+           END;
+END
+$canonical$;
+
+-- The values at a path below the top level of an object. The path continues in
+-- each item of an array, and a dot is either part of a name or the end of one.
+CREATE OR REPLACE FUNCTION ${event_tags_table}_nested(payload json, path text)
+RETURNS SETOF json
+LANGUAGE plpgsql IMMUTABLE STRICT ROWS 1
+AS $nested$
+DECLARE
+    places json[] := ARRAY[payload];
+    rests  text[] := ARRAY[path];
+    names  text[];
+    inner_value json;
+    n      integer := 0;
+BEGIN
+    WHILE n < cardinality(places) LOOP
+        n := n + 1;
+        IF json_typeof(places[n]) = 'array' AND n > 1 THEN
+            FOR inner_value IN SELECT json_array_elements(places[n]) LOOP
+                places := array_append(places, inner_value);
+                rests := array_append(rests, rests[n]);
+            END LOOP;
+        ELSIF json_typeof(places[n]) = 'object' THEN
+            IF n > 1 THEN
+                RETURN NEXT places[n] -> rests[n];
+            END IF;
+            names := string_to_array(rests[n], '.');
+            FOR dot IN 1 .. cardinality(names) - 1 LOOP
+                places := array_append(places,
+                                       places[n] -> array_to_string(names[:dot], '.'));
+                rests := array_append(rests, array_to_string(names[dot + 1:], '.'));
+            END LOOP;
+        END IF;
+    END LOOP;
+END
+$nested$;
+
 -- Locks the tags of new events and, given their positions, indexes them.
 --
 -- Advisory lock 1 keeps the rules unchanged. Lock 2 excludes all decisions
 -- while an event is written whose tags only the scripts can compute.
+--
+-- After a change, raise the version here and in schema_tags_state.sql.
 CREATE OR REPLACE FUNCTION ${event_tags_table}_add(
     types text[], revisions bigint[], payloads json[], positions bigint[]
 ) RETURNS void
@@ -49,6 +143,7 @@ SET enable_seqscan = off
 SET jit = off
 SET plan_cache_mode = force_generic_plan
 AS $add$
+-- moontide routine version 2
 DECLARE
     locks   CONSTANT integer := '${tag_rules_table}'::regclass::oid::integer;
     secret  text;
@@ -69,42 +164,64 @@ BEGIN
     SELECT r.paths INTO secret FROM ${tag_rules_table} AS r
      WHERE r.event_type = '';
 
-    -- Strings, booleans and plain integers are hashed here. Any other value,
-    -- and JSON that the server cannot take apart, is left to the scripts.
+    -- Strings, booleans and integers are hashed here. Any other value, and JSON
+    -- that the server cannot take apart, is left to the scripts. The forms of
+    -- rules are those of host/model/event_types.h.
     -- A rule is parsed once per revision, and has no `name` if it lacks that
     -- revision. OFFSET 0 keeps the planner from computing a value once per use.
     WITH members AS MATERIALIZED (
-        SELECT k.type, k.revision, r.tag_name, r.pending_tag, m.name
+        SELECT k.type, k.revision, r.pending_tag, m.name, p.implicit,
+               CASE WHEN p.implicit THEN r.tag_name
+                    ELSE split_part(r.tag_name, ':', 1) END AS tag_name,
+               CASE WHEN p.implicit THEN ''
+                    ELSE split_part(r.tag_name, ':', 2) END AS form
           FROM (SELECT DISTINCT type, coalesce(revision, 0) AS revision
                   FROM unnest(types, revisions) AS e (type, revision)) AS k
           JOIN ${tag_rules_table} AS r ON r.event_type = k.type COLLATE "C",
-               LATERAL (SELECT r.paths::json -> k.revision::text) AS p (list),
-               json_array_elements_text(CASE WHEN json_typeof(p.list) = 'array'
-                   THEN p.list ELSE '[null]' END) AS m (name))
+               LATERAL (SELECT coalesce(d.paths -> 'members', d.paths),
+                               starts_with(r.tag_name, '$')
+                          FROM (SELECT r.paths::json -> k.revision::text
+                                OFFSET 0) AS d (paths)) AS p (list, implicit),
+               json_array_elements_text(CASE
+                   WHEN json_typeof(p.list) IS DISTINCT FROM 'array' THEN '[null]'
+                   WHEN r.tag_name = '$' || k.type COLLATE "C" THEN '[""]'
+                   ELSE p.list END) AS m (name))
     SELECT array_agg(t.tag), array_agg(t.place), min(t.place),
            bool_or(starts_with(t.tag, '?'))
       INTO tags, places, lowest, pending
       FROM (SELECT positions[e.n] AS place,
                    CASE WHEN json_typeof(v.value) IN ('string', 'boolean')
-                          OR v.value::text ~ '^(0|-?[1-9][0-9]{0,17})$'
+                          OR v.value::text ~ '^(0|-?[1-9][0-9]*)$'
                         THEN left(encode(sha256(convert_to(secret || m.tag_name
-                             || '=' || (v.value #>> '{}'), 'UTF8')), 'hex'), 32)
+                             || '=' || CASE WHEN m.form IN ('', 'nested')
+                                 THEN v.value #>> '{}'
+                                 ELSE ${event_tags_table}_canonical(
+                                          m.form, v.value #>> '{}') END,
+                             'UTF8')), 'hex'), 32)
                         ELSE m.pending_tag END COLLATE "C" AS tag
               FROM unnest(types, revisions, payloads)
                    WITH ORDINALITY AS e (type, revision, payload, n)
               JOIN members AS m
                 ON m.type = e.type AND m.revision = coalesce(e.revision, 0)
              CROSS JOIN LATERAL (
-                   SELECT CASE WHEN m.name IS NULL
-                            OR strpos(e.payload::text, chr(92) || 'u0000') > 0
-                          THEN '{}' ELSE e.payload -> m.name END
+                   SELECT m.name IS NOT NULL AND (m.implicit
+                          OR strpos(e.payload::text, chr(92) || 'u0000') = 0)
+                   OFFSET 0) AS r (readable)
+             CROSS JOIN LATERAL (
+                   SELECT CASE WHEN NOT r.readable THEN '{}'
+                               WHEN m.implicit THEN '""'
+                               ELSE e.payload -> m.name END
+                    UNION ALL
+                   SELECT ${event_tags_table}_nested(e.payload, m.name)
+                    WHERE r.readable AND m.form <> '' AND strpos(m.name, '.') > 0
                    OFFSET 0) AS f (value)
              CROSS JOIN LATERAL (
                    SELECT f.value WHERE json_typeof(f.value) <> 'array'
                     UNION ALL
                    SELECT json_array_elements(f.value)
                     WHERE json_typeof(f.value) = 'array') AS v (value)
-             WHERE json_typeof(v.value) <> 'null' OFFSET 0) AS t;
+             WHERE json_typeof(v.value) <> 'null' OFFSET 0) AS t
+     WHERE t.tag IS NOT NULL;
     IF tags IS NULL THEN
         RETURN;
     END IF;

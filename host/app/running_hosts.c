@@ -1,0 +1,93 @@
+#include "app/running_hosts.h"
+
+#include "schema/state_table.h"
+#include "sql_statements.h"
+
+#define KIND "host-release"
+#define RELEASE                                                                \
+    "0.4.0" /* or later; raise it when hosts must be distinguished */
+
+#define INTERVAL_MIN_US CLOCK_SECOND
+#define INTERVAL_MAX_US (30 * CLOCK_SECOND)
+#define MISSED          4 /* confirmations */
+
+int64_t running_hosts_interval(const struct application *app)
+{
+    int64_t interval = app->settings->lease_duration_us / 3;
+
+    if (interval < INTERVAL_MIN_US)
+        return INTERVAL_MIN_US;
+    return interval < INTERVAL_MAX_US ? interval : INTERVAL_MAX_US;
+}
+
+int64_t running_hosts_timeout(const struct application *app)
+{
+    return MISSED * running_hosts_interval(app);
+}
+
+static enum status open_state(struct application *app,
+                              struct state_table *state, struct diag *diag)
+{
+    return state_table_open(state, app->db, app->catalog, &app->settings->names,
+                            diag);
+}
+
+enum status running_hosts_record(struct application *app,
+                                 const struct uuid *host, bool runs,
+                                 struct diag *diag)
+{
+    char id[UUID_TEXT_LEN + 1];
+    struct state_table state;
+    enum status status = open_state(app, &state, diag);
+
+    if (status != STATUS_OK || !state.writable)
+        return status;
+    uuid_format(host, id);
+    return runs ? state_table_put(&state, KIND, id, "", RELEASE, diag)
+                : state_table_delete(&state, KIND, id, "", diag);
+}
+
+struct hosts {
+    struct arena arena;
+    struct text *ids;
+    size_t count;
+};
+
+static enum status take_host(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct hosts *hosts = arg;
+
+    (void)diag;
+    hosts->ids = arena_grow(&hosts->arena, hosts->ids, hosts->count,
+                            sizeof(*hosts->ids));
+    hosts->ids[hosts->count++] = arena_copy(&hosts->arena, db_get_text(row, 0));
+    return STATUS_OK;
+}
+
+enum status running_hosts_has_older(struct application *app, bool *has,
+                                    struct diag *diag)
+{
+    struct hosts hosts = {.arena = ARENA_EMPTY};
+    struct state_table state;
+    int64_t now = 0;
+    enum status status = db_now(app->db, &now, diag);
+    const struct db_value since = db_timestamp(now -
+                                               running_hosts_timeout(app));
+
+    if (status == STATUS_OK)
+        status = db_rows_each(
+            app->db, catalog_sql(app->catalog, SQL_SCRIPT_VERSION_HOSTS),
+            &since, 1, take_host, &hosts, diag);
+    if (status == STATUS_OK)
+        status = open_state(app, &state, diag);
+    *has = false;
+    for (size_t i = 0; status == STATUS_OK && !*has && i < hosts.count; i++) {
+        const char *release = NULL;
+
+        status = state_table_get(&state, KIND, hosts.ids[i].data, "",
+                                 &hosts.arena, &release, diag);
+        *has = release == NULL;
+    }
+    arena_free(&hosts.arena);
+    return status;
+}

@@ -1,0 +1,29 @@
+/*
+ * Running hosts -- determines whether a host of an earlier release still runs.
+ * Every host confirms its row in SCRIPT_VERSIONS. Since 0.4.0, it also records
+ * its release in MOONTIDE_STATE, so a host without that record counts as older.
+ *
+ * The functions run in the caller's transaction, if one is open.
+ */
+#ifndef HOST_APP_RUNNING_HOSTS_H
+#define HOST_APP_RUNNING_HOSTS_H
+
+#include "app/application.h"
+
+/** The interval at which a host confirms its row. */
+int64_t running_hosts_interval(const struct application *app);
+
+/** How long after its last confirmation a host counts as stopped. It depends on
+ * lease.duration, so that is soon after the leases of a killed host expire. */
+int64_t running_hosts_timeout(const struct application *app);
+
+/** Records this release for the host or, unless it `runs`, deletes the record.
+ * Does nothing if MOONTIDE_STATE cannot be written. */
+enum status running_hosts_record(struct application *app,
+                                 const struct uuid *host, bool runs,
+                                 struct diag *diag) MUST_CHECK;
+
+enum status running_hosts_has_older(struct application *app, bool *has,
+                                    struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,133 @@
+-- Tags that are compared by value, and the switch from exact text.
+local application = require "spec.support.application"
+local await = require "spec.support.await"
+local dialect = require "spec.support.dialect"
+local http = require "spec.support.http"
+local tagged = require "spec.support.tagged"
+
+local AS_TEXT = 'tags = { "email" }, personal = { subject = "email", erase = { name = "-" } }'
+local UTC, PARIS, MILLIS = "2030-03-01T09:00:00Z", "2030-03-01T10:00:00+01:00", "2030-03-01T09:00:00.000Z"
+
+local function declared(field)
+  return tagged.HEAD .. tagged.users(("%s, extra_fields = true, fields = { email = %s }"):format(AS_TEXT, field))
+end
+
+local function args(value) return ('{"email":"%s","name":"Ada"}'):format(value) end
+local function register(value) return "decide", "register", args(value) end
+
+dialect.each(function(database)
+  describe("a tag with a declared type", function()
+    local app
+
+    before_each(function() app = application.new { database = database } end)
+    after_each(function() app:close() end)
+
+    local function serve_as_older()
+      local api = http.serve(app)
+      await.value(api.host, app.db, "SELECT count(*) FROM MOONTIDE_STATE WHERE kind = 'host-release'", "1")
+      app.db:execute "DELETE FROM MOONTIDE_STATE WHERE kind = 'host-release'"
+      return api
+    end
+
+    local function note()
+      for _, text in ipairs(application.lines(app:moontide("status", "--json").out)[1].notes) do
+        if text:find "tag 'email' is compared as text" then return text end
+      end
+    end
+
+    for field, values in pairs {
+      ["t.timestamp()"] = { PARIS, MILLIS, "2030-03-01T09:00:00.000001Z" },
+      ["t.time()"] = { "09:00:00.50", "09:00:00.500", "09:00:00.05" },
+      ["t.uuid()"] = { "01890A5D-ac96-774b-bcce-b302099a8057", "01890a5d-AC96-774b-bcce-b302099a8057",
+        "01890a5d-ac96-774b-bcce-b302099a8058" },
+      ["t.decimal(6, 2)"] = { "1.50", "01.5", "1.05" },
+    } do
+      it("is decided, listed and erased by value: " .. field, function()
+        app:write("handlers/spec.lua", declared(field))
+        app:ok(register(values[1]))
+        assert.matches("rejected: taken", app:fails(3, register(values[2])))
+        app:ok(register(values[3]))
+        local found = app:events("--tag", "email=" .. values[2])
+        assert.same({ 1, values[1] }, { #found, found[1].payload.email })
+        app:append { { type = "Released", payload = args(values[2]) } } -- this type declares no fields
+        app:ok(register(values[1]))
+        app:ok("forget", "email=" .. values[2])
+        local names = {}
+        for i, event in ipairs(app:events("--type", "Registered")) do names[i] = event.payload.name end
+        assert.same({ "-", "Ada", "-" }, names)
+      end)
+    end
+
+    it("loses both digests if it is erased itself", function()
+      app:write("handlers/spec.lua", tagged.HEAD .. [[
+        return moontide.event_type "Born" { tags = { "at" }, fields = { n = t.text(), at = t.timestamp() },
+          personal = { subject = "n", erase = { at = "2000-01-01T00:00:00.000000Z" } } }]])
+      app:ok("run", "--until-idle")
+      app:append { { type = "Born", payload = ('{"n":"1","at":"%s"}'):format(PARIS) } }
+      app:ok("tags", "index")
+      assert.equal(3, app:count "MOONTIDE_EVENT_TAGS")
+      app:ok("forget", "n=1")
+      assert.equal(2, app:count "MOONTIDE_EVENT_TAGS")
+    end)
+
+    it("is compared as text while an older host runs, and status says so", function()
+      app:write("handlers/spec.lua", tagged.HEAD .. tagged.users(AS_TEXT))
+      app:ok(register(PARIS))
+      local api = serve_as_older()
+      app:write("next/spec.lua", declared "t.timestamp()")
+      app:configure 'scripts = "next"'
+      assert.matches("rejected: taken", app:fails(3, register(PARIS)))
+      app:ok(register(UTC))
+      assert.matches("as a timestamp until no host before 0.4.0 runs", note())
+      api:stop()
+      assert.matches("until the existing events are indexed", note())
+      assert.matches("rejected: taken", app:fails(3, register(MILLIS)))
+      assert.is_nil(note())
+    end)
+
+    it("is switched by a running host when the last older host stops", function()
+      app:write("handlers/spec.lua", tagged.HEAD .. tagged.users(AS_TEXT))
+      app:ok(register(PARIS))
+      local older = serve_as_older()
+      app:write("next/spec.lua", declared "t.timestamp()")
+      app:configure 'scripts = "next"'
+      local api = http.serve(app)
+      assert.equal(200, api:post("/v1/decisions/register", args(UTC)).code)
+      older:stop()
+      await.state(api.host, "the switch", function() return note() == nil end)
+      assert.matches("taken", api:post("/v1/decisions/register", args(MILLIS)).body)
+      api:stop()
+      assert.equal(0, app:count "MOONTIDE_STATE WHERE kind = 'host-release'")
+    end)
+  end)
+end)
+
+dialect.only("postgres", function(database)
+  describe("the trigger of 0.3.0", function()
+    local app
+
+    before_each(function() app = application.new { database = database } end)
+    after_each(function() app:close() end)
+
+    it("delays the switch until an upgrade, and leaves nested members and types to the scripts", function()
+      local file = assert(io.open "spec/compat/v3/postgres.sql")
+      local former = file:read "*a":match "FUNCTION [%w_.]*(moontide_event_tags_add%(.-%$_%$;)"
+      file:close()
+      app:write("handlers/spec.lua", tagged.HEAD .. tagged.users(AS_TEXT))
+      app:ok(register(PARIS))
+      app.db:execute("CREATE OR REPLACE FUNCTION " .. former)
+      app:configure "schema = { create = false }"
+      app:write("handlers/spec.lua", declared "t.timestamp()")
+      app:write("handlers/more.lua", tagged.HEAD .. tagged.NESTED)
+      app:ok(register(UTC))
+      assert.matches("until the SQL routines are upgraded", app:moontide("status").out)
+      app:append { { type = "Met", payload = '{"n":1,"guests":[{"mail":"a"}]}' },
+        { type = "Closed", payload = '{"n":2}' } }
+      assert.equal(2, app:count "moontide_event_tags WHERE tag LIKE '?%'")
+      assert.matches("rejected: 1 2",
+        app:fails(3, "decide", "met", '{"query":[{"tags":{"guest":"a"}},{"types":["Closed"]}]}'))
+      app:ok("schema", "upgrade")
+      assert.matches("rejected: taken", app:fails(3, register(MILLIS)))
+    end)
+  end)
+end)
