@@ -19,6 +19,9 @@ struct search {
  * field may be TEXT_NONE. */
 bool search_matches(const struct search *search, int64_t time,
                     const struct text *fields, size_t count);
+/** Whether the JSON has the text, as it is stored or as it reads. Writers
+ * differ in the characters that they escape. */
+bool search_in_json(const char *text, struct text json);
 /** Fills the statement parameters: text, since and until, each NULL if unset.
  */
 void search_bind(const struct search *search,

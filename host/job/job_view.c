@@ -68,10 +68,31 @@ static bool in_range(const struct walk *w, const struct job *job)
            fits(w->filter->status, job_view_status(w->env.types, job));
 }
 
+/* A job whose event is unreadable does not match. */
+static enum status keep_payloads(const struct walk *w, struct jobs *jobs,
+                                 struct diag *diag)
+{
+    struct typed_event *events;
+    size_t kept = 0;
+    enum status status;
+
+    if (w->env.types == NULL)
+        return diag_set(diag, STATUS_CONFIG,
+                        "--payload needs the scripts, which do not load; see "
+                        "`moontide check`");
+    status = job_store_events(&w->env, jobs, &events, diag);
+    for (size_t i = 0; status == STATUS_OK && i < jobs->count; i++)
+        if (search_in_json(w->filter->payload, events[i].message.payload))
+            jobs->items[kept++] = jobs->items[i];
+    jobs->count = kept;
+    return status;
+}
+
 static enum status offer(const struct walk *w, struct jobs *jobs,
                          struct diag *diag)
 {
     const struct job_filter *f = w->filter;
+    enum status status = STATUS_OK;
     size_t kept = 0;
 
     for (size_t i = 0; i < jobs->count; i++) {
@@ -93,7 +114,11 @@ static enum status offer(const struct walk *w, struct jobs *jobs,
             jobs->items[kept++] = *job;
     }
     jobs->count = kept;
-    return kept > 0 ? w->fn(w->arg, &w->env, jobs, diag) : STATUS_OK;
+    if (kept > 0 && f->payload != NULL)
+        status = keep_payloads(w, jobs, diag);
+    return status == STATUS_OK && jobs->count > 0
+               ? w->fn(w->arg, &w->env, jobs, diag)
+               : status;
 }
 
 static enum status walk_range(const struct walk *w, struct job after,
@@ -161,21 +186,55 @@ enum status job_view_each(const struct typed_env *env,
     return status;
 }
 
+static int by_creation(const void *left, const void *right)
+{
+    const struct job *a = left, *b = right;
+
+    if (a->created_at != b->created_at)
+        return a->created_at < b->created_at ? -1 : 1;
+    return memcmp(&a->id, &b->id, sizeof(a->id));
+}
+
+/* Orders the jobs, and keeps one more than the page holds. */
+static void trim(struct job_page *page)
+{
+    struct jobs *jobs = &page->jobs;
+    size_t kept = 0;
+
+    if (jobs->count > 0)
+        qsort(jobs->items, jobs->count, sizeof(*jobs->items), by_creation);
+    /* A job that changed its status between two queries was read twice. */
+    for (size_t i = 0; i < jobs->count && kept <= page->limit; i++)
+        if (kept == 0 ||
+            by_creation(&jobs->items[kept - 1], &jobs->items[i]) != 0)
+            jobs->items[kept++] = jobs->items[i];
+    jobs->count = kept;
+}
+
+struct collector {
+    struct job_page *page;
+    struct arena *arena;
+};
+
 static enum status collect(void *arg, const struct typed_env *env,
                            struct jobs *jobs, struct diag *diag)
 {
-    struct job_page *page = arg;
+    const struct collector *c = arg;
+    struct job_page *page = c->page;
+    const struct job after = {.created_at = page->after_time,
+                              .id = page->after_id};
+    const bool full = page->jobs.count > page->limit;
 
-    (void)diag;
+    (void)env, (void)diag;
     for (size_t i = 0; i < jobs->count; i++) {
         const struct job *job = &jobs->items[i];
 
-        if (job->created_at > page->after_time ||
-            (job->created_at == page->after_time &&
-             memcmp(&job->id, &page->after_id, sizeof(job->id)) > 0))
-            job_add(&page->jobs, job, env->arena);
+        if (by_creation(job, &after) > 0 &&
+            (!full || by_creation(job, &page->jobs.items[page->limit]) < 0))
+            job_keep(job_add(&page->jobs, job, c->arena), c->arena);
     }
     page->total += (int64_t)jobs->count;
+    trim(page);
     return STATUS_OK;
 }
 
@@ -249,36 +308,22 @@ static enum status read_ranges(const struct walk *w, struct job_page *page,
     return status;
 }
 
-static int by_creation(const void *left, const void *right)
-{
-    const struct job *a = left, *b = right;
-
-    if (a->created_at != b->created_at)
-        return a->created_at < b->created_at ? -1 : 1;
-    return memcmp(&a->id, &b->id, sizeof(a->id));
-}
-
 enum status job_view_page(const struct typed_env *env,
                           const struct job_filter *filter,
                           struct job_page *page, struct diag *diag)
 {
     const struct walk w = {.env = *env, .filter = filter};
-    struct jobs *jobs = &page->jobs;
-    size_t kept = 0;
+    struct collector collector = {page, env->arena};
     enum status status = filter->id != NULL || filter->event != NULL ||
-                                 filter->unique != NULL
-                             ? job_view_each(env, filter, collect, page, diag)
+                                 filter->unique != NULL ||
+                                 filter->payload != NULL
+                             ? job_view_each(env, filter, collect, &collector,
+                                             diag)
                              : read_ranges(&w, page, diag);
 
-    if (jobs->count > 0)
-        qsort(jobs->items, jobs->count, sizeof(*jobs->items), by_creation);
-    /* A job that changed its status between two queries was read twice. */
-    for (size_t i = 0; i < jobs->count; i++)
-        if (kept == 0 ||
-            by_creation(&jobs->items[kept - 1], &jobs->items[i]) != 0)
-            jobs->items[kept++] = jobs->items[i];
-    page->more = kept > page->limit;
-    jobs->count = page->more ? page->limit : kept;
+    trim(page);
+    page->more = page->jobs.count > page->limit;
+    page->jobs.count -= page->more;
     return status;
 }
 

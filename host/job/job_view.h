@@ -12,6 +12,7 @@
 /** All fields are optional. */
 struct job_filter {
     const char *id, *event, *listener, *type, *key, *unique;
+    const char *payload; /* text to find; needs the scripts */
     /* NULL: any status, but done jobs only if `id` or `event` is set. */
     const char *status;
     struct search search; /* text to find in the key, type and error, and a

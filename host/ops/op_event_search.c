@@ -57,41 +57,15 @@ static bool correlates(const struct message *message, const char *id)
     return found;
 }
 
-/* Appends checked JSON with the escapes in its strings decoded. */
-static void unescape(struct text json, struct buffer *out)
-{
-    const char *at = json.data, *end = text_end(json);
-
-    for (const char *quote;
-         (quote = memchr(at, '"', (size_t)(end - at))) != NULL;) {
-        const struct json_value string = json_first(
-            (struct text){quote, (size_t)(end - quote)});
-
-        buffer_append(out, at, (size_t)(quote + 1 - at));
-        json_decode_string(string, out);
-        buffer_append_char(out, '"');
-        at = text_end(string.raw);
-    }
-    buffer_append(out, at, (size_t)(end - at));
-}
-
-/* Writers differ in the characters that they escape, so the text is searched in
- * the payload both as it is stored and as it reads. */
 static bool matches(const struct search *search, const struct message *m)
 {
-    struct text fields[] = {m->key, m->type, m->payload, TEXT_NONE};
-    struct buffer plain = BUFFER_EMPTY;
-    bool found;
+    const struct text fields[] = {m->key, m->type};
+    struct search period = *search;
 
-    if (search->text != NULL && m->payload.data != NULL &&
-        memchr(m->payload.data, '\\', m->payload.len) != NULL &&
-        json_check(m->payload, NULL, NULL) == STATUS_OK) {
-        unescape(m->payload, &plain);
-        fields[3] = buffer_text(&plain);
-    }
-    found = search_matches(search, m->occurred_at, fields, 4);
-    buffer_free(&plain);
-    return found;
+    period.text = NULL;
+    return search_matches(search, m->occurred_at, fields, 2) ||
+           (search_matches(&period, m->occurred_at, NULL, 0) &&
+            search_in_json(search->text, m->payload));
 }
 
 /* Writes the matches of a complete window, and lowers reader->upto. */

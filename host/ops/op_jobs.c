@@ -37,6 +37,8 @@ static const char *const statuses[] = {"pending", "running",   "done", "failed",
      .doc = "only this listener"},                                             \
     EVENT_PARAMS,                                                              \
     OP_PARAMS_SEARCH("the key, type or error", "created"),                     \
+    {.name = "payload", .argument = "TEXT", FILTER(payload),                   \
+     .doc = "only jobs with this text in their payload; reads every job"},     \
     {.name = "unique", .argument = "TEXT", FILTER(unique),                     \
      .doc = "only the latest jobs with this unique text"},                     \
     {.name = "status", .argument = "S", .choices = statuses,                   \

@@ -23,7 +23,8 @@ local SUBJECTS = {
     samples = { inbox = "hooks" } },
   { "job-requests", member = "requests", table = "MOONTIDE_JOB_REQUESTS", samples = { type = "JobA" } },
   { "jobs", member = "jobs", table = "MOONTIDE_JOBS", status = "failed",
-    samples = { listener = "mail", type = "JobA", key = "k1", event = backlog.id(3), unique = "u" } },
+    samples = { listener = "mail", type = "JobA", key = "k1", event = backlog.id(3), unique = "u",
+      payload = '"n":2' } },
 }
 local NOT_OPTIONS = { id = true, position = true, ids = true }
 

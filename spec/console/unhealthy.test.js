@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { browser, follow, press, PROGRAM, region, ROOT, scenario, see, until, violations } from "./support.js";
 
 const SCREENS = ["", "flow", "flow?focus=saga order-fulfilment", "consumers", "consumers?name=general-ledger", "dead-letters",
-  "sagas", "sagas?type=refund&id=R-003", "deadlines", "events", "events?position=1", "read-models", "outbox?status=parked", "inbox",
+  "sagas", "sagas?type=refund&id=R-003", "deadlines", "events", "events?position=1", "aggregates", "read-models",
+  "outbox?status=parked", "inbox",
   "jobs?status=failed", "schedules", "scripts", "hosts"];
 const KINDS = ["halted", "dead_letters", "paused", "sagas_stuck", "sagas_overdue", "deadlines_dead", "parked", "jobs_failed"];
 

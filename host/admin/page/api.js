@@ -11,7 +11,7 @@ export const token = {
 };
 
 /** What the token allows. */
-export const access = { operate: false, forget: false };
+export const access = { operate: false, forget: false, scopes: /** @type {string[]} */ ([]) };
 
 export class ApiError extends Error {
   /** @param {number} code 0 without a response @param {string} message */
@@ -46,20 +46,21 @@ export function queryString(args) {
   return pairs.length ? `?${pairs.join("&")}` : "";
 }
 
-/** @param {string} method @param {string} route @param {Api.Args} args */
-async function request(method, route, { ...args }) {
-  const path = "v1/" + route.replace(/\{(\w+)\}/g, (_, name) => {
-    const value = String(args[name] ?? "");
-    // Browsers remove a dot segment even if it is escaped. The segment "-" takes the value from the arguments.
-    if (["", ".", "..", "-"].includes(value)) return "-";
-    delete args[name];
-    return encodeURIComponent(value);
-  });
-  const headers = new Headers({ "Content-Type": "application/json" });
+/** Moves the values of the placeholders from `args` into the path. @param {string} route @param {Api.Args} args */
+const pathOf = (route, args) => "v1/" + route.replace(/\{(\w+)\}/g, (_, name) => {
+  const value = String(args[name] ?? "");
+  // Browsers remove a dot segment even if it is escaped. The segment "-" takes the value from the arguments.
+  if (["", ".", "..", "-"].includes(value)) return "-";
+  delete args[name];
+  return encodeURIComponent(value);
+});
+
+/** @param {string} url @param {string} [body] makes it a POST @param {Record<string, string>} [more] headers */
+async function request(url, body, more) {
+  const headers = new Headers({ "Content-Type": "application/json", ...more });
   if (token.get()) headers.set("Authorization", `Bearer ${token.get()}`);
-  const sent = method === "GET"
-    ? fetch(path + queryString(args), { headers, signal: AbortSignal.timeout(READ_TIMEOUT_MS) })
-    : fetch(path, { method, headers, body: JSON.stringify(args) });
+  const sent = fetch(url, body === undefined ? { headers, signal: AbortSignal.timeout(READ_TIMEOUT_MS) }
+    : { method: "POST", headers, body });
   const response = await sent.catch(() => { throw new ApiError(0, "The host does not respond."); });
   if (response.ok) return JSON.parse(await response.text(), keepDigits);
   const problem = await response.json().catch(() => ({}));
@@ -70,10 +71,20 @@ async function request(method, route, { ...args }) {
  * @template {keyof Api.Results} Route
  * @param {Route} route @param {Api.Args} [args] @returns {Promise<Api.Results[Route]>}
  */
-export const get = (route, args = {}) => request("GET", route, args);
+export const get = (route, { ...args } = {}) => request(pathOf(route, args) + queryString(args));
 
 /** @param {string} route @param {Api.Args} args @returns {Promise<Record<string, unknown>>} */
-export const post = (route, args) => request("POST", route, args);
+export const post = (route, { ...args }) => request(pathOf(route, args), JSON.stringify(args));
+
+/**
+ * @param {Api.Args} target `aggregate`, `id` and `name` @param {string} body the arguments as JSON
+ * @param {string} key the command's id @returns {Promise<{events: Api.Event[], repeated: boolean}>}
+ */
+export const runCommand = ({ ...target }, body, key) =>
+  request(pathOf("commands/{aggregate}/{id}/{name}", target) + queryString(target), body, { "Idempotency-Key": key });
+
+/** @returns {Promise<Api.OpenApi>} */
+export const openApi = () => request("openapi.json?application=true");
 
 /** For `catch`: turns a 404 into null. @param {unknown} error */
 export function ifMissing(error) {

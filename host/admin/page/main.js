@@ -5,6 +5,7 @@ import { drawCharts } from "./charts.js";
 import { byId, h, render, svg } from "./dom.js";
 import { count, sum } from "./format.js";
 import { follow, record } from "./history.js";
+import { aggregates } from "./screen_aggregates.js";
 import { consumers } from "./screen_consumers.js";
 import { deadLetters } from "./screen_dead_letters.js";
 import { deadlines } from "./screen_deadlines.js";
@@ -43,6 +44,7 @@ const SCREENS = [
   { path: "deadlines", title: "Deadlines", view: deadlines, icon: "M4 2h8L4 14h8z",
     alerts: (s) => [[found(s, "deadlines_dead"), { status: "DEAD_LETTER" }]] },
   { path: "events", title: "Events", view: events, icon: "M9 1L3 9h5l-1 6 6-8H8z" },
+  { path: "aggregates", title: "Aggregates", view: aggregates, icon: "M8 1l6 3.5v7L8 15l-6-3.5v-7zM2 4.5L8 8l6-3.5M8 8v7" },
   { path: "read-models", title: "Read models", view: readModels, icon: "M2 2h12v12H2zM2 6h12M6 6v8" },
   { path: "outbox", title: "Outbox", view: outbox, icon: "M2 10v4h12v-4M8 10V2M5 5l3-3 3 3",
     alerts: (s) => [[found(s, "parked"), { status: "parked" }], ...s.findings.filter((f) => f.kind === "foreign_parked")
@@ -79,7 +81,7 @@ function drawNavigation() {
       screen.title, !!alerts && h("span", { class: "badge bad" }, count(alerts)));
   }));
   byId("sign-out").hidden = !token.get();
-  byId("read-only").hidden = !status || access.operate;
+  byId("read-only").hidden = !status || access.operate || access.scopes.some((s) => /^(write|commands)/.test(s));
 }
 
 function signIn() {
@@ -136,6 +138,7 @@ async function load(sample) {
     await Promise.all([get("status", { sample }), get("declarations"), get("session"), follow()]);
   access.operate = scopes.includes("operate");
   access.forget = scopes.includes("forget");
+  access.scopes = scopes;
   status = current;
   record(status);
   return screen ? screen.view({ query, sample, status, declarations }) : empty("Not found", link("Go to the overview", ""));

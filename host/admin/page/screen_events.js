@@ -30,7 +30,9 @@ const successor = (position) => String(BigInt(String(position)) + 1n);
 export const inspect = (topic, event) => [
   panel("Event", facts({
     Id: event.id, Position: eventLink(topic, event.position), Key: event.key && link(event.key, "events", { topic, key: event.key }),
-    Aggregate: event.aggregate_type, Sequence: event.sequence, Revision: event.revision, Occurred: event.occurred_at,
+    Aggregate: event.aggregate_type &&
+      link(event.aggregate_type, "aggregates", { type: event.aggregate_type, id: event.key ?? "" }),
+    Sequence: event.sequence, Revision: event.revision, Occurred: event.occurred_at,
     Correlation: correlationLink(event),
   })),
   panel("Payload", json(event.payload)), panel("Metadata", json(event.metadata)),

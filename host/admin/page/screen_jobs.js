@@ -38,8 +38,8 @@ async function inspect(id) {
 /** @type {import("./list.js").List<Api.Job>} */
 export const jobList = {
   screen: "jobs", title: "Jobs", noun: "job", status: "failed",
-  filter: ({ listener, status, type, key, event, text, since, until }) =>
-    ({ listener, status: status === "unfinished" ? undefined : status, type, key, event, text, since, until }),
+  filter: ({ listener, status, type, key, event, text, payload, since, until }) =>
+    ({ listener, status: status === "unfinished" ? undefined : status, type, key, event, text, payload, since, until }),
   read: (args) => get("jobs", { ...args, count: true }).then((page) => ({ ...page, rows: page.jobs })),
   key: (j) => j.id,
   cells: {
@@ -78,7 +78,7 @@ export async function jobs({ query, status, declarations }) {
     }) ?? empty("No deferred listeners", 'Declare a listener with delivery = "deferred".')),
     filters("jobs", query, {
       listener: ["", ...names], status: STATUSES, type: "", key: "", ...query.event && { event: "Event id" },
-      text: "Key, type, error", ...PERIOD,
+      text: "Key, type, error", payload: "Text", ...PERIOD,
     }),
     await pagedList(jobList, query),
   ];

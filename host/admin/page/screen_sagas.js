@@ -78,7 +78,7 @@ async function detail(type, id, declared) {
 }
 
 /** @type {import("./list.js").List<Api.Saga>} */
-const sagaList = {
+export const sagaList = {
   screen: "sagas", title: "Instances", noun: "saga",
   filter: ({ type, state, outcome, id, text, since, until }) => ({ type, state, outcome, id, text, since, until }),
   read: (args) => get("sagas", args).then((page) => ({ ...page, rows: page.sagas })),

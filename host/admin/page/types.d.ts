@@ -54,7 +54,15 @@ declare namespace Api {
   interface Declaration {
     kind: string; name: string; file: string; line: number;
     sources?: string[]; source?: string; target?: string; publisher?: string; transport?: string;
-    topic?: boolean; types?: string[]; fields?: { name: string }[]; steps?: StepRule[];
+    topic?: boolean; types?: string[]; commands?: string[]; fields?: { name: string }[]; steps?: StepRule[];
+  }
+  interface Schema {
+    $ref?: string; anyOf?: Schema[]; type?: string; format?: string; enum?: string[];
+    properties?: Record<string, Schema>; required?: string[]; additionalProperties?: boolean;
+  }
+  interface OpenApi {
+    paths: Record<string, { post: { requestBody: { content: Record<string, { schema: Schema }> } } }>;
+    components: { schemas: Record<string, Schema> };
   }
   interface ErasureEntry { place: string; name: string | null; count: number | null; reason: string | null }
   interface Erasure {
@@ -120,6 +128,7 @@ declare namespace Api {
     };
     "deadlines": Page & { deadlines: Deadline[] };
     "deadlines/show": { deadlines: (Deadline & { payload: unknown; metadata: unknown; stack_trace: string | null })[] };
+    "aggregates/{aggregate}/{id}": { state: unknown; version: number; closed?: boolean };
     "events/search": { events: Event[]; next: number; more: boolean };
     "sagas": Page & { sagas: Saga[] };
     "sagas/{type}/{id}": Saga & { data: unknown; steps: Step[]; deadlines: Deadline[];

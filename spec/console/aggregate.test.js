@@ -1,0 +1,91 @@
+// The screen of one aggregate, its commands, and the search in job payloads.
+import assert from "node:assert/strict";
+import fs from "node:fs";
+import { browser, follow, press, PROGRAM, region, scenario, see, violations } from "./support.js";
+
+const SCRIPT = `local moontide = require "moontide"
+local t = moontide.types
+return {
+  moontide.aggregate "room (a)" {
+    initial = function() return { nights = 0 } end,
+    apply = { Booked = function(state, event) state.nights = state.nights + event.payload.nights end,
+      Noted = function() end },
+    commands = {
+      book = {
+        args = { nights = t.integer(), guest = t.text(), code = t.integer { optional = true },
+          late = t.boolean { optional = true }, extras = t.list(t.text(), { optional = true }) },
+        run = function(_, args)
+          if args.nights > 9 then return moontide.reject "too long" end
+          return moontide.event("Booked", args)
+        end,
+      },
+      note = function(_, args) return moontide.event("Noted", args) end,
+    },
+  },
+  moontide.projection "rooms" { on = { Booked = function(_, event) return { guest = event.payload.guest } end } },
+  moontide.saga "stay" { id = function(event) return event.key end, starts = { "Booked" }, on = { Booked = function(_, event, ctx)
+    ctx:emit("Mail", { to = event.payload.guest })
+    ctx:emit("Mail", { to = "reception" })
+  end } },
+  moontide.event_type "Mail" { store = "typed", fields = { to = t.text() } },
+  moontide.listener "mail" { delivery = "deferred", on = { Mail = function() error(moontide.permanent "no") end } },
+}`;
+const [READER, CLERK] = ["r", "c"].map((letter) => letter.repeat(32));
+
+await scenario("an aggregate shows its data, and runs commands with their scope", async ({ page, folder, start, database }) => {
+  fs.mkdirSync(`${folder}/handlers`);
+  fs.writeFileSync(`${folder}/handlers/room.lua`, SCRIPT);
+  fs.writeFileSync(`${folder}/moontide.conf.lua`, `return { database = "${database}", admin = { tokens = {
+    reader = { token = "${READER}", scopes = { "read" } }, clerk = { token = "${CLERK}", scopes = { "read", "commands" } } } } }`);
+  const { url } = await start(PROGRAM, ["run", "--listen", "127.0.0.1:0"]);
+  async function signIn(token) {
+    await page.getByLabel("Token").fill(token);
+    await press(page, "Sign in");
+  }
+
+  await page.goto(`${url}/#/aggregates?id=-`);
+  await signIn(CLERK);
+  await see(region(page, "State"), "No events yet.");
+  await press(page, "book");
+  await page.getByLabel("nights").fill("10");
+  await page.getByLabel("guest").fill('Ann "A"');
+  await page.getByLabel("code").fill("9007199254740993");
+  await page.getByLabel("late").selectOption("true");
+  await page.getByLabel("extras").fill("[tea]");
+  await press(page, "Run book");
+  await see(page, "extras must be");
+  await page.getByLabel("extras").fill('["tea"]');
+  await press(page, "Run book");
+  await see(page, "too long");
+  assert.deepEqual(await violations(page), []);
+  await page.getByLabel("nights").fill("2");
+  await page.getByRole("button", { name: "Run book" }).dblclick();
+  await see(page, "Accepted: Booked");
+  await press(page, "Close");
+  await press(page, "note");
+  await page.getByLabel("Arguments").fill('{"text": "quiet"}');
+  await press(page, "Run note");
+  await see(page, "Accepted: Noted");
+  await press(page, "Close");
+  await see(region(page, "State"), "version 1");
+  await see(region(page, "Sagas"), "stay");
+  await see(region(page, "Read models"), "Ann");
+  assert.deepEqual(await violations(page), []);
+  await press(region(page, "Events"), "Booked");
+  await see(region(page, "Payload"), "9007199254740993");
+  await press(page, "Close");
+
+  await page.goto(`${url}/#/jobs?status=failed&payload=${encodeURIComponent('n "A')}`);
+  await see(region(page, "Listeners").getByRole("link"), /^2$/);
+  await see(region(page, "Jobs"), "Mail");
+  assert.equal(await region(page, "Jobs").getByRole("button", { name: "Mail" }).count(), 1);
+
+  await press(page, "Sign out");
+  await signIn(READER);
+  await follow(page, "Aggregates");
+  await follow(region(page, "Recently changed"), "-");
+  await see(region(page, "State"), "version 1");
+  assert.equal(await region(page, "Commands").count(), 0);
+});
+
+await browser.close();
