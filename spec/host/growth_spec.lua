@@ -1,99 +1,162 @@
 -- Work must not grow with the backlogs and histories beside it. The same work runs beside one and ten times as much of
 -- each kind, and the server counts the rows that it reads from each table.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local rows_read = require "spec.support.rows_read"
 
-local SMALL, LARGE = 200, 2000
+local SMALL, LARGE = 120, 1200
 
 local HANDLERS = [[
 local moontide = require "moontide"
 local function count(state) state.n = (state.n or 0) + 1 end
 local function fail() error "no" end
 local function nothing() end
+local function key(event) return event.key end
+local ONCE, RARELY = { attempts = 1 }, { attempts = 2, delay = "30d", max_delay = "30d" }
 return {
+  moontide.aggregate "counter" { snapshot = { every = 1 }, apply = { Counted = count },
+    commands = { add = function() return moontide.event("Counted", {}) end } },
   moontide.projection "counts" { on = { Done = count, Open = count } },
+  moontide.projection "chained" { source = "read-model:counts", on = { ["read-model.Changed"] = count } },
+  moontide.projection "captured" { source = "event-capture", on = { Noted = count } },
   moontide.projection "letters" { on_error = "dead_letter", on = { Dead = fail, Done = count } },
   moontide.projection "blocked" { on_error = "dead_letter_key", on = { Block = fail, Done = count } },
+  moontide.projection "retried" { retry = RARELY, on = { Dead = fail, Done = count } },
   moontide.publisher "out" { to = nothing },
+  moontide.publisher "refusing" { to = fail, retry = ONCE },
+  moontide.route "feed" { to = "out", start = "beginning", types = { "Done" } },
+  moontide.schedule "nightly" { cron = "0 3 1 1 *", emit = "Job" },
   moontide.event_type "Job" { store = "typed", fields = {} },
+  moontide.event_type "Bad" { store = "typed", fields = {} },
   moontide.listener "worker" { delivery = "deferred", on = { Job = nothing } },
+  moontide.listener "failing" { delivery = "deferred", retry = ONCE, on = { Bad = fail } },
+  moontide.listener "retrying" { delivery = "deferred", retry = RARELY, ordered = true, on = { Bad = fail } },
   moontide.listener "effects" { start = "beginning", on = {
     Done = function(event, ctx)
       ctx:publish("out", "Sent", {}, { ordering_key = event.key })
       ctx:emit("Job", {})
+      ctx:emit("Noted", {}, { key = event.key })
+      ctx:dispatch("counter", "all", "add", {}, { command_id = event.id })
     end,
     Open = function(_, ctx)
       ctx:publish("out", "Later", {}, { after = "30d" })
       ctx:emit("Job", {}, { after = "30d" })
+    end,
+    Dead = function(_, ctx)
+      ctx:publish("refusing", "Held", {}, { ordering_key = "all" })
+      ctx:emit("Bad", {}, { key = "all" })
     end } },
-  moontide.saga "orders" { starts = { "Open", "Done" }, id = function(event) return event.key end,
+  moontide.saga "orders" { starts = { "Open", "Done" }, id = key,
     associations = { parcel = { value = moontide.by "parcel", events = { "Early" } } },
     deadlines = { late = nothing },
     on = { Early = nothing, Done = function(saga) saga:complete() end, Open = function(saga, event)
       saga:associate("parcel", event.key)
       saga:deadline("late", "30d")
     end } },
+  moontide.saga "trips" { starts = { "Open" }, id = key, steps = {
+    { name = "count", aggregate = "counter", command = "add", compensate = false },
+    { name = "book", to = "out", command = "Book", succeeds = "Booked", timeout = "30d", pivot = true } } },
 }]]
 
--- Each piece of work, and the tables whose backlog it has to count or search. No other table may grow.
 local UNDELIVERED = "consumer_undelivered_messages"
-local WORK = {
-  { "run", "--until-idle", grows = { [UNDELIVERED] = "a start reads the blocked keys",
-    consumer_checkpoints = "MariaDB looks up the checkpoint of each such row",
-    moontide_saga_associations = "a start checks their names", moontide_failure_traces = "the expiry visits each" } },
-  { "status", grows = { [UNDELIVERED] = "counted", saga_deadlines = "counted", moontide_jobs = "counted",
-    moontide_outbox_delays = "counted" } },
-  { "events", "--key", "done-1" },
-  { "read", "counts", "done-1", grows = { [UNDELIVERED] = "no index has the key" } },
-  { "dead-letters", "--limit", "10", grows = { [UNDELIVERED] = "the total is counted" } },
+local COMMANDS = { run = { "run", "--until-idle" }, status = { "status" }, events = { "events", "--key", "done-1" },
+  read = { "read", "counts", "done-1" }, letters = { "dead-letters", "--limit", "10" } }
+local CACHED = "a cache loads up to 2,048 rows"
+
+-- The events that make each kind of backlog, some resulting rows, and the tables that each piece of work has to count
+-- or search. No other table may grow. `live` is what a running host reads beyond the scans of its start.
+local CASES = {
+  ["histories, open sagas and scheduled work"] = {
+    types = { "Done", "Open" }, rows = { "MOONTIDE_JOBS WHERE status = 'scheduled'", "COMMAND_RESULTS" },
+    run = { saga_steps = "a start checks their names", saga_deadlines = "they lead to the open steps",
+      moontide_saga_associations = "a start checks their names", saga_instances = "MariaDB joins them to both" },
+    status = { saga_deadlines = "counted", saga_steps = "counted", moontide_jobs = "counted",
+      moontide_outbox_delays = "counted", saga_instances = "MariaDB joins them to the steps" },
+    live = { counts = CACHED, chained = CACHED, captured = CACHED, letters = CACHED, blocked = CACHED,
+      retried = CACHED },
+  },
+  ["failed and blocked work"] = {
+    types = { "Dead", "Block", "Early" },
+    rows = { "MOONTIDE_JOBS WHERE status = 'failed'", "OUTBOX WHERE outbox_route = 'refusing'",
+      "CONSUMER_UNDELIVERED_MESSAGES WHERE status = 'FAILED'",
+      "CONSUMER_UNDELIVERED_MESSAGES WHERE resolved_key = 'busy'" },
+    run = { [UNDELIVERED] = "a start reads the blocked keys", moontide_failure_traces = "the expiry visits each",
+      moontide_jobs = "the owners of the traces", outbox = "the relay skips the rows behind a parked one" },
+    status = { [UNDELIVERED] = "counted", moontide_jobs = "counted", outbox = "counted" },
+    read = { [UNDELIVERED] = "no index has the key" },
+    letters = { [UNDELIVERED] = "the total is counted" },
+    live = { [UNDELIVERED] = "the poll for an operator's changes",
+      moontide_jobs = "one page of held jobs", outbox = "as at the start" },
+  },
 }
+
+local function append(app, from, to, types)
+  local events = {}
+  for n = from, to do
+    for _, name in ipairs(types) do
+      events[#events + 1] = { type = name, aggregate_id = name == "Block" and "busy" or name:lower() .. "-" .. n,
+        payload = ('{"parcel":"P%d"}'):format(n) }
+    end
+  end
+  app:append(events)
+end
+
+-- The slowest polls recur every two seconds, so the host runs until its heartbeats span more than that.
+local function follow(app, from)
+  local host, seen = await.running(app, "run", "--workers", "1"), nil
+  for beat = 0, 24 do
+    if beat % 6 == 0 then append(app, from + beat, from + beat, { "Done", "Open" }) end
+    seen = await.state(host, "a heartbeat", function()
+      local at = app.db:value "SELECT max(last_heartbeat) FROM PARTITION_INSTANCES"
+      return at ~= seen and at
+    end)
+  end
+  await.value(host, app.db, ("SELECT count(*) FROM chained WHERE read_model_id = 'done-%d'"):format(from + 24), 1)
+  host:signal "TERM"
+  host:wait(30)
+end
+
+-- Grows the backlogs to `size`, and returns the rows that each piece of work then reads from each table.
+local function measure(app, types, from, size)
+  append(app, from, size, types)
+  app:moontide("run", "--until-idle")
+  rows_read.analyze(app)
+  append(app, 10 * size + 1, 10 * size + 3, { "Done", "Open" })
+  local reads = {}
+  for name, words in pairs(COMMANDS) do
+    reads[name] = rows_read.during(app, function() assert.is_true(app:moontide(unpack(words)).code ~= 2) end)
+    assert.is_not_nil(next(reads[name]))
+  end
+  reads.live = rows_read.during(app, function() follow(app, 20 * size) end)
+  for name, rows in pairs(reads.run) do reads.live[name] = math.max(0, (reads.live[name] or 0) - rows) end
+  return reads
+end
 
 dialect.servers(function(database)
   if database.oracle then return end -- no counters per table without the performance schema
 
-  it("the rows that recurring work reads do not grow with backlogs and histories", function()
-    local app = application.new { database = database, handlers = { ["spec.lua"] = HANDLERS },
-      config = 'outbox = { relay = true }, lease = { duration = "1m" }, poll = {}' }
-    finally(function() app:close() end)
-    local last = 0
-    local function append(count, types)
-      local events = {}
-      for n = last + 1, last + count do
-        for _, name in ipairs(types) do
-          events[#events + 1] = { type = name, aggregate_id = name == "Block" and "busy" or name:lower() .. "-" .. n,
-            payload = ('{"parcel":"P%d"}'):format(n) }
-        end
-      end
-      last = last + count
-      app:append(events)
-    end
-    local function measure(added)
-      append(added, { "Done", "Open", "Dead", "Block", "Early" })
-      app:moontide("run", "--until-idle")
-      rows_read.analyze(app)
-      append(3, { "Done", "Open" })
-      local reads = {}
-      for i, work in ipairs(WORK) do
-        reads[i] = rows_read.during(app, function() assert.is_true(app:moontide(unpack(work)).code ~= 2) end)
-      end
-      return reads
-    end
+  for title, case in pairs(CASES) do
+    it("the rows that recurring work reads do not grow with " .. title, function()
+      local app = application.new { database = database, handlers = { ["spec.lua"] = HANDLERS },
+        config = 'outbox = { relay = true }, lease = { duration = "1m", heartbeat = "100ms" }, poll = {}' }
+      finally(function() app:close() end)
+      local small, large = measure(app, case.types, 1, SMALL), measure(app, case.types, SMALL + 1, LARGE)
+      for _, rows in ipairs(case.rows) do assert.is_true(app:count(rows) >= LARGE, rows) end
 
-    local small, large = measure(SMALL), measure(LARGE - SMALL)
-    assert.equal(LARGE + 6, app:count "OUTBOX WHERE status = 'published'")
-    assert.equal(3 * LARGE, app:count "CONSUMER_UNDELIVERED_MESSAGES")
-    local grown = {}
-    for i, work in ipairs(WORK) do
-      assert.is_not_nil(next(large[i]))
-      for name, rows in pairs(large[i]) do
-        if rows > (small[i][name] or 0) + (LARGE - SMALL) / 2 and not (work.grows or {})[name] then
-          grown[#grown + 1] = ("%s: %s %d -> %d"):format(work[1], name, small[i][name] or 0, rows)
+      local grown, margin = {}, (LARGE - SMALL) / 2
+      for work, reads in pairs(large) do
+        for name, rows in pairs(reads) do
+          -- The reads of a small table follow the number of polls, which varies.
+          if rows > (small[work][name] or 0) + margin and not (case[work] or {})[name]
+            and rows_read.size(app, name) > margin then
+            grown[#grown + 1] = ("%s: %s %d -> %d"):format(work, name, small[work][name] or 0, rows)
+          end
         end
       end
-    end
-    assert.same({}, grown)
-  end)
+      assert.equal("", table.concat(grown, "; "))
+    end)
+  end
 end)
 
 dialect.only("mysql", function(database)

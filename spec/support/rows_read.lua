@@ -28,15 +28,27 @@ local function counts(app)
   return found
 end
 
---- analyze(app): updates the statistics, as a server does by itself after a while.
-function rows_read.analyze(app)
+local function tables(app)
   local names = {}
   for _, row in ipairs(app.db:query(("SELECT table_name AS name FROM information_schema.tables "
     .. "WHERE table_type = 'BASE TABLE' AND table_schema = %s")
     :format(app.db.name == "postgres" and "current_schema()" or "database()"))) do
     names[#names + 1] = row[1] or row.name
   end
-  app.db:command((app.db.name == "postgres" and "VACUUM ANALYZE " or "ANALYZE TABLE ") .. table.concat(names, ", "))
+  return names
+end
+
+--- analyze(app): updates the statistics, as a server does by itself after a while.
+function rows_read.analyze(app)
+  local verb = app.db.name == "postgres" and "VACUUM ANALYZE " or "ANALYZE TABLE "
+  app.db:command(verb .. table.concat(tables(app), ", "))
+end
+
+--- size(app, name): the rows of a table, whose name is in lower case.
+function rows_read.size(app, name)
+  for _, spelled in ipairs(tables(app)) do
+    if spelled:lower() == name then return app:count(spelled) end
+  end
 end
 
 --- during(app, fn): the rows read while fn runs, by table name in lower case. Tables without reads are absent.
