@@ -35,10 +35,39 @@ return moontide.projection "p%d" {
 }
 """
 
+# The other kinds of consumer: declaration, and the goals for the delay and the server's CPU.
+WRITE = """ctx:upsert("p%(n)d", { id = event.key },
+    { total = moontide.add(event.payload.amount), seen = event.position })"""
+READ = """if event.payload.amount > 0 then
+    ctx:query("SELECT total FROM p%(n)d WHERE id = ?", event.key)
+  end """
+KINDS = {
+    "by": ("""projection "p%(n)d" { key = function(event) return "x" .. event.key end,
+  fields = { seen = moontide.types.integer { index = false } },
+  on = { Added = function(state, event)
+    state.total, state.seen = (state.total or 0) + event.payload.amount, event.position""", 4, 2.5),
+    "sql": ("""sql_projection "p%(n)d" { on = { Added = function(event, ctx) """ + WRITE, 3, 2),
+    "query": ("""sql_projection "p%(n)d" { on = { Added = function(event, ctx) """ + READ + WRITE,
+              8, 4),
+    "listener": ("""listener "p%(n)d" { start = "beginning",
+  on = { Added = function(event, ctx) """ + WRITE, 6, 3),
+    "saga": ("""saga "p%(n)d" { id = function(event) return event.key end, starts = { "Added" },
+  on = { Added = function(saga, event, ctx)
+    saga.state.count = (saga.state.count or 0) + 1
+    """ + WRITE, 6, 3.5),
+}
+
 Figures = dict[str, float]
 
 
-def prepare(bench: Any, db: Any, projections: int, history: int = 0) -> None:
+def script_of(kind: str, n: int) -> str:
+    if not kind:
+        return HANDLER % (n, f'"a{n % TYPES}"' + (', "old"' if n == 0 else ""))
+    return ('local moontide = require "moontide"\nreturn moontide.' + KINDS[kind][0] % {"n": n}
+            + f'\n  end }},\n  aggregates = {{ "a{n % TYPES}" }},\n}}\n')
+
+
+def prepare(bench: Any, db: Any, projections: int, history: int = 0, kind: str = "") -> None:
     """Creates the application and the database "steady", with every stream projected."""
     folder = bench.WORK / "app-steady"
     shutil.rmtree(folder, ignore_errors=True)
@@ -46,14 +75,16 @@ def prepare(bench: Any, db: Any, projections: int, history: int = 0) -> None:
     (folder / "moontide.conf.lua").write_text(
         f"return {{ workers = {1 if db.name == 'sqlite' else 2} }}")
     for n in range(projections):
-        aggregates = f'"a{n % TYPES}"' + (', "old"' if n == 0 else "")
-        (folder / f"handlers/p{n}.lua").write_text(HANDLER % (n, aggregates))
+        (folder / f"handlers/p{n}.lua").write_text(script_of(kind, n))
     streams = [("old", f"o{n % 10_000}") for n in range(history)]
     streams += [(f"a{t}", f"k{k}") for k in range(STREAMS) for t in range(TYPES)]
     db.create("steady")
+    if kind not in ("", "by"):
+        db.rows("steady", ";".join(f"CREATE TABLE p{n} (id text PRIMARY KEY, total bigint,"
+                                   " seen bigint)" for n in range(projections)))
     bench.must(bench.host(db, "steady", "steady", "append"), input="".join(
-        json.dumps({"aggregate_type": kind, "aggregate_id": key, "type": "Added",
-                    "payload": {"amount": 0}}) + "\n" for kind, key in streams))
+        json.dumps({"aggregate_type": name, "aggregate_id": key, "type": "Added",
+                    "payload": {"amount": 0}}) + "\n" for name, key in streams))
     bench.must(bench.host(db, "steady", "steady", "run", "--until-idle"))
     db.analyze("steady")
 
@@ -75,7 +106,7 @@ def warmed_up(bench: Any, db: Any, name: str, command: list[Any] | None = None) 
 
 
 @contextlib.contextmanager
-def recording_server(bench: Any) -> Iterator[tuple[Any, int]]:
+def recording_server(bench: Any, statements: bool = True) -> Iterator[tuple[Any, int]]:
     """Yields a durable server that records commit times and statements, and its pid."""
     programs = pathlib.Path(bench.must(["pg_config", "--bindir"]).strip())
     with socket.create_server(("127.0.0.1", 0)) as free:
@@ -88,10 +119,11 @@ def recording_server(bench: Any) -> Iterator[tuple[Any, int]]:
         bench.must([programs / "initdb", "-NA", "trust", "-U", "moontide", "-E", "UTF8"], **how)
         bench.must([programs / "pg_ctl", "start", "-l", "log", "-o",
                     f"-h 127.0.0.1 -p {port} -k '' -c track_commit_timestamp=on"
-                    " -c shared_preload_libraries=pg_stat_statements"], **how)
+                    + " -c shared_preload_libraries=pg_stat_statements" * statements], **how)
         try:
             db = bench.Postgres(f"postgresql://moontide@127.0.0.1:{port}/postgres")
-            db.psql(db.server, "CREATE EXTENSION pg_stat_statements")
+            if statements:
+                db.psql(db.server, "CREATE EXTENSION pg_stat_statements")
             yield db, int(pathlib.Path(folder, "data/postmaster.pid").read_text().split()[0])
         finally:
             bench.must([programs / "pg_ctl", "stop", "-m", "immediate"], **how)
@@ -159,7 +191,8 @@ def peak_mib(pid: int) -> float:
     return int(pathlib.Path(f"/proc/{pid}/status").read_text().split("VmHWM:")[1].split()[0]) / 1024
 
 
-def postgres_round(bench: Any, db: Any, server: int) -> dict[str, Figures]:
+def postgres_round(bench: Any, db: Any, server: int, kinds: bool = False) -> dict[str, Figures]:
+    """Measures the default projection, or each of the other kinds, beside the bare loop."""
     def window(program: Any, name: str, rate: int) -> Figures:
         first = last_position(db, name)
         total = costs(bench, db, server, name, rate, WINDOW)
@@ -172,6 +205,13 @@ def postgres_round(bench: Any, db: Any, server: int) -> dict[str, Figures]:
     loop = [*CLIENTS, "bare", db.url(bench.fresh(db, "steady", "bare")), PROJECTIONS]
     with warmed_up(bench, db, "bare", loop) as program:
         bare = window(program, "bare", FAST)
+    if kinds:
+        found = {"bare": bare}
+        for kind in KINDS:
+            prepare(bench, db, PROJECTIONS, kind=kind)
+            with warmed_up(bench, db, bench.fresh(db, "steady", "host")) as host:
+                found[kind] = window(host, "host", FAST)
+        return found
     with warmed_up(bench, db, bench.fresh(db, "steady", "host")) as host:
         fast, slow = window(host, "host", FAST), window(host, "host", SLOW)
         return {"bare": bare, "fast": fast, "slow": slow,
@@ -184,7 +224,7 @@ def postgres_round(bench: Any, db: Any, server: int) -> dict[str, Figures]:
 
 def limit(name: str, what: str, values: list[float], goal: float) -> dict[str, Any]:
     middle = statistics.median(values)
-    return {"name": f"steady-{name}", "what": what, "value": middle, "goal": goal,
+    return {"name": name, "what": what, "value": middle, "goal": goal,
             "reached": middle <= goal,
             "text": f"{what}: {middle:.1f} [{min(values):.1f}..{max(values):.1f}]; goal {goal}"}
 
@@ -204,15 +244,17 @@ def on_postgres(bench: Any, options: argparse.Namespace) -> list[dict[str, Any]]
         return [(scale * found[one][key], scale * found[other][key]) for found in rounds]
 
     return [
-        ratio("p50", "{:.1f} ms, bare {:.1f}", pairs("fast", "bare", "p50"), 4),
-        ratio("p99", "{:.1f} ms, bare {:.1f}", pairs("fast", "bare", "p99"), 4),
-        ratio("cpu", "{:.2f} server cores, bare {:.2f}", pairs("fast", "bare", "cpu", FAST), 2),
-        ratio("wal", "{:.0f} bytes per event, bare {:.0f}", pairs("fast", "bare", "wal"), 2),
-        limit("slow", f"statements per event at {SLOW}/s",
+        ratio("steady-p50", "{:.1f} ms, bare {:.1f}", pairs("fast", "bare", "p50"), 4),
+        ratio("steady-p99", "{:.1f} ms, bare {:.1f}", pairs("fast", "bare", "p99"), 4),
+        ratio("steady-cpu", "{:.2f} server cores, bare {:.2f}",
+              pairs("fast", "bare", "cpu", FAST), 2),
+        ratio("steady-wal", "{:.0f} bytes per event, bare {:.0f}",
+              pairs("fast", "bare", "wal"), 2),
+        limit("steady-slow", f"statements per event at {SLOW}/s",
               [found["slow"]["statements"] for found in rounds], 25),
-        ratio("rebuild", "p99 {:.1f} ms beside a rebuild, {:.1f} without",
+        ratio("steady-rebuild", "p99 {:.1f} ms beside a rebuild, {:.1f} without",
               pairs("rebuild", "fast", "p99"), 3),
-        limit("memory", "peak MiB of the largest process",
+        limit("steady-memory", "peak MiB of the largest process",
               [found["memory"]["peak"] for found in rounds], MEMORY_GOAL),
     ]
 
@@ -229,4 +271,23 @@ def steady(bench: Any, options: argparse.Namespace, db: Any) -> list[dict[str, A
         return on_postgres(bench, options)
     pairs = list(bench.interleave(options.rounds, lambda: probed_p50(bench, db, PROJECTIONS),
                                   lambda: probed_p50(bench, db, 1)))
-    return [ratio("p50", "{:.1f} ms, one projection {:.1f}", pairs, 4)]
+    return [ratio("steady-p50", "{:.1f} ms, one projection {:.1f}", pairs, 4)]
+
+
+def other_kinds(bench: Any, options: argparse.Namespace, db: Any) -> list[dict[str, Any]]:
+    if db.name != "postgres":
+        return []
+    rounds, reports = [], []
+    with recording_server(bench) as (own, server):
+        for _ in range(options.rounds):
+            prepare(bench, own, PROJECTIONS)
+            rounds.append(postgres_round(bench, own, server, kinds=True))
+    for kind, (_, delay_goal, cpu_goal) in KINDS.items():
+        wal = statistics.median(found[kind]["wal"] for found in rounds)
+        reports += [
+            ratio(f"{kind}-p50", "{:.1f} ms, bare {:.1f}",
+                  [(found[kind]["p50"], found["bare"]["p50"]) for found in rounds], delay_goal),
+            ratio(f"{kind}-cpu", f"{wal:.0f} WAL bytes per event; {{:.2f}} cores, bare {{:.2f}}",
+                  [(FAST * found[kind]["cpu"], FAST * found["bare"]["cpu"]) for found in rounds],
+                  cpu_goal)]
+    return reports
