@@ -33,6 +33,7 @@
     X(HALTED, 409, REFUSAL_HALTED)                                             \
     X(DEAD_LETTER, 409, REFUSAL_DEAD_LETTER)                                   \
     X(TAGS, 409, REFUSAL_TAGS) \
+    X(CLOSED, 409, REFUSAL_CLOSED) \
     X(TOO_LARGE, 413, "too-large")                                             \
     X(MEDIA_TYPE, 415, "unsupported-media-type")                               \
     X(REJECTED, 422, "rejected")                                               \

@@ -131,6 +131,7 @@ const struct admin_shape admin_named_shapes[] = {
         "compaction": [{
             "topic": "string", "through": "integer|null", "mark": "integer",
             "behind_seconds": "number", "held_by": "CompactionHolder|null"}],
+        "streams?": [{"aggregate": "string", "closed": "integer"}],
         "inboxes": [{
             "name": "string", "from": "string|null", "stored": "integer",
             "duplicate": "integer", "expired": "integer", "ignored": "integer",

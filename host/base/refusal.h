@@ -9,12 +9,15 @@
 #include "base/status.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #define REFUSAL_VERSION     "version-conflict"
 #define REFUSAL_ID          "id-reused"
 #define REFUSAL_HALTED      "projection-halted"
 #define REFUSAL_TAGS        "tags-not-indexed"
 #define REFUSAL_DEAD_LETTER "dead-letter"
+#define REFUSAL_CLOSED      "stream-closed"
+#define REFUSAL_ARCHIVED    "stream-archived"
 
 /** Call it after diag_set. `diag` may be NULL. Returns REFUSED. */
 static inline enum status refusal_mark(struct diag *diag, const char *cause)
@@ -22,6 +25,12 @@ static inline enum status refusal_mark(struct diag *diag, const char *cause)
     if (diag != NULL)
         snprintf(diag->constraint, sizeof(diag->constraint), "%s", cause);
     return STATUS_REFUSED;
+}
+
+static inline bool refusal_is(enum status status, const struct diag *diag,
+                              const char *cause)
+{
+    return status == STATUS_REFUSED && strcmp(diag->constraint, cause) == 0;
 }
 
 #endif

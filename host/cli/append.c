@@ -3,6 +3,7 @@
 #include "cli/progress.h"
 #include "cli/stop.h"
 #include "command/append_batch.h"
+#include "deploy/closing.h"
 
 #include "base/json_member.h"
 #include "script/record_map.h"
@@ -320,7 +321,10 @@ static enum status run_subcommand(struct cli *cli, enum input_kind kind,
                       diag);
     if (status != STATUS_OK)
         goto close_input;
-    status = open_map(&run, &options, diag);
+    if (kind != INPUT_EMIT)
+        status = closing_prepare(&app, app.script, diag);
+    if (status == STATUS_OK)
+        status = open_map(&run, &options, diag);
     if (status != STATUS_OK)
         goto close_application;
 

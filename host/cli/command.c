@@ -5,6 +5,7 @@
 #include "base/encoding.h"
 #include "base/json.h"
 #include "command/command_run.h"
+#include "deploy/closing.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -199,6 +200,8 @@ static enum status dispatch(struct cli *cli,
         return status;
     if (command->by_tags)
         status = tagging_catch_up(&app, diag);
+    if (status == STATUS_OK)
+        status = closing_prepare(&app, app.script, diag);
     if (status == STATUS_OK)
         status = command_open(&app, &aggregates, diag);
     if (status == STATUS_OK) {

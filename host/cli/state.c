@@ -49,3 +49,10 @@ enum status cli_state(struct cli *cli, struct diag *diag)
 
     return operator_run(cli, positional, print_state, diag);
 }
+
+enum status cli_close(struct cli *cli, struct diag *diag)
+{
+    static const char *const positional[] = {"aggregate", "id", NULL};
+
+    return operator_run(cli, positional, NULL, diag);
+}

@@ -362,6 +362,23 @@ static void print_compactions(FILE *out, bool color,
     output_table_end(&table, out);
 }
 
+static void print_streams(FILE *out, bool color,
+                          const struct status_report *report)
+{
+    static const char *const headings[] = {"streams", ">closed", NULL};
+    struct output_table table;
+
+    if (report->nstreams == 0)
+        return;
+    fputc('\n', out);
+    output_table_begin(&table, headings, color);
+    for (size_t i = 0; i < report->nstreams; i++) {
+        output_cell_string(&table, report->streams[i].aggregate);
+        output_cell_int64(&table, report->streams[i].closed);
+    }
+    output_table_end(&table, out);
+}
+
 static void print_inboxes(FILE *out, bool color,
                           const struct status_report *report)
 {
@@ -432,6 +449,7 @@ void status_print(const struct status_report *report, bool alone, bool color,
         }
         schedules_print_status(out, color, report->intake);
         print_compactions(out, color, report);
+        print_streams(out, color, report);
         print_scripts(out, report);
     }
     for (size_t i = 0; alone && i < report->nconsumers; i++) {

@@ -344,6 +344,17 @@ const struct cli_subcommand cli_subcommands[] = {
      .max_args = 2,
      .ops = "read-models.list",
      .run = cli_read},
+    {.name = "close",
+     .arguments = "AGGREGATE ID",
+     .doc = "close a stream for good",
+     .details = "Appends stream.Closed, after which every append to the stream "
+                "is refused. The aggregate must declare closes = true. Exits "
+                "with status 1 if the stream has no events.",
+     .options = no_options,
+     .min_args = 2,
+     .max_args = 2,
+     .ops = "aggregates.close",
+     .run = cli_close},
     {.name = "state",
      .arguments = "AGGREGATE ID",
      .doc = "show the state of an aggregate",

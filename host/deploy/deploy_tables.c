@@ -8,6 +8,7 @@
 #include "app/tagging.h"
 #include "app/typed_events.h"
 #include "consumer/store/former.h"
+#include "deploy/closing.h"
 #include "deploy/contracts.h"
 #include "deploy/needed_rights.h"
 #include "outcall/http_client.h"
@@ -181,6 +182,8 @@ enum status deploy_tables_record(struct application *app,
     enum status status = former == script ? tagging_add(app, script, diag)
                                           : tagging_prepare(app, script, diag);
 
+    if (status == STATUS_OK)
+        status = closing_prepare(app, script, diag);
     if (status == STATUS_OK)
         status = typed_names_update(app, script, diag);
     if (status == STATUS_OK)

@@ -4,6 +4,7 @@
 #include "app/optional_tables.h"
 #include "app/publishing.h"
 #include "app/typed_events.h"
+#include "deploy/closing.h"
 #include "deploy/plan_consumer.h"
 #include "deploy/undeclared.h"
 #include "schedule/schedules.h"
@@ -136,10 +137,8 @@ static enum status read_former(struct plan *plan, struct diag *diag)
 /* Each runs outside a transaction, and only reads. It adds its findings, or
  * returns REFUSED or CONFIG for a CHANGE_ENVIRONMENT. */
 static enum status (*const INSPECTIONS[])(struct plan *, struct diag *) = {
-    read_former,
-    inspect_settings,
-    plan_consumers,
-    undeclared_inspect,
+    read_former,        inspect_settings, plan_consumers,
+    undeclared_inspect, closing_inspect,
 };
 
 enum status plan_make(struct plan *plan, struct diag *diag)

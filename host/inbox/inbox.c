@@ -1,6 +1,7 @@
 #include "inbox/inbox.h"
 
 #include "base/map.h"
+#include "base/refusal.h"
 #include "consumer/store/deadline.h"
 #include "inbox/inbox_decode.h"
 #include "inbox/inbox_letter.h"
@@ -221,7 +222,7 @@ static bool may_depend_on_content(enum status status, const struct diag *diag)
     if (status == STATUS_PERMANENT)
         return diag->blame != BLAME_HOST;
     return status == STATUS_UNIQUE || status == STATUS_INVALID ||
-           status == STATUS_LIMIT;
+           status == STATUS_LIMIT || refusal_is(status, diag, REFUSAL_CLOSED);
 }
 
 /* Whether the database accepts an empty event in place of the batch's first
@@ -293,7 +294,8 @@ static enum status store_or_isolate(struct storing *s, struct diag *diag)
         status = attempt(s, diag);
         if (!may_depend_on_content(status, diag))
             return status;
-        diag_wrap(diag, "the database refused the event");
+        if (status != STATUS_REFUSED)
+            diag_wrap(diag, "the database refused the event");
         item->outcome = INBOX_REFUSED;
         item->reason = diag->message;
         item->by_database = true;

@@ -3,6 +3,7 @@
 #include "base/json.h"
 #include "base/json_member.h"
 #include "model/aggregate/aggregate.h"
+#include "topic/closed_streams.h"
 
 #define SLOT 0
 
@@ -197,12 +198,42 @@ static bool is_own(const struct deciding *d, const struct append_event *event)
            (id.data == NULL || text_equal(id, d->command->id));
 }
 
+static bool closes(const struct deciding *d, const struct append_event *event)
+{
+    return d->declaration->closes &&
+           text_equal(event->type, TEXT_LITERAL(MESSAGE_CLOSED));
+}
+
+static enum status apply_returned(struct deciding *d,
+                                  const struct handler_decision *decision)
+{
+    int64_t sequence = (int64_t)d->command->count;
+    bool closed = false;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < decision->count; i++) {
+        const struct append_event *event = &decision->events[i];
+
+        if (!d->command->by_tags && !is_own(d, event))
+            continue;
+        if (closed) {
+            failure_set(&d->failure, false, "error",
+                        "command '%.*s' returned an event after "
+                        "moontide.close(), which must be the last",
+                        TEXT_ARGS(d->command->name));
+            return STATUS_FAILED;
+        }
+        closed = closes(d, event);
+        status = apply(d, event, sequence++);
+    }
+    return status;
+}
+
 static enum status run(struct deciding *d, struct buffer *out)
 {
     const struct decide_command *command = d->command;
     const struct handler_call call = call_of(d, &d->message);
     struct handler_decision decision;
-    int64_t sequence = (int64_t)command->count;
     enum status status = command->by_tags ? take_query(d) : STATUS_OK;
 
     if (status == STATUS_OK)
@@ -212,9 +243,8 @@ static enum status run(struct deciding *d, struct buffer *out)
         status = apply_all(d, command->events, command->count, 0);
     if (status == STATUS_OK)
         status = decide(d, &decision);
-    for (size_t i = 0; status == STATUS_OK && i < decision.count; i++)
-        if (command->by_tags || is_own(d, &decision.events[i]))
-            status = apply(d, &decision.events[i], sequence++);
+    if (status == STATUS_OK)
+        status = apply_returned(d, &decision);
     if (status == STATUS_OK)
         status = write_decision(d, &decision, out);
     return status;
@@ -255,6 +285,10 @@ enum status decide_run(const struct script_options *options,
         if (status != STATUS_OK)
             diag_wrap(diag, "given event %zu", bad + 1);
     }
+    for (size_t i = 0; status == STATUS_OK && i < command->count; i++)
+        if (closes(&d, &command->events[i]))
+            status = closed_streams_refuse(command->aggregate, command->id,
+                                           diag);
     if (status == STATUS_OK) {
         status = run(&d, out);
         if (status == STATUS_FAILED)

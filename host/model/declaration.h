@@ -129,6 +129,7 @@ struct declaration {
     bool retracts;           /* handles READ_MODEL_RETRACTED */
     bool applies_all;        /* undoes states, so it must skip no message */
     bool beside_personal;    /* some event type declares personal members */
+    bool beside_closing;     /* some aggregate declares `closes` */
     /* Failure policy; the configuration supplies the settings that the
      * declaration omits. */
     struct failure_policy policy;
@@ -155,6 +156,7 @@ struct declaration {
     const struct declaration_field *arguments;
     int64_t snapshot_every; /* events between two snapshots; 0: none */
     int snapshot_version;
+    bool closes; /* its streams can be closed */
     /* moontide.decision: reads events by tag, and has one command */
     bool by_tags;
     /* listeners */
@@ -211,12 +213,14 @@ size_t declaration_filter_count(const struct declaration *declaration);
 struct event_filter declaration_filter(const struct declaration *declaration);
 
 /** Whether a handler for "*" must not receive this type. An application
- * without personal members may have its own type of that name. */
+ * that does not use the feature may have its own type of that name. */
 static inline bool declaration_must_name(const struct declaration *d,
                                          struct text type)
 {
-    return d->beside_personal &&
-           text_equal(type, TEXT_LITERAL(MESSAGE_FORGOTTEN));
+    return (d->beside_personal &&
+            text_equal(type, TEXT_LITERAL(MESSAGE_FORGOTTEN))) ||
+           (d->beside_closing &&
+            text_equal(type, TEXT_LITERAL(MESSAGE_CLOSED)));
 }
 
 /** The policy that applies if `wanted` is chosen. With `applies_all`, a failure

@@ -1,6 +1,7 @@
 #include "ops/ops.h"
 
 #include "ops/op_aggregates.h"
+#include "ops/op_close.h"
 #include "ops/op_consumers.h"
 #include "ops/op_dead_letter_export.h"
 #include "ops/op_dead_letter_groups.h"
@@ -46,6 +47,7 @@ static const struct op *const subjects[] = {
     op_read_models,
     op_history,
     op_aggregates,
+    op_close,
     op_sagas,
     op_scripts,
     op_tags,

@@ -122,6 +122,8 @@ static const char *const WANTED[TABLE_COUNT][WANTED_MAX] = {
     [TABLE_TAG_HEADS] = {"tag", "decided"},
     [TABLE_CALL_KEYS] = {"delivery_id", "calls", "saved_at"},
     [TABLE_STATE] = {"kind", "name", "state_key", "value"},
+    [TABLE_CLOSED_STREAMS] = {"global_position", "aggregate_type",
+                              "aggregate_id", "closed_at", "archive_id"},
     [TABLE_TYPED_TYPES] = {"event_type", "digest"},
     [TABLE_REBUILDS] = {"projection", "phase", "live_table", "shadow_table",
                         "incoming_table", "is_rollback", "keep_us",

@@ -59,6 +59,7 @@ static const char *const NEEDED[TABLE_COUNT][KEYS_MAX] = {
     [TABLE_TAG_HEADS] = {"tag"},
     [TABLE_CALL_KEYS] = {"delivery_id"},
     [TABLE_STATE] = {"kind, name, state_key"},
+    [TABLE_CLOSED_STREAMS] = {"global_position"},
     [TABLE_TYPED_TYPES] = {"event_type"},
     [TABLE_REBUILDS] = {"projection"},
     [TABLE_INBOX_SOURCES] = {"inbox_name"},

@@ -97,7 +97,9 @@
     X(TAG_RULES, "tag_rules_table", "MOONTIDE_TAG_RULES", "event-store")       \
     X(TAG_HEADS, "tag_heads_table", "MOONTIDE_TAG_HEADS", "event-store")       \
     X(CALL_KEYS, "call_keys_table", "MOONTIDE_CALL_KEYS", "messaging")         \
-    X(STATE, "state_table", "MOONTIDE_STATE", "messaging")
+    X(STATE, "state_table", "MOONTIDE_STATE", "messaging")                     \
+    X(CLOSED_STREAMS, "closed_streams_table", "MOONTIDE_CLOSED_STREAMS",       \
+      "event-store")
 
 enum table_id {
 #define TABLE_ENUM(id, placeholder, name, area) TABLE_##id,

@@ -147,3 +147,14 @@ enum status routines_prepare(struct db *db,
         status = prepare(db, &ROUTINES[i], options, log, diag);
     return status;
 }
+
+enum status routines_append_is_outdated(struct db *db,
+                                        const struct names *names,
+                                        bool *outdated, struct diag *diag)
+{
+    struct survey survey;
+    enum status status = survey_all(db, names, &ROUTINES[0], &survey, diag);
+
+    *outdated = survey.outdated > 0;
+    return status;
+}

@@ -25,6 +25,8 @@ enum status append_events(struct event_store *store, struct db *db,
         status = append_stream_number(&call, diag);
     if (status == STATUS_OK)
         status = append_call_write(&call, diag);
+    if (status == STATUS_OK)
+        status = append_closing_list(&call, diag);
     /* The conflict may come from tags that another program has declared. */
     if (status == STATUS_CONFLICT)
         event_tags_expect(store);

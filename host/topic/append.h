@@ -59,10 +59,10 @@ struct append_options {
  *
  * INVALID if a field is too long, has a NUL or is not JSON (with the offset).
  * REFUSED if the expected sequence number differs (naming both), if an id is
- * stored with other content, or if the topic ends below its high-water mark.
- * CONFIG if the table lacks a unique key.
- * CONFLICT if another writer won a race. On failure, *bad is the index of the
- * faulty event, or `count` if there is none, and the caller must roll back.
+ * stored with other content, if a stream is closed, or if the topic ends below
+ * its high-water mark. CONFIG if the table lacks a unique key. CONFLICT if
+ * another writer won a race. On failure, *bad is the index of the faulty event,
+ * or `count` if there is none, and the caller must roll back.
  */
 enum status append_events(struct event_store *store, struct db *db,
                           const struct append_options *options,

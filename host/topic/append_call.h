@@ -19,6 +19,7 @@ struct append_stream {
     int partition;
     int64_t last; /* sequence number of its last event, -1: none */
     bool read;    /* `last` was read from the table */
+    bool closed;  /* its last event is stream.Closed */
 };
 
 /** What happens to one event of the call. */
@@ -26,6 +27,7 @@ struct append_item {
     bool stored;    /* stored before the call; its result is filled */
     size_t same_as; /* earlier event of the call with this id, or NOWHERE */
     size_t stream;  /* index in `streams`, for a new event of the event store */
+    bool closes;    /* the new event closes its stream */
 };
 
 struct append_call {
@@ -41,6 +43,10 @@ struct append_call {
     struct append_stream *streams;
     size_t nstreams;
     size_t nnew; /* events to write */
+    /* The last aggregate type that was looked up as closable, and the result.
+     */
+    struct text asked_type;
+    bool closable;
 };
 
 /**
@@ -80,10 +86,14 @@ enum status append_repeat_find(struct append_call *call,
 /**
  * append_stream.c: groups the new events by stream, reads where each stream
  * ends and gives the events their sequence numbers. REFUSED when an expected
- * sequence number differs.
+ * sequence number differs, or a stream is closed.
  */
 enum status append_stream_number(struct append_call *call,
                                  struct diag *diag) MUST_CHECK;
+
+/** closed_streams.c: lists the streams that the written events close. */
+enum status append_closing_list(struct append_call *call,
+                                struct diag *diag) MUST_CHECK;
 
 /** Returns the id as text, allocated in `arena`. */
 struct text append_id_text(struct arena *arena, const struct uuid *id);

@@ -3,6 +3,7 @@
 
 #include "base/hash.h"
 #include "base/refusal.h"
+#include "topic/closed_streams.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -89,6 +90,8 @@ static enum status read_rows(struct append_call *call, struct db_rows *rows,
         if (place < 0 || (uint64_t)place >= count || db_is_null(rows, 1))
             continue;
         call->streams[places[place]].last = db_get_int64(rows, 1);
+        call->streams[places[place]].closed = text_equal(
+            db_get_text(rows, 2), TEXT_LITERAL(MESSAGE_CLOSED));
     }
 }
 
@@ -182,6 +185,35 @@ static bool as_expected(const struct append_event *event,
     return false;
 }
 
+/* An aggregate type that is not closable may have its own event type with the
+ * name of the closing event. */
+static enum status check_closing(struct append_call *call, size_t index,
+                                 struct append_stream *stream,
+                                 struct diag *diag)
+{
+    const bool was_closed = stream->closed;
+
+    stream->closed = text_equal(call->events[index].type,
+                                TEXT_LITERAL(MESSAGE_CLOSED));
+    if (!was_closed && !stream->closed)
+        return STATUS_OK;
+    if (!text_equal(call->asked_type, stream->aggregate_type)) {
+        enum status status = closed_streams_is_closable(call->store, call->db,
+                                                        stream->aggregate_type,
+                                                        &call->closable, diag);
+
+        if (status != STATUS_OK)
+            return status;
+        call->asked_type = stream->aggregate_type;
+    }
+    call->items[index].closes = call->closable;
+    if (!was_closed || !call->closable)
+        return STATUS_OK;
+    *call->bad = index;
+    return closed_streams_refuse(stream->aggregate_type, stream->aggregate_id,
+                                 diag);
+}
+
 enum status append_stream_number(struct append_call *call, struct diag *diag)
 {
     enum status status;
@@ -196,6 +228,9 @@ enum status append_stream_number(struct append_call *call, struct diag *diag)
         if (!append_is_new(&call->items[i]))
             continue;
         stream = &call->streams[call->items[i].stream];
+        status = check_closing(call, i, stream, diag);
+        if (status != STATUS_OK)
+            return status;
         if (!as_expected(&call->events[i], stream))
             return refuse(call, i, stream, diag);
         if (stream->last == INT64_MAX) {

@@ -26,6 +26,8 @@
 
 /** The event that follows an erasure. A handler for "*" does not receive it. */
 #define MESSAGE_FORGOTTEN "subject.Forgotten"
+/** The last event of a closed stream. A handler for "*" does not receive it. */
+#define MESSAGE_CLOSED "stream.Closed"
 
 /** Limits of the columns, in characters. */
 #define MESSAGE_KEY_MAX  255

@@ -525,6 +525,9 @@ function declare.finish(inspect, library)
   decision.check_all(ordered, tags.add_implicit)
   tags.check_all(ordered, inspect, library)
   personal.check_all(consumers, event_types, aggregates)
+  for _, aggregate in ipairs(aggregates) do
+    for _, d in ipairs(aggregate.closes and consumers or {}) do d.beside_closing = true end
+  end
   table.sort(publishers, by_name)
   check_publishers(publishers)
   envelope.check_all(publishers, consumers)

@@ -2,13 +2,14 @@
 -- declaration of kind aggregate has the fields initial, commands (sorted names),
 -- command_functions (name -> function), command_args (name -> fields),
 -- types (sorted), handlers (type ->
--- function of `apply`), snapshot_every (0: none) and snapshot_version.
+-- function of `apply`), snapshot_every (0: none), snapshot_version and closes.
 local take = require "moontide.declare_take"
 local types = require "moontide.types"
 
 local fail, describe = take.fail, take.describe
 
-local KEYS = { "initial", "commands", "apply", "snapshot" }
+local KEYS = { "initial", "commands", "apply", "snapshot", "closes" }
+local CLOSED = "stream.Closed"
 local SNAPSHOT_KEYS = { "every", "version" }
 
 -- A command of the form { args = { ... }, run = function }.
@@ -63,6 +64,21 @@ local function take_snapshot(d, snapshot)
   return every, version
 end
 
+local function keep_state() end
+
+---@param d table
+---@param closes any
+local function take_closes(d, closes)
+  if closes ~= nil and type(closes) ~= "boolean" then
+    fail(d, "closes is %s; it must be true or false", describe(closes))
+  end
+  d.closes = closes
+  if closes and not d.handlers[CLOSED] then
+    d.handlers[CLOSED] = keep_state
+    d.types = take.sorted_keys(d.handlers)
+  end
+end
+
 --- build(d, spec): checks and fills the declaration.
 return function(d, spec)
   for _, key in ipairs { "table", "tables", "events" } do
@@ -79,5 +95,6 @@ return function(d, spec)
     fail(d, 'no apply: apply = { ["some.Type"] = function(state, event) ... end } is missing')
   end
   d.handlers, d.types = take.by_type(d, "apply", spec.apply, "an apply")
+  take_closes(d, spec.closes)
   d.snapshot_every, d.snapshot_version = take_snapshot(d, spec.snapshot)
 end

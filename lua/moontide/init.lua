@@ -116,5 +116,13 @@ function moontide.event(event_type, payload, options)
   return event
 end
 
+--- The event that closes a stream.
+---@param payload? any
+---@param options? table
+---@return table
+function moontide.close(payload, options)
+  return (moontide.event("stream.Closed", payload, options))
+end
+
 --- A name that is not there is a slip of the pen: it raises where it is used.
 return strict(moontide, "moontide")

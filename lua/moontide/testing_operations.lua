@@ -41,6 +41,14 @@ function Host:unsubscribe(consumer, options)
   return operate(self, "unsubscribe", consumer, options, { "source", "force" })
 end
 
+--- Closes a stream, as `moontide close` does.
+---@param aggregate string
+---@param id string
+---@return table
+function Host:close_stream(aggregate, id)
+  return self:call("aggregates.close", { aggregate = aggregate, id = id })
+end
+
 --- history(projection, key[, { at, after, last, limit, partial }]): a page of
 -- the key's events, each with its changes.
 function Host:history(projection, key, options)

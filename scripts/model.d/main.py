@@ -14,10 +14,12 @@ from collections.abc import Iterator
 import generate
 import product
 import shrink
+import streams_check
 from application import Application
 
 PROGRAM = pathlib.Path(__file__).resolve().parents[2] / "build/release/moontide"
 CONSUMERS = 600
+STREAMS = 6
 SERVERS = {"sqlite": "", "postgres": "POSTGRES_URL", "mysql": "MARIADB_URL"}
 
 
@@ -31,6 +33,8 @@ def parse(description: str | None) -> argparse.Namespace:
            help="the servers need POSTGRES_URL or MARIADB_URL")
     option("--areas", nargs="+", choices=generate.AREAS, default=generate.AREAS,
            help="the kinds of consumers; default all")
+    option("--streams", type=int, nargs="+", metavar="N",
+           help="check only these histories of closed streams: N, or FIRST LAST")
     option("--jobs", type=int, default=1, metavar="N",
            help="check N applications at once; default 1")
     option("--program", metavar="FILE", help="default build/release/moontide")
@@ -142,6 +146,16 @@ class Session:
             print(f"pass application {number}: {count} consumers, batch {application.batch}, "
                   f"{application.partitions} partitions{', live' * application.live}", flush=True)
 
+    def check_streams(self, first: int, last: int) -> None:
+        for number in range(first, last + 1):
+            lines = streams_check.check(self.target, self.arguments.seed, number)
+            self.passed += not lines
+            self.failed += bool(lines)
+            if lines:
+                print(f"FAIL streams {number}", *lines, f"repeat: scripts/model --seed "
+                      f"{self.arguments.seed} --database {self.target.dialect} --streams {number}",
+                      sep="\n  ", flush=True)
+
     def check_paths(self) -> None:
         """A change of the product or the kit must not take an optimization out of the check."""
         if self.consumers < CONSUMERS or "keyed_projection" not in self.arguments.areas:
@@ -154,9 +168,7 @@ class Session:
                 print(f"FAIL no application reached the {path} path")
 
 
-def main(description: str | None) -> None:
-    arguments = parse(description)
-    session = Session(arguments)
+def check_consumers(session: Session) -> None:
     for result in session.verdicts():
         session.record(*result)
     session.check_paths()
@@ -164,7 +176,18 @@ def main(description: str | None) -> None:
     print(f"{counts['shared']} shared and {counts['pipelined']} pipelined commits; "
           f"{counts['cached']} runs kept cached states")
     print(f"{counts['given']} commands and {counts['exported']} exported letters ran in the kit")
-    print(f"checked {session.consumers} consumers on {arguments.database}; "
+    print(f"checked {session.consumers} consumers on {session.target.dialect}; "
           f"the manual leaves the end of {session.undefined} cases open")
+
+
+def main(description: str | None) -> None:
+    arguments = parse(description)
+    session = Session(arguments)
+    if arguments.streams:
+        session.check_streams(arguments.streams[0], arguments.streams[-1])
+    else:
+        check_consumers(session)
+        if arguments.areas == generate.AREAS and arguments.application is None:
+            session.check_streams(1, STREAMS)
     print(f"{session.passed} passed, {session.failed} failed")
     sys.exit(1 if session.failed else 0)

@@ -8,6 +8,7 @@ end
 
 return moontide.aggregate "bank.account" {
   initial = function() return { open = false, balance = 0 } end,
+  closes = true, -- a closed account accepts no further events, and can be archived
 
   commands = {
     -- Without max, an overlong IBAN would be stored and would halt the projection.
@@ -33,11 +34,11 @@ return moontide.aggregate "bank.account" {
     end,
 
     close = function(account)
-      if not account.open then return {} end -- closed is closed: nothing to do
+      if not account.open then return {} end
       if account.balance ~= 0 then
         return moontide.reject("account is not empty", { balance = account.balance })
       end
-      return { moontide.event("account.Closed") }
+      return { moontide.event("account.Closed"), moontide.close() }
     end,
   },
 

@@ -27,11 +27,11 @@ describe("an account", function()
       :rejects("insufficient funds", { missing = 2 })
   end)
 
-  it("is closed empty, and closing it again changes nothing", function()
+  it("is closed empty, and for good", function()
     testing.given(account, { opened(), deposited(10) }):when("close"):rejects("account is not empty", { balance = 10 })
-    testing.given(account, { opened(), deposited(10) }):when("withdraw", { amount = 10 }):accepts()
-      :when("close"):emits(closed()):leaves { open = false, balance = 0 }
-      :when("close"):emits_nothing()
+    local ended = testing.given(account, { opened(), deposited(10) }):when("withdraw", { amount = 10 }):accepts()
+      :when("close"):emits(closed(), moontide.close()):leaves { open = false, balance = 0 }
+    assert.error_matches(function() ended:when("open", { iban = "DE02" }) end, "is closed")
   end)
 
   it("does a command once, however often it is sent", function()

@@ -20,7 +20,7 @@ async function problemPanel(status, all) {
 
 /** @param {Context} context */
 export async function overview({ query, status }) {
-  const { problems, notes, consumers, topics, outbox, jobs } = status;
+  const { problems, notes, consumers, topics, outbox, jobs, streams } = status;
   const running = consumers.filter((c) => c.state === "RUNNING").length;
   const toProblems = () => document.querySelector("[aria-label=Problems]")?.scrollIntoView();
   return [
@@ -42,6 +42,10 @@ export async function overview({ query, status }) {
       "Last position": (t) => count(t.end),
       "Readable through": (t) => [count(t.mark), t.held && h("span", { class: "wrap muted" }, t.held)],
       "Rate": (t) => rate(rateOf("topic", t.name)),
+    })),
+    streams && panel("Streams", table(streams, (s) => s.aggregate, {
+      "Aggregate": (s) => s.aggregate,
+      "Closed": (s) => count(s.closed),
     })),
     notes.length > 0 && panel("Notes", h("ul", { class: "notes" }, notes.map((text) => h("li", {}, sentence(text))))),
   ];

@@ -6,6 +6,7 @@
 #include "model/aggregate/snapshot.h"
 #include "telemetry/span.h"
 #include "topic/append.h"
+#include "topic/closed_streams.h"
 
 enum status aggregates_open(const struct aggregates_options *options,
                             struct aggregates **aggregates, struct diag *diag)
@@ -215,7 +216,16 @@ static enum status place_events(struct dispatch *d,
         if (event->aggregate_id.data == NULL && !d->command->by_tags)
             event->aggregate_id = d->command->id;
         event->expect = APPEND_ANY;
+        if (is_own(d, event) && d->closed && d->declaration->closes) {
+            failure_set(d->failure, false, "error",
+                        "%s:%d: command '" TEXT_FORMAT "' returned an event "
+                        "after moontide.close(), which must be the last",
+                        d->declaration->file, d->declaration->line,
+                        TEXT_ARGS(d->command->name));
+            return STATUS_FAILED;
+        }
         if (is_own(d, event)) {
+            d->closed = text_equal(event->type, TEXT_LITERAL(MESSAGE_CLOSED));
             event->expect = last < 0 ? APPEND_NONE : APPEND_AT;
             event->expected = last++;
         } else if (!d->command->by_tags) {
@@ -253,6 +263,8 @@ static enum status judge_refusal(struct dispatch *d, struct diag *diag)
 
     if (status != STATUS_OK)
         return status;
+    if (!moved && refusal_is(refused.status, &refused, REFUSAL_CLOSED))
+        return (*diag = refused).status;
     return diag_set(diag, moved ? STATUS_CONFLICT : refused.status, "%s",
                     refused.message);
 }
@@ -352,12 +364,28 @@ static enum status refuse_unexpected(struct dispatch *d, struct diag *diag)
     return refusal_mark(diag, REFUSAL_VERSION);
 }
 
+/* A concurrent retry of the same command may have closed the stream. */
+static enum status refuse_closed(struct dispatch *d, struct diag *diag)
+{
+    bool done;
+    enum status status = aggregate_result_find(d, &done, diag);
+
+    if (status != STATUS_OK || done)
+        return status;
+    d->outcome->closed = true;
+    d->outcome->version = d->last;
+    return closed_streams_refuse(text_of(d->declaration->name), d->command->id,
+                                 diag);
+}
+
 static enum status run(struct dispatch *d, struct diag *diag)
 {
     struct handler_decision *decision = &d->decision;
     enum status status = d->command->by_tags ? aggregate_tags_load(d, diag)
                                              : aggregate_load(d, diag);
 
+    if (status == STATUS_OK && d->closed && d->declaration->closes)
+        return refuse_closed(d, diag);
     if (status == STATUS_OK && d->command->has_expected &&
         d->command->expected != d->last)
         return refuse_unexpected(d, diag);

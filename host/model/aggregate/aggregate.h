@@ -109,7 +109,8 @@ struct aggregate_outcome {
     struct uuid command_id;
     bool repeated; /* the command ran before; nothing was written */
     bool rejected;
-    bool invalid;        /* FAILED because the arguments are invalid */
+    bool invalid; /* FAILED because the arguments are invalid */
+    bool closed; /* REFUSED because the stream is closed; nothing was written */
     struct text reason;  /* rejected: readable text */
     struct text details; /* if rejected: JSON; .data is NULL if absent */
     const struct aggregate_event *events;

@@ -167,6 +167,8 @@ static enum status apply_stream(struct dispatch *d, int64_t from,
         if (status != STATUS_OK)
             return status;
         for (size_t i = 0; i < count; i++) {
+            d->closed = text_equal(messages[i].type,
+                                   TEXT_LITERAL(MESSAGE_CLOSED));
             if (snapshot->found && messages[i].sequence == snapshot->sequence) {
                 d->last = snapshot->sequence;
                 continue; /* already in the snapshot */

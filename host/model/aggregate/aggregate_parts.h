@@ -37,6 +37,7 @@ struct dispatch {
     struct uuid id;
     int64_t now_us;
     int64_t last; /* sequence number of the stream's last event, -1: none */
+    bool closed;  /* that event is stream.Closed */
     struct snapshot snapshot; /* to be written, if `found` */
     bool outdated; /* loaded from a snapshot written by different code */
     struct tag_selection *selection; /* only for a decision */

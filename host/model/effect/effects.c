@@ -391,6 +391,13 @@ enum status effects_dispatch(struct effects *effects,
     if (status == STATUS_OK)
         status = aggregate_dispatch(effects->aggregates, effects->options.db,
                                     command, outcome, failure, diag);
+    /* A saga must be able to compensate, as after any other rejection. */
+    if (refusal_is(status, diag, REFUSAL_CLOSED) && outcome->closed) {
+        outcome->rejected = true;
+        outcome->reason = TEXT_LITERAL("the stream is closed");
+        outcome->details = TEXT_LITERAL("{\"code\":\"" REFUSAL_CLOSED "\"}");
+        status = STATUS_OK;
+    }
     if (status == STATUS_OK)
         tally(effects, command->by_tags ? "decision" : "aggregate",
               command->aggregate);

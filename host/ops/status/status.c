@@ -17,6 +17,7 @@
 #include "ops/status/status_saga.h"
 #include "ops/status/status_scripts.h"
 #include "ops/status/status_shadow.h"
+#include "ops/status/status_streams.h"
 #include "ops/status/status_table.h"
 #include "ops/status/status_table_source.h"
 #include "ops/status/status_tags.h"
@@ -222,6 +223,8 @@ enum status status_read(struct application *app,
         status = status_keys_add(app, request, report, diag);
     if (status == STATUS_OK && request->consumer == NULL)
         status = status_tags_read(app, request, report, diag);
+    if (status == STATUS_OK && request->consumer == NULL)
+        status = status_streams_read(app, report, diag);
     if (status != STATUS_OK) {
         status_report_free(report);
         return status;

@@ -166,6 +166,12 @@ struct status_compaction {
     int64_t holder_position;
 };
 
+/** The closed streams of an aggregate type. */
+struct status_streams {
+    const char *aggregate;
+    int64_t closed; /* not archived */
+};
+
 /** A running host and its script version. */
 struct status_script {
     const char *host_id;
@@ -207,6 +213,8 @@ struct status_report {
     size_t nconsumers;
     struct status_compaction *compactions; /* by topic */
     size_t ncompactions;
+    struct status_streams *streams; /* by aggregate type */
+    size_t nstreams;
     struct status_script *scripts; /* by host */
     size_t nscripts;
     struct status_deadlines *deadlines;

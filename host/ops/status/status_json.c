@@ -4,6 +4,7 @@
 #include "base/json_member.h"
 #include "ops/status/status_inbox.h"
 #include "ops/status/status_intake.h"
+#include "ops/status/status_streams.h"
 
 #include <inttypes.h>
 
@@ -456,6 +457,7 @@ void status_json_write(const struct status_report *report, bool alone,
     job_view_write_counts(&report->jobs, out);
     buffer_append_char(out, ']');
     status_intake_write(report, out);
+    status_streams_write(report, out);
     buffer_append_string(out, ",\"sagas\":[");
     for (size_t i = 0; i < report->nsagas; i++) {
         if (i > 0)

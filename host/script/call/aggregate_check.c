@@ -24,6 +24,11 @@ static const char *check_type(lua_State *L, const struct handler_job *job,
 
     if (handler_code_find(job->code, target, type) != MAP_ABSENT)
         return NULL;
+    if (text_equal(type, TEXT_LITERAL(MESSAGE_CLOSED)))
+        return lua_pushfstring(L,
+                               "the closing event, but aggregate \"%s\" lacks "
+                               "closes = true (%s:%d)",
+                               target->name, target->file, target->line);
     lua_pushlstring(L, type.data, type.len);
     name = lua_tostring(L, -1);
     return lua_pushfstring(

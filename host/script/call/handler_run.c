@@ -334,10 +334,11 @@ static enum status judge(struct handler_code *code, enum handler_entry entry,
     if (code->set->event_types.count > 0 && entry != ENTRY_COMMAND &&
         !is_of_deadline(job))
         type = event_types_find(&code->set->event_types, message->type);
-    /* The filter of a "*" handler passes subject.Forgotten, which it must not
-     * receive. */
+    /* The filter of a "*" handler passes types that it must not receive. */
     job->declared = type != NULL ||
-                    text_equal(message->type, TEXT_LITERAL(MESSAGE_FORGOTTEN));
+                    text_equal(message->type,
+                               TEXT_LITERAL(MESSAGE_FORGOTTEN)) ||
+                    text_equal(message->type, TEXT_LITERAL(MESSAGE_CLOSED));
     if (type == NULL)
         return STATUS_OK;
     switch (event_type_age(type, message->revision)) {

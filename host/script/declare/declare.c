@@ -217,6 +217,7 @@ static void take_common(struct declare_build *b, size_t index)
     d->retracts = declare_boolean(b, b->at, "retracts");
     d->applies_all = declare_boolean(b, b->at, "applies_all");
     d->beside_personal = declare_boolean(b, b->at, "beside_personal");
+    d->beside_closing = declare_boolean(b, b->at, "beside_closing");
     declare_stored_types(b);
     take_handlers(b);
     b->code->initial = declare_function(b, "initial");
@@ -301,6 +302,7 @@ static void take_aggregate(struct declare_build *b, size_t index)
     lua_pop(b->L, 1);
     d->arguments = take_arguments(b, d);
     d->by_tags = declare_boolean(b, b->at, "by_tags");
+    d->closes = declare_boolean(b, b->at, "closes");
     b->code->query = declare_function(b, "query");
     d->snapshot_every = declare_integer(b, b->at, "snapshot_every");
     d->snapshot_version = (int)declare_integer(b, b->at, "snapshot_version");

@@ -643,6 +643,7 @@ function CommandCtx:now() end
 ---@field commands? table<string, moontide.Command|moontide.TypedCommand>
 ---@field apply table<string, moontide.Apply> one for every event type in the stream
 ---@field snapshot? moontide.SnapshotSpec
+---@field closes? boolean its streams can be closed; see moontide.close
 
 --- Declares an aggregate, which accepts or rejects commands based on its events.
 ---@param name string the aggregate type
@@ -741,6 +742,12 @@ function moontide.breakpoint() end
 ---@param options? moontide.EventOptions
 ---@return table
 function moontide.event(type, payload, options) end
+
+--- The event stream.Closed. As a command's last event, it closes the stream of an aggregate with `closes = true`.
+---@param payload? any
+---@param options? moontide.EventOptions
+---@return table
+function moontide.close(payload, options) end
 
 ---@class moontide.json
 moontide.json = {}

@@ -313,6 +313,11 @@ function Host:delete(filter) end
 ---@return table
 function Host:call(name, args) end
 
+---@param aggregate string
+---@param id string
+---@return table
+function Host:close_stream(aggregate, id) end
+
 ---@param consumer string
 ---@return table
 function Host:pause(consumer) end

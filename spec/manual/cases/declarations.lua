@@ -35,6 +35,13 @@ cases["aggregates: Aggregates"] = function(case, code)
   assert.rejected(command("withdraw", 3), "insufficient funds", { missing = 1 })
 end
 
+cases["archiving: Closing"] = function(case, code)
+  local host = case:open(code)
+  host:command("shop.till", "T-1", "sell", { cents = 5 })
+  assert.same({ cents = 5 }, host:command("shop.till", "T-1", "finish").events[1].payload)
+  assert.error_matches(function() host:command("shop.till", "T-1", "sell", { cents = 1 }) end, "is closed")
+end
+
 cases["aggregates: Declaring arguments"] = function(case, code)
   local host = case:open(code)
   local function add(args) return host:command("shop.cart", "C-1", "add", args) end

@@ -27,10 +27,10 @@ CREATE PROCEDURE ${append_routine}_body(
     IN expected LONGTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_0900_bin,
     IN events LONGTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_0900_bin)
     MODIFIES SQL DATA
-    COMMENT 'moontide routine version 4'
+    COMMENT 'moontide routine version 5'
 BEGIN
     DECLARE alone, has_savepoint, same BOOLEAN DEFAULT FALSE;
-    DECLARE same_content BOOLEAN;
+    DECLARE same_content, closed, closable BOOLEAN;
     DECLARE fault VARCHAR(500) CHARACTER SET utf8mb4
         COLLATE utf8mb4_0900_bin;
     DECLARE written_at DATETIME(6) DEFAULT UTC_TIMESTAMP(6);
@@ -195,6 +195,12 @@ BEGIN
          WHERE aggregate_type = wanted_type AND aggregate_id = wanted_id
          ORDER BY sequence_no DESC LIMIT 1
            FOR UPDATE);
+    SET closed = (
+        SELECT event_type = 'stream.Closed'
+          FROM ${event_store_table}
+         WHERE aggregate_type = wanted_type AND aggregate_id = wanted_id
+           AND sequence_no = last_sequence
+           FOR UPDATE);
     SAVEPOINT moontide_append;
     SET has_savepoint = TRUE;
 
@@ -347,6 +353,23 @@ BEGIN
         END IF;
 
         IF its_position IS NULL THEN
+            IF closable IS NULL AND (closed OR its_type = 'stream.Closed') THEN
+                BEGIN
+                    -- The table is optional.
+                    DECLARE CONTINUE HANDLER FOR 1146 SET closable = FALSE;
+                    SELECT COUNT(*) > 0 INTO closable
+                      FROM ${state_table} AS s
+                     WHERE s.kind = 'closable' AND s.name = wanted_type
+                      LOCK IN SHARE MODE;
+                END;
+            END IF;
+            IF closed AND closable THEN
+                SET fault = CONCAT('stream ', LEFT(wanted_type, 30), ' "',
+                                   LEFT(wanted_id, 40), '" is closed and ',
+                                   'cannot be reopened; use a new id');
+                SIGNAL SQLSTATE '45005' SET MESSAGE_TEXT = fault;
+            END IF;
+            SET closed = its_type = 'stream.Closed';
             IF fresh = 0 AND CASE expected
                    WHEN 'any' THEN FALSE
                    WHEN 'none' THEN last_sequence IS NOT NULL
@@ -375,6 +398,12 @@ BEGIN
                     its_revision, its_payload, its_metadata,
                     COALESCE(its_time, written_at), hash % partition_count,
                     counter + fresh);
+            IF closed AND closable THEN
+                INSERT INTO ${closed_streams_table}
+                       (global_position, aggregate_type, aggregate_id, closed_at)
+                VALUES (counter + fresh, wanted_type, wanted_id,
+                        COALESCE(its_time, written_at));
+            END IF;
         ELSEIF NOT same THEN
             SET fault = CONCAT('event id ', its_id, ' is ',
                 IF(its_position > counter, 'used earlier in the same batch',

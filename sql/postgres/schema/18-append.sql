@@ -20,7 +20,7 @@
 -- SQLSTATE 40001: another writer was faster, run the transaction again; MT001:
 -- the stream is not where it was expected; MT002: the id stands for another
 -- event; MT003: the database is an older copy; MT004: the table lacks a unique
--- key; 22023: a value breaks its rule.
+-- key; MT005: the stream is closed; 22023: a value breaks its rule.
 --
 -- After a change, raise the version here and in schema_routine_state.sql.
 CREATE OR REPLACE FUNCTION moontide_append(
@@ -45,7 +45,7 @@ SET search_path FROM CURRENT
 SET standard_conforming_strings = on
 AS $append$
 #variable_conflict use_column
--- moontide routine version 6
+-- moontide routine version 7
 DECLARE
     of_type     CONSTANT text := $2;
     of_id       CONSTANT text := $3;
@@ -70,6 +70,8 @@ DECLARE
     missing_key text;
     tag_guard   regproc;
     inserted    boolean;
+    closed      boolean;
+    closable    boolean;
     checked     CONSTANT text := 'moontide.keys_checked_'
                                  || '${event_store_table}'::regclass::oid;
 BEGIN
@@ -173,9 +175,16 @@ BEGIN
           USING types, revisions::bigint[], payloads;
     END IF;
 
-    SELECT coalesce(max(e.sequence_no), -1) INTO last_no
+    SELECT e.sequence_no, e.event_type = 'stream.Closed' INTO last_no, closed
       FROM ${event_store_table} AS e
-     WHERE e.aggregate_type = of_type AND e.aggregate_id = of_id;
+     WHERE e.aggregate_type = of_type AND e.aggregate_id = of_id
+     ORDER BY e.sequence_no DESC LIMIT 1;
+    last_no := coalesce(last_no, -1);
+    IF (closed OR 'stream.Closed' = ANY (types))
+       AND to_regclass('${state_table}') IS NOT NULL THEN
+        closable := EXISTS (SELECT FROM ${state_table} AS s
+                             WHERE s.kind = 'closable' AND s.name = of_type);
+    END IF;
 
     FOR number IN 1 .. count_is LOOP
         event_type := types[number];
@@ -285,6 +294,11 @@ BEGIN
             event_id := encode(random, 'hex')::uuid;
         END IF;
 
+        IF closed AND closable THEN
+            RAISE EXCEPTION 'stream % "%" is closed and cannot be reopened; '
+                'use a new id', of_type, of_id USING ERRCODE = 'MT005';
+        END IF;
+        closed := event_type = 'stream.Closed';
         IF NOT judged AND expected <> 'any'
            AND last_no <> (CASE expected WHEN 'none' THEN -1
                            ELSE expected::bigint END)
@@ -325,6 +339,11 @@ BEGIN
                     'the same time (%); retry the transaction', SQLERRM
                     USING ERRCODE = '40001';
             END;
+        END IF;
+        IF closed AND closable THEN
+            INSERT INTO ${closed_streams_table}
+                   (global_position, aggregate_type, aggregate_id, closed_at)
+            VALUES (position, of_type, of_id, happened_at);
         END IF;
         id := event_id;
         sequence_no := last_no;

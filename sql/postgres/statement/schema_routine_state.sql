@@ -2,7 +2,7 @@
 -- No row: the routine is missing.
 -- not for: sqlite
 SELECT (coalesce(substring(p.prosrc FROM 'moontide routine version ([0-9]+)'),
-                 '1')::bigint >= 6
+                 '1')::bigint >= 7
         AND NOT @lost_schema(p)
         AND to_regprocedure('moontide_time(text)') IS NOT NULL)::int::bigint
   FROM pg_catalog.pg_proc AS p

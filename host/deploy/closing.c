@@ -1,0 +1,142 @@
+#include "deploy/closing.h"
+
+#include "app/optional_tables.h"
+#include "app/running_hosts.h"
+#include "app/tries.h"
+#include "schema/routines.h"
+#include "topic/closed_streams.h"
+
+#define TABLES (TABLE_BIT(TABLE_STATE) | TABLE_BIT(TABLE_CLOSED_STREAMS))
+
+struct storing {
+    struct application *app;
+    struct state_table state;
+    const struct declaration *declaration;
+};
+
+static enum status check_hosts(struct application *app, struct diag *diag)
+{
+    bool older;
+    enum status status = running_hosts_has_older(app, &older, diag);
+
+    if (status != STATUS_OK || !older)
+        return status;
+    return diag_set(diag, STATUS_REFUSED,
+                    "a running host is older than 0.4.0, or could not write "
+                    "MOONTIDE_STATE when it started; upgrade or restart it");
+}
+
+enum status closing_check_writers(struct application *app, struct diag *diag)
+{
+    bool outdated;
+    enum status status = routines_append_is_outdated(
+        app->db, &app->settings->names, &outdated, diag);
+
+    if (status == STATUS_OK && outdated)
+        return diag_set(diag, STATUS_REFUSED,
+                        "the SQL append routine is outdated; run `moontide "
+                        "schema upgrade` as its owner first");
+    return status == STATUS_OK ? check_hosts(app, diag) : status;
+}
+
+/* Finds the first declaration that closes and is not stored yet. */
+static enum status find_new(struct storing *s, const struct script *script,
+                            struct diag *diag)
+{
+    size_t count = 0;
+    const struct declaration *list = script_aggregates(script, &count);
+    struct arena arena = ARENA_EMPTY;
+    enum status status = STATUS_OK;
+
+    s->declaration = NULL;
+    for (size_t i = 0;
+         status == STATUS_OK && s->declaration == NULL && i < count; i++) {
+        const char *stored = "";
+
+        if (list[i].closes)
+            status = state_table_get(&s->state, CLOSED_STREAMS_KIND,
+                                     list[i].name, "", &arena, &stored, diag);
+        if (stored == NULL)
+            s->declaration = &list[i];
+    }
+    arena_free(&arena);
+    return status;
+}
+
+static enum status explain(const struct declaration *d, enum status status,
+                           struct diag *diag)
+{
+    if (status != STATUS_REFUSED)
+        return status;
+    return diag_wrap(diag,
+                     "%s:%d: aggregate '%s' cannot declare `closes` while "
+                     "another writer would ignore it",
+                     d->file, d->line, d->name);
+}
+
+enum status closing_inspect(struct plan *plan, struct diag *diag)
+{
+    struct storing s = {plan->app, plan->state, NULL};
+    enum status status = find_new(&s, plan->script, diag);
+
+    if (status != STATUS_OK || s.declaration == NULL)
+        return status;
+    /* A starting host would upgrade the routine first. */
+    status = plan->occasion == PLAN_PREVIEW && s.app->settings->schema_create
+                 ? check_hosts(s.app, diag)
+                 : closing_check_writers(s.app, diag);
+    return explain(s.declaration, status, diag);
+}
+
+static enum status store_once(void *arg, struct diag *diag)
+{
+    const struct storing *s = arg;
+    enum status status = db_begin(s->app->db, diag);
+
+    if (status == STATUS_OK)
+        status = closed_streams_allow(s->app->store, &s->state,
+                                      s->declaration->name, diag);
+    if (status == STATUS_OK)
+        status = db_commit(s->app->db, NULL, diag);
+    db_rollback(s->app->db);
+    return status;
+}
+
+static bool is_used(const struct script *script)
+{
+    size_t count = 0;
+    const struct declaration *list = script != NULL
+                                         ? script_aggregates(script, &count)
+                                         : NULL;
+
+    for (size_t i = 0; i < count; i++)
+        if (list[i].closes)
+            return true;
+    return false;
+}
+
+enum status closing_prepare(struct application *app,
+                            const struct script *script, struct diag *diag)
+{
+    struct storing s = {.app = app};
+    enum status status;
+
+    if (!is_used(script))
+        return STATUS_OK;
+    status = state_table_open(&s.state, app->db, app->catalog,
+                              &app->settings->names, diag);
+    if (status == STATUS_OK)
+        status = find_new(&s, script, diag);
+    if (status != STATUS_OK || s.declaration == NULL)
+        return status;
+    status = explain(s.declaration, closing_check_writers(app, diag), diag);
+    if (status == STATUS_OK)
+        status = optional_tables_require(app, TABLES, diag);
+    s.state.readable = s.state.writable = true;
+    while (status == STATUS_OK && s.declaration != NULL) {
+        status = tries_run(app->db, store_once, &s, diag);
+        if (status == STATUS_OK)
+            status = find_new(&s, script, diag);
+    }
+    return status;
+}

@@ -1,0 +1,25 @@
+/*
+ * Closing -- stores the aggregate types that declare `closes`, so that every
+ * writer refuses to append to their closed streams (topic/closed_streams.h).
+ */
+#ifndef HOST_DEPLOY_CLOSING_H
+#define HOST_DEPLOY_CLOSING_H
+
+#include "deploy/plan.h"
+
+/** An inspection of the plan. REFUSED if a type is about to become closable
+ * while an older host or append routine is present. */
+enum status closing_inspect(struct plan *plan, struct diag *diag) MUST_CHECK;
+
+/** Requires the tables, and stores the new types after the same check. It does
+ * nothing if `script` is NULL or no aggregate declares `closes`. Call it
+ * outside a transaction. */
+enum status closing_prepare(struct application *app,
+                            const struct script *script,
+                            struct diag *diag) MUST_CHECK;
+
+/** REFUSED if a host or an append routine knows nothing of closed streams. */
+enum status closing_check_writers(struct application *app,
+                                  struct diag *diag) MUST_CHECK;
+
+#endif

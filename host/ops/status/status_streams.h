@@ -1,0 +1,19 @@
+/*
+ * Status streams -- counts closed streams. Part of status.c.
+ */
+#ifndef HOST_OPS_STATUS_STATUS_STREAMS_H
+#define HOST_OPS_STATUS_STATUS_STREAMS_H
+
+#include "ops/status/status.h"
+
+/** Fills report->streams, if the user may read the optional tables. Call it
+ * outside a transaction. */
+enum status status_streams_read(struct application *app,
+                                struct status_report *report,
+                                struct diag *diag) MUST_CHECK;
+
+/** Appends a comma and the JSON member `streams`, unless it would be empty. */
+void status_streams_write(const struct status_report *report,
+                          struct buffer *out);
+
+#endif

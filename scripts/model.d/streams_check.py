@@ -1,0 +1,45 @@
+"""Runs a history of streams.py on the product, and finds the first result that differs."""
+
+import json
+import os
+import pathlib
+import subprocess
+import tempfile
+
+import product
+from streams import Check, Streams
+
+LENGTH = 120
+
+
+def drive(target: product.Target, checks: list[Check], batch: int) -> tuple[list[object], str]:
+    environment = {name: value for name, value in os.environ.items()
+                   if not name.startswith("MOONTIDE_")} | {"DATABASE_URL": target.server}
+    with tempfile.TemporaryDirectory(prefix="moontide-model-") as name:
+        folder = pathlib.Path(name)
+        (folder / "handlers").mkdir()
+        (folder / "handlers/app.lua").write_text((product.HERE / "streams_app.lua").read_text())
+        (folder / "plan.json").write_text(json.dumps([step for step, _ in checks]))
+        (folder / "moontide.conf.lua").write_text(
+            f"return {{ batch = {batch}, partitions = 3, {product.SETTINGS}, schema = {{ "
+            'aggregates = { cart = { events = "cart_events", snapshots = "cart_states" } } } }')
+        done = subprocess.run(
+            [target.program, "lua", str(product.HERE / "streams_driver.lua"), name], cwd=folder,
+            capture_output=True, text=True, env=environment, timeout=product.TIME_LIMIT)
+    return [json.loads(line)[0] for line in done.stdout.splitlines()], done.stderr[-1500:]
+
+
+def check(target: product.Target, seed: int, number: int) -> list[str]:
+    """Returns the lines that describe the first difference."""
+    checks = Streams(f"{seed}/{number}").history(LENGTH)
+    seen, log = drive(target, checks, (1, 3, 5000)[number % 3])
+    for index, ((step, expected), result) in enumerate(zip(checks, seen)):
+        if result == expected:
+            continue
+        if isinstance(result, dict) and isinstance(expected, dict):
+            same = [key for key in expected if result.get(key) == expected[key]]
+            expected, result = ({key: value for key, value in side.items() if key not in same}
+                                for side in (expected, result))
+        return [*(f"step {at}: {checks[at][0]}" for at in range(max(0, index - 5), index)),
+                f"step {index}: {step}", f"  model:   {expected}", f"  product: {result}"]
+    return [] if len(seen) == len(checks) else [f"the driver stopped at step {len(seen)}: {log}"]
