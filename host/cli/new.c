@@ -185,7 +185,7 @@ enum status cli_new(struct cli *cli, struct diag *diag)
     char *folder = cli->args[0];
     size_t len = strlen(folder);
     struct arena arena = ARENA_EMPTY;
-    struct new_plan plan;
+    struct new_plan plan = {.suggestions = NULL};
     enum status status;
 
     while (len > 1 && folder[len - 1] == '/')
@@ -193,6 +193,8 @@ enum status cli_new(struct cli *cli, struct diag *diag)
     if (len == 0)
         return diag_set(diag, STATUS_USAGE, "DIR must not be empty");
     status = make_plan(cli, &arena, &plan, diag);
+    if (plan.suggestions != NULL)
+        fputs(plan.suggestions, cli->json ? cli->err : cli->out);
     if (status == STATUS_OK)
         status = make_folder(folder, diag);
     if (status == STATUS_OK)

@@ -88,6 +88,7 @@ static enum status take_column(void *arg, const struct text *cells,
     (void)diag;
     (void)push_entry(L, cells[0]);
     (void)push_entry(L, cells[1]);
+    set_text(L, "type", cells[3]);
     lua_pop(L, 2);
     return STATUS_OK;
 }
@@ -149,6 +150,8 @@ static enum status push_sample(lua_State *L, struct source_table *table,
     lua_newtable(L);
     if (status == STATUS_CONFIG)
         set_text(L, "no_rule", text_of(diag->message));
+    lua_pushboolean(L, findings.text[SOURCE_FINDING_BLOCKS][0] != '\0');
+    lua_setfield(L, -2, "blocks");
     (void)push_entry(L, TEXT_LITERAL("findings"));
     for (int i = 0, count = 0; i < SOURCE_FINDINGS; i++)
         if (findings.text[i][0] != '\0') {
@@ -237,7 +240,9 @@ static int plan_in_lua(lua_State *L)
     set_text(L, "table", text_of(p->table));
     set_function(L, "tables", list_tables, p);
     set_function(L, "sample", sample, p);
-    lua_call(L, 1, 1);
+    lua_call(L, 1, 2);
+    p->plan->suggestions = arena_string(p->arena, text_of(lua_tostring(L, -1)));
+    lua_pop(L, 1);
     if (lua_istable(L, -1))
         take_plan(L, p);
     else

@@ -16,6 +16,7 @@ struct new_plan {
     const char *json;                  /* the summary as a JSON object */
     const char *warnings;              /* warnings, one per line */
     const char *next;                  /* lines of suggested commands */
+    const char *suggestions; /* after a failure: sources to paste, or NULL */
 };
 
 /** Fills the plan with texts in `arena`. `table` may be NULL. Returns the

@@ -91,6 +91,7 @@ enum status source_open(struct source *source, struct diag *diag)
         return status;
     options.mark = stored.mark;
     options.origin = stored.origin;
+    options.doubtful = source->notes.doubtful;
     options.anchor = stored.anchor;
     options.anchor.lineage = source->notes.lineage;
     source->borrows = options.place.db != NULL;
@@ -179,9 +180,14 @@ enum status source_mark(void *self, bool waits, struct high_water_mark *mark,
     return status;
 }
 
+const struct source_state *source_last_state(const struct source *source)
+{
+    return &source->report.state;
+}
+
 bool source_has_late_rows(const struct source *source)
 {
-    return source->declared.settle_us > 0;
+    return source->declared.settle_us > 0 || source->report.state.doubtful > 0;
 }
 
 /* --- in a host ------------------------------------------------------------ */

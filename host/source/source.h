@@ -19,7 +19,8 @@
 #define SOURCE_RESTORED                                                        \
     "was restored from an older copy or replaced, so rows could be skipped; "  \
     "bring back the newer copy and resume the consumer with --accept, or "     \
-    "rebuild or unsubscribe it"
+    "rebuild a projection, `moontide seek` a listener or route, or "           \
+    "unsubscribe it"
 
 struct source;      /* source/source_parts.h */
 struct source_list; /* source/source_list.c */
@@ -60,6 +61,12 @@ struct source *source_of(const struct topic *topic);
 enum status source_poll(struct source *source, int64_t wait_us,
                         struct source_state *state,
                         struct diag *diag) MUST_CHECK;
+
+/** The state of the latest successful poll. */
+const struct source_state *source_last_state(const struct source *source);
+
+/** Disconnects. The next poll starts from the values that hosts have stored. */
+void source_close(struct source *source);
 
 /** Reads one row again, without the cache or the check of its order. Clears
  * *found if there is no such event or the filter rejects it. The message's

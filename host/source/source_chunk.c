@@ -398,9 +398,10 @@ enum status source_chunk_read(struct source_table *table,
     const bool recounts = source_table_may_tear(table) && !request->totals;
     enum status status = source_table_begin(table, diag);
 
-    /* Under `settle`, a page must reveal every gap. */
-    r.unfiltered = recounts ||
-                   (table->declared->settle_us > 0 && !request->counting);
+    /* If a row can still commit late, a page must reveal every gap. */
+    r.unfiltered = recounts || ((table->declared->settle_us > 0 ||
+                                 request->range.after < table->doubtful) &&
+                                !request->counting);
     chunk->through = request->range.upto;
     for (size_t i = 0; status == STATUS_OK && i < table->nparts; i++) {
         r.part = &table->parts[i];

@@ -34,6 +34,7 @@ const char *const source_text_names[SOURCE_TEXTS] = {
     [SOURCE_TOMBSTONE] = "tombstone",
     [SOURCE_NULL_PAYLOAD] = "null_payload",
     [SOURCE_CATEGORY_END] = "category_end",
+    [SOURCE_ROW_SECURITY] = "row_security",
 };
 
 const struct source_declaration *

@@ -50,6 +50,7 @@ enum source_text {
     SOURCE_TOMBSTONE,      /* rows of this type are not events */
     SOURCE_NULL_PAYLOAD,   /* replaces a NULL payload */
     SOURCE_CATEGORY_END,   /* character that ends the key's aggregate type */
+    SOURCE_ROW_SECURITY,   /* if set, the rows that it hides are not wanted */
     SOURCE_TEXTS
 };
 

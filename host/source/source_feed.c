@@ -77,9 +77,11 @@ static enum status read_chunk(struct source_feed *f, struct source_job *job,
                               struct diag *diag)
 {
     const struct source_chunk *chunk = &job->chunk;
-    enum status status = source_chunk_read(
-        &f->table, &job->request, f->options.partitions, &job->chunk, diag);
+    enum status status;
 
+    f->table.doubtful = f->mark.state.doubtful;
+    status = source_chunk_read(&f->table, &job->request, f->options.partitions,
+                               &job->chunk, diag);
     if (status == STATUS_OK && f->mark.polled &&
         (chunk->count == 0 ||
          chunk->entries[0].message.position - 1 > job->request.range.after))
@@ -293,6 +295,7 @@ enum status source_feed_new(const struct source_feed_options *options,
     f->options.place.url = arena_string(&f->arena, text_of(options->place.url));
     f->mark.state.mark.mark = options->mark;
     f->mark.state.origin = options->origin;
+    f->mark.state.doubtful = options->doubtful;
     f->mark.state.anchor = options->anchor;
     f->threaded = options->place.db == NULL;
     f->poll_at = options->wake != NULL ? 0 : INT64_MAX;

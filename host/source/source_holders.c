@@ -1,6 +1,12 @@
 #include "source/source_holders.h"
 
+#include "base/clock.h"
+
 #include <stdio.h>
+
+/* A reader of pg_sequences looks like a holder until its first write. It is
+ * awaited only this long, because it is most likely a report. */
+#define READER_WAIT_US (3 * CLOCK_SECOND)
 
 #define WEAKER "or set settle = \"5s\" to wait that long for each gap"
 
@@ -81,7 +87,9 @@ struct survey {
     struct buffer all;      /* the current holders */
     struct buffer left;     /* holders that are awaited */
     struct buffer prepared; /* prepared holders that are not awaited */
-    char oldest[MARK_BLOCKED_SIZE / 2];
+    char oldest[MARK_BLOCKED_SIZE / 2]; /* "" if all holders are readers */
+    bool overdue; /* readers have been awaited long enough */
+    bool gave_up; /* such a reader was left out of `left` */
 };
 
 static bool contains(const struct buffer *set, struct text id)
@@ -102,12 +110,16 @@ static enum status take_holder(void *arg, const struct text *cells,
                                struct diag *diag)
 {
     struct survey *survey = arg;
+    const bool reads = text_equal(cells[3], TEXT_LITERAL("1"));
+    const bool awaited = contains(survey->awaited, cells[0]);
 
     (void)diag;
-    if (survey->all.len == 0)
+    if (survey->oldest[0] == '\0' && !reads)
         text_clean(cells[2], survey->oldest, sizeof(survey->oldest));
     add(&survey->all, cells[0]);
-    if (contains(survey->awaited, cells[0]))
+    if (awaited && reads && survey->overdue)
+        survey->gave_up = true;
+    else if (awaited)
         add(&survey->left, cells[0]);
     else if (text_equal(cells[1], TEXT_LITERAL("1")))
         add(&survey->prepared, cells[0]);
@@ -125,7 +137,9 @@ static void await(struct source_mark *m, const struct buffer *holders)
 enum status source_holders_follow(struct source_mark *m,
                                   struct source_table *table, struct diag *diag)
 {
-    struct survey survey = {.awaited = &m->holders};
+    struct survey survey = {.awaited = &m->holders,
+                            .overdue = clock_monotonic() - m->awaited_at >=
+                                       READER_WAIT_US};
     struct source_sequence sequence;
     struct db_value param;
     enum status status = source_holders_check(table, &sequence, diag);
@@ -138,14 +152,19 @@ enum status source_holders_follow(struct source_mark *m,
      * its id. The prepared holders are therefore awaited too. */
     if (survey.left.len < m->holders.len)
         buffer_append_text(&survey.left, buffer_text(&survey.prepared));
+    if (survey.gave_up && m->awaited > m->state.doubtful &&
+        m->awaited > m->state.mark.mark)
+        m->state.doubtful = m->awaited;
     if (status == STATUS_OK)
         await(m, &survey.left);
     if (status == STATUS_OK &&
         (m->holders.len == 0 || m->awaited <= m->state.mark.mark)) {
         m->awaited = m->state.mark.end;
+        m->awaited_at = clock_monotonic();
         await(m, &survey.all);
     }
-    if (m->holders.len > 0)
+    m->state.settles = m->holders.len > 0 && survey.oldest[0] == '\0';
+    if (m->holders.len > 0 && !m->state.settles)
         (void)snprintf(m->state.blocked, sizeof(m->state.blocked),
                        "rows after a gap wait for %s, which holds the sequence "
                        "%s",

@@ -24,13 +24,15 @@ static enum status take_obstacle(void *arg, const struct text *cells,
     const struct inspection *in = arg;
     char sequence[100];
 
-    if (text_equal(cells[0], TEXT_LITERAL("1")))
-        return diag_set(diag, STATUS_CONFIG,
-                        "row security can hide rows of %s from this user, and "
-                        "they would be skipped for good; give the user "
-                        "BYPASSRLS or a policy USING (true), or read a view "
-                        "that selects the wanted rows",
-                        in->part->name);
+    if (text_equal(cells[0], TEXT_LITERAL("1")) &&
+        in->table->declared->text[SOURCE_ROW_SECURITY] == NULL)
+        return diag_set(
+            diag, STATUS_CONFIG,
+            "row security can hide rows of %s from this user, and "
+            "they would be skipped for good; give the user "
+            "BYPASSRLS or a policy USING (true), or set row_security = "
+            "\"intended\" in the source if only the visible rows are wanted",
+            in->part->name);
     if (cells[1].data == NULL || in->part->content[SOURCE_TENANT] == NULL)
         return STATUS_OK;
     text_clean(cells[1], sequence, sizeof(sequence));

@@ -296,8 +296,9 @@ static void follow_start(struct source_mark *m, const struct bounds *rows)
 }
 
 /* Forgets everything about positions that the source no longer has. */
-static void start_over(struct source_mark *m)
+static void start_over(struct source_mark *m, struct source_table *table)
 {
+    source_table_forget(table);
     m->state.restored_at = clock_monotonic();
     m->state.anchor = (struct source_anchor){.position = 0};
     m->anchored = 0;
@@ -349,7 +350,7 @@ static enum status advance(struct source_mark *m, struct source_table *table,
         return status;
 
     if (drawn < s->mark.mark)
-        start_over(m);
+        start_over(m, table);
     s->drawn = drawn;
     s->rule = rule_words[rule];
     s->indexed = table->indexed;
@@ -395,7 +396,7 @@ enum status source_mark_poll(struct source_mark *m, struct source_table *table,
             m->anchored = s->mark.mark;
         if (same)
             return status;
-        start_over(m);
+        start_over(m, table);
     }
 }
 

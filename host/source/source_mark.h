@@ -28,7 +28,10 @@ struct source_state {
     bool indexed;
     struct source_findings findings;
     int64_t after_gap; /* the latest one of struct source_chunk, or 0 */
-    const char *rule;  /* static name of the gap rule, for `status` */
+    /* Gaps up to here may have been passed while an open transaction held one
+     * of their positions. Consumers keep them, as under `settle`. */
+    int64_t doubtful;
+    const char *rule; /* static name of the gap rule, for `status` */
     char blocked[MARK_BLOCKED_SIZE]; /* what keeps the mark below the end */
 };
 
@@ -51,6 +54,7 @@ struct source_mark {
      * position `released`. `released` rises to `awaited` once the transactions
      * in `holders` have ended. */
     int64_t released, awaited;
+    int64_t awaited_at; /* monotonic time when `awaited` was set */
     struct buffer holders;
     /* State of the time rule. Gaps up to position `settled` are old enough to
      * be final. */

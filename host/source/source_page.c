@@ -78,7 +78,10 @@ static void pass_gap(struct cutting *c, int64_t last)
 {
     struct event_page *page = c->page;
 
-    if (last > page->through && source_has_late_rows(c->source) &&
+    if (last > page->through &&
+        (c->source->declared.settle_us > 0 ||
+         (page->through > 0 ? page->through : 0) <
+             c->source->report.state.doubtful) &&
         last > c->source->report.state.mark.end - HOLE_WINDOW) {
         page->holes = arena_grow(&page->arena, page->holes, page->nholes,
                                  sizeof(*page->holes));

@@ -37,7 +37,6 @@ struct source {
  * except for errors of the host's database. */
 enum status source_open(struct source *source, struct diag *diag) MUST_CHECK;
 /** Disconnects, and forgets everything that was read. */
-void source_close(struct source *source);
 
 /** How long a reader that is not a host waits for the source. */
 int64_t source_patience(const struct source *source);

@@ -80,10 +80,10 @@ enum status source_store_read(struct db *db, const struct names *names,
     return db_lookup(db, &table, &key, 1, take_row, stored, diag);
 }
 
-enum status source_store_write(struct db *db, const struct names *names,
-                               const char *topic,
-                               const struct source_stored *stored,
-                               struct diag *diag)
+enum status source_store_put(struct db *db, const struct names *names,
+                             const char *topic,
+                             const struct source_stored *stored,
+                             struct diag *diag)
 {
     const struct db_table table = table_of(names);
     char rows[ROWS_SIZE];
@@ -95,10 +95,21 @@ enum status source_store_write(struct db *db, const struct names *names,
         db_integer(stored->anchor.position),
         db_string(encode_rows(stored->anchor.rows, rows)),
         db_integer(stored->anchor.columns)};
+    enum status status = db_queue_bulk(db, DB_UPSERT, &table, values, 1, -1,
+                                       diag);
+
+    return status == STATUS_OK ? db_flush(db, NULL, diag) : status;
+}
+
+enum status source_store_write(struct db *db, const struct names *names,
+                               const char *topic,
+                               const struct source_stored *stored,
+                               struct diag *diag)
+{
     enum status status = db_begin(db, diag);
 
     if (status == STATUS_OK)
-        status = db_queue_bulk(db, DB_UPSERT, &table, values, 1, -1, diag);
+        status = source_store_put(db, names, topic, stored, diag);
     if (status == STATUS_OK)
         status = db_commit(db, NULL, diag);
     db_rollback(db);
@@ -129,6 +140,8 @@ source_store_read_notes(struct db *db, const struct catalog *catalog,
             (void)source_reader_integer(value, &notes->lineage);
         else if (strcmp(rows[i].key, "after-gap") == 0)
             (void)source_reader_integer(value, &notes->after_gap);
+        else if (strcmp(rows[i].key, "doubtful") == 0)
+            (void)source_reader_integer(value, &notes->doubtful);
     }
     arena_free(&arena);
     return status;
@@ -160,6 +173,8 @@ source_store_write_notes(struct db *db, const struct catalog *catalog,
         status = put_note(&state, topic, "lineage", notes->lineage, diag);
     if (status == STATUS_OK)
         status = put_note(&state, topic, "after-gap", notes->after_gap, diag);
+    if (status == STATUS_OK)
+        status = put_note(&state, topic, "doubtful", notes->doubtful, diag);
     if (status == STATUS_OK)
         status = db_commit(db, NULL, diag);
     db_rollback(db);

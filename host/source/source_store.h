@@ -20,6 +20,12 @@ enum status source_store_read(struct db *db, const struct names *names,
                               const char *topic, struct source_stored *stored,
                               struct diag *diag) MUST_CHECK;
 
+/** Uses the caller's transaction. */
+enum status source_store_put(struct db *db, const struct names *names,
+                             const char *topic,
+                             const struct source_stored *stored,
+                             struct diag *diag) MUST_CHECK;
+
 /** Uses a transaction of its own. */
 enum status source_store_write(struct db *db, const struct names *names,
                                const char *topic,
@@ -30,6 +36,7 @@ enum status source_store_write(struct db *db, const struct names *names,
 struct source_notes {
     int64_t lineage;   /* see struct source_anchor */
     int64_t after_gap; /* see struct source_chunk */
+    int64_t doubtful;  /* see struct source_state */
 };
 
 enum status source_store_read_notes(struct db *db,

@@ -48,6 +48,7 @@ struct source_table {
     int64_t scan_after, scan_upto;
     struct source_memory memory;
     int64_t lineage;   /* see struct source_anchor; 0: not read yet */
+    int64_t doubtful;  /* see struct source_state */
     struct buffer sql; /* the query that is being built */
 };
 

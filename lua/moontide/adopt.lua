@@ -1,6 +1,7 @@
 --- Finds the event store for `moontide new --from`. host/cli/new_from.c calls this module.
 local declare_source = require "moontide.declare_source"
 local files = require "moontide.adopt_files"
+local guess = require "moontide.adopt_guess"
 local take = require "moontide.declare_take"
 
 ---@class AdoptType
@@ -13,13 +14,14 @@ local take = require "moontide.declare_take"
 ---@class AdoptSample
 ---@field types table<string, AdoptType>
 ---@field findings string[] see host/source/source_inspect.h
----@field no_rule? string why the source needs `settle`
+---@field no_rule? string why no rule for gaps applies by default
+---@field blocks boolean writers draw positions in blocks, which `settle` cannot make up for
 ---@field omitted? string a table that has further events of this Moontide store
 
 ---@class AdoptDatabase
 ---@field url? string absent if the URL has a password
 ---@field table? string the value of --table
----@field tables fun(): table<string, table<string, table>> the columns of each table in the default schema
+---@field tables fun(): table<string, table<string, { type?: string }>> the columns of each table in the default schema
 ---@field sample fun(declaration: table): AdoptSample?
 
 ---@class AdoptStore
@@ -78,9 +80,9 @@ local function find_stores(database)
   return stores
 end
 
---- Returns the plan, or the reason why there is none.
+--- Returns the plan, or the reason why there is none and suggestions.
 ---@param database AdoptDatabase
----@return AdoptPlan|string
+---@return AdoptPlan|string, string?
 return function(database)
   local stores, filled, names = find_stores(database), {}, {}
   for i, store in ipairs(stores) do
@@ -94,5 +96,6 @@ return function(database)
   end
   return ("found no table %swith a known layout (%s); check the URL and the user's privileges, name another table "
     .. "with --table [SCHEMA.]NAME, or declare a moontide.source with its `columns`")
-    :format(database.table and database.table .. " " or "", table.concat(LAYOUTS, ", "))
+    :format(database.table and database.table .. " " or "", table.concat(LAYOUTS, ", ")),
+    guess(database.tables(), database.table)
 end

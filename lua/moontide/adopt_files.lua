@@ -202,8 +202,8 @@ end
 local function warnings_of(store, problem)
   local sample, warnings = store.sample, moontide.array { problem }
   for _, finding in ipairs(sample.findings) do warnings[#warnings + 1] = finding end
-  if sample.no_rule and sample.no_rule == sample.findings[1] then
-    warnings[#warnings + 1] = 'until then, the source\'s settle = "5s" is safe only with a single writer'
+  if sample.no_rule and sample.blocks then
+    warnings[#warnings + 1] = "the source is refused until then; a rule for gaps is safe only with a single writer"
   elseif sample.no_rule and store.options.layout ~= "moontide" then
     warnings[#warnings + 1] = ('%s; the source has settle = "5s", which must exceed the writers\' longest transaction')
       :format(sample.no_rule:match "^[^;]*")
@@ -232,10 +232,10 @@ return function(store, url)
     handlers[i] = types[i].name ~= "*" and handler_line(types[i]) or ""
   end
   local first = types[1] and types[1].name or "Opened"
+  local settles = store.sample.no_rule and not store.sample.blocks and layout ~= "moontide"
   local values = {
     url = url and ('env("SOURCE_URL", %s)'):format(quote(url)) or 'env "SOURCE_URL"',
-    options = option_lines(store.options) .. (store.sample.no_rule and layout ~= "moontide" and SETTLE or "")
-      .. (map or ""),
+    options = option_lines(store.options) .. (settles and SETTLE or "") .. (map or ""),
     handlers = table.concat(handlers),
     first = quote(first),
     second = quote(types[2] and types[2].name or first),

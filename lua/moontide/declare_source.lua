@@ -4,7 +4,7 @@ local take = require "moontide.declare_take"
 local fail, describe = take.fail, take.describe
 
 local KEYS = { "database", "layout", "table", "columns", "map", "sequence", "settle", "ordered", "counter", "marks",
-  "topic" }
+  "topic", "row_security" }
 local ROLES = { "position", "id", "key", "type", "payload", "metadata", "occurred_at", "revision", "aggregate_type",
   "sequence", "tenant", "kind", "archived", "skipped", "binary_payload" }
 local ESSENTIAL = { position = true, type = true, payload = true }
@@ -185,6 +185,10 @@ return function(d, spec)
   if spec.database ~= nil and (type(spec.database) ~= "string" or not spec.database:find "^[^.:/]+$") then
     fail(d, 'database must be a name from `databases` in moontide.conf.lua, such as "shop", and not a URL')
   end
+  if spec.row_security ~= nil and spec.row_security ~= "intended" then
+    fail(d, 'row_security is %s; it must be "intended" or omitted', describe(spec.row_security))
+  end
+  d.row_security = spec.row_security
   local layout = layout_of(d, spec)
   for key, value in pairs(layout) do d[key] = value end
   d.layout, d.database, d.map = spec.layout, spec.database, take.a_function(d, spec, "map")

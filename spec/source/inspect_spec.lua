@@ -84,10 +84,21 @@ dialect.only("postgres", function(database)
       app:add { { "A", 1 }, { "B", 2 } }
       app.shop:execute "ALTER TABLE events ENABLE ROW LEVEL SECURITY; CREATE POLICY own ON events USING (stream = 'B')"
       app:configure(("databases = { shop = %q }"):format(reader "events"))
-      assert.matches("row security can hide rows", run())
+      assert.matches('row security can hide rows.*row_security = "intended"', run())
       app.shop:execute "CREATE POLICY every ON events FOR SELECT USING (true)"
       app:drain()
       assert.same({ A = "1", B = "2" }, app:seen())
+    end)
+
+    it("reads the visible rows if row security is intended", function()
+      app:add { { "A", 1 }, { "B", 2 } }
+      app.shop:execute "ALTER TABLE events ENABLE ROW LEVEL SECURITY; CREATE POLICY own ON events USING (stream = 'B')"
+      app:configure(("databases = { shop = %q }"):format(reader "events"))
+      app:declare(app.fields .. "row_security = true")
+      assert.matches('it must be "intended"', app:fails(78, "check"))
+      app:declare(app.fields .. 'row_security = "intended"')
+      app:drain()
+      assert.same({ B = "2" }, app:seen())
     end)
 
     it("refuses Marten's sequences per tenant before a second tenant exists", function()
@@ -109,6 +120,7 @@ dialect.only("postgres", function(database)
       app.shop:execute(AXON:format("bytea", "bytea") .. "CREATE SEQUENCE domain_event_entry_seq INCREMENT 50")
       assert.matches("INCREMENT 50.*only with a single writer",
         app:expect(0, "new", "app", "--from", app.shop.url, "--table", "domain_event_entry").err)
+      assert.not_matches("settle", app:shell("cat app/handlers/streams.lua").out)
       app:declare 'database = "shop", layout = "axon", settle = "5s"'
       assert.matches("INCREMENT 50", run())
     end)

@@ -60,6 +60,27 @@ dialect.only("postgres", function(database)
       assert.same({ A = "1 3" }, app:seen())
     end)
 
+    it("waits briefly for a writer that has read pg_sequences, and reports its row if that is too short", function()
+      local draw = ("BEGIN; SELECT count(last_value) FROM pg_sequences WHERE schemaname = '%s';")
+        :format(app.shop.schema) .. "SELECT nextval('events_seq_seq');"
+      local writer = app.shop:hold(draw)
+      app:add { { "A", 3 } }
+      local host = app:start "run"
+      app:await("A", "1")
+      writer.send(source.insert { { "A", 2, at = 2 } })
+      writer.commit()
+      app:await("A", "1 2 3")
+      writer = app.shop:hold(draw)
+      app:add { { "A", 5 } }
+      app:await("A", "1 2 3 5")
+      host:signal "TERM"
+      host:wait()
+      writer.send(source.insert { { "A", 4, at = 4 } })
+      writer.commit()
+      app:moontide("run", "--until-idle")
+      assert.same({ "4 " .. LATE }, app:letters())
+    end)
+
     it("makes a dead letter of a position from an earlier transaction, under settle", function()
       app:declare(app.fields .. 'settle = "50ms"')
       app.shop:execute "SELECT nextval('events_seq_seq')"

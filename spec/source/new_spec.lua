@@ -62,6 +62,21 @@ describe("new --from", function()
     assert.matches("no index", found.warnings[1])
   end)
 
+  it("prints a source to paste for each likely table of an unknown store", function()
+    app.shop:execute [[CREATE TABLE users (id INTEGER PRIMARY KEY, name TEXT);
+      CREATE TABLE order_log (id INTEGER PRIMARY KEY, event_id TEXT, order_id TEXT, eventType TEXT, body TEXT,
+        note TEXT);
+      INSERT INTO order_log VALUES (1, 'e-1', 'A', 'Added', '{"n":1}', NULL)]]
+    local result = app:expect(78, "new", "reports", "--from", app.shop.url)
+    assert.not_matches("users", result.out)
+    assert.matches("other columns: note", result.out)
+    app:declare(result.out:match '\n    database = "store",(.*)  },\n$' .. 'database = "shop"')
+    app:drain()
+    assert.same({ A = "1" }, app:seen())
+    assert.matches('payload = "?"', app:expect(78, "new", "reports", "--from", app.shop.url, "--table", "users").out, 1,
+      true)
+  end)
+
   for name, payload in pairs { XML = "'<n>1</n>'", ["not JSON"] = "x'789cff00'" } do
     it(("adds a map for payloads that are %s #slow"):format(name), function()
       app.shop:execute(PYTHON:format("stored_events", "")

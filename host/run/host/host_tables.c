@@ -124,11 +124,12 @@ static enum status save_notes(struct host *host, struct host_topic *topic,
 {
     struct host_table *t = topic->table;
     const struct source_notes now = {t->news.state.anchor.lineage,
-                                     t->news.state.after_gap};
+                                     t->news.state.after_gap,
+                                     t->news.state.doubtful};
     enum status status;
 
     /* One gap is enough for a warning. */
-    if (now.lineage == t->noted.lineage &&
+    if (now.lineage == t->noted.lineage && now.doubtful == t->noted.doubtful &&
         (now.after_gap == t->noted.after_gap ||
          (t->noted.after_gap != 0 &&
           clock_monotonic() - t->noted_at < SAVE_PAUSE_US)))

@@ -567,6 +567,7 @@ function moontide.outbox(name) end
 ---@field settle? string | number a gap is final after this time, and a later row is a dead letter
 ---@field ordered? true rows always commit in position order
 ---@field counter? string a table whose column `val` has the highest committed position
+---@field row_security? "intended" only the rows that PostgreSQL's row security shows are wanted
 ---@field marks? string with the moontide layout: its HIGH_WATER_MARK_STORE
 ---@field topic? "event-store" | "event-capture" with the moontide layout: the topic to read
 
