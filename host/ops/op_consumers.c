@@ -3,6 +3,7 @@
 #include "base/system.h"
 #include "deploy/plan_consumer.h"
 #include "job/job_view.h"
+#include "ops/op_seek.h"
 #include "ops/operate_json.h"
 #include "ops/status/status_json.h"
 #include "ops/status/status_rate.h"
@@ -317,6 +318,13 @@ const struct op op_consumers[] = {
      .needs = OP_WRITES | OP_DECLARATIONS | OP_STOPPABLE,
      .check = check_resume,
      .run = run_resume},
+    {.name = "consumers.seek",
+     .doc = "Move a paused or halted consumer to another position",
+     .path = "/v1/consumers/{consumer}/seek",
+     .params = op_seek_params,
+     .needs = OP_WRITES | OP_SCRIPTS,
+     .run = op_seek_run,
+     .result = &op_seek_result},
     {.name = "consumers.rebuild",
      .doc = "Rebuild a projection by replaying its events",
      .path = "/v1/consumers/{consumer}/rebuild",

@@ -29,6 +29,12 @@ function Host:resume(consumer, options)
   return operate(self, "resume", consumer, options, { "past", "every_key", "accept" })
 end
 
+--- seek(consumer, position[, { source, new_ids, dry_run }])
+function Host:seek(consumer, position, options)
+  options = check_words(options or {}, { "source", "new_ids", "dry_run" }, "seek")
+  return self:call("consumers.seek", merge({ consumer = consumer, position = position }, options))
+end
+
 --- rebuild(consumer[, options]): resets its progress, or makes one read
 -- model anew; the next run replays.
 function Host:rebuild(consumer, options)

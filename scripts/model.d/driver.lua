@@ -23,18 +23,20 @@ local live = false
 local counts = host.core.counts and { shared = 0, pipelined = 0, cached = 0 } or {}
 local counted = { shared = 0, pipelined = 0 } -- before the last restart
 
-local key_of, call_of = {}, {}
----@param request table
----@return table
-local function service(request)
-  local call, key = request.json.delivery .. request.url, request.headers["idempotency-key"]
-  key_of[call], call_of[key] = key_of[call] or key, call_of[key] or call
-  if key_of[call] ~= key or call_of[key] ~= call then
-    errors[#errors + 1] = { consumer = request.json.consumer, reason = "wrong idempotency key for " .. request.url }
-  end
-  return { json = request.json.value }
+--- Each database needs its own service, because an export does not include the keys of earlier calls.
+---@param caller table a test host
+local function mock_service(caller)
+  local key_of, call_of = {}, {}
+  caller:mock_http("https://service.test", function(request)
+    local call, key = request.json.delivery .. request.url, request.headers["idempotency-key"]
+    key_of[call], call_of[key] = key_of[call] or key, call_of[key] or call
+    if key_of[call] ~= key or call_of[key] ~= call then
+      errors[#errors + 1] = { consumer = request.json.consumer, reason = "wrong idempotency key for " .. request.url }
+    end
+    return { json = request.json.value }
+  end)
 end
-host:mock_http("https://service.test", service)
+mock_service(host)
 
 --- Programs before 0.4.0 can neither run live in the kit nor count.
 function steps.live()
@@ -113,6 +115,16 @@ function steps.rebuild(consumer, name)
   end
 end
 
+---@param consumer string
+---@param aggregate string
+---@param read integer|false the number of the aggregate type's events that stay read; false skips to the end
+function steps.seek(consumer, aggregate, read)
+  local events = read
+    and host:query("SELECT global_position AS p FROM EVENT_STORE WHERE aggregate_type = ? ORDER BY 1", aggregate)
+    or host:query "SELECT max(global_position) AS p FROM EVENT_STORE"
+  steps.call(consumer, false, "seek", consumer, read == 0 and 0 or tonumber(events[read or 1].p))
+end
+
 --- Returns a row for each call of tools.py.
 ---@param calls any[][]
 ---@return table[]
@@ -120,7 +132,7 @@ local function run_tools(calls)
   local Tools = dofile(arg[0]:gsub("driver%.lua$", "tools.lua"), nil)
   local tools = setmetatable({
     host = host, folder = folder, counts = counts,
-    mock = function(scratch) scratch:mock_http("https://service.test", service) end,
+    mock = mock_service,
     report = function(consumer, reason) errors[#errors + 1] = { consumer = consumer, reason = reason } end,
   }, Tools)
   local rows = moontide.array()

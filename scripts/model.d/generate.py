@@ -173,7 +173,7 @@ class Generator:
         makers = sql + self.effects() + self.requests()
         self.add(Listener(**self.reader(), handlers=self.handlers(3, makers),
                           table=self.table() if sql else None, keeps_notes=self.chance(0.8)),
-                 READER_ACTIONS)
+                 READER_ACTIONS + ["seek back", "seek to end"])
 
     def sql_projection(self) -> None:
         handlers = self.handlers(3, self.sql() or [statements.Tally])

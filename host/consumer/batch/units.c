@@ -98,6 +98,41 @@ static int64_t replay_epoch(const struct consumer *c)
     return c->replay.through != CHECKPOINT_NONE ? c->row.epoch : 0;
 }
 
+/* Replaces *units by copies with renewed ids. The originals keep their ids,
+ * because undelivered rows store them. */
+static enum status renew_ids(struct consumer *c, const struct unit **units,
+                             size_t count, struct diag *diag)
+{
+    struct renewed_ids *ids = &c->batch.renewed;
+    struct arena *arena = &c->batch.renewed_units;
+    struct message *messages;
+    struct unit *copies;
+    enum status status = STATUS_OK;
+
+    if (ids->epoch != c->row.epoch) {
+        struct state_table state;
+
+        status = state_table_open(&state, c->env->db, c->env->catalog,
+                                  c->env->names, diag);
+        if (status == STATUS_OK)
+            status = renewed_ids_read(ids, &state, &c->row, c->source, diag);
+    }
+    if (status != STATUS_OK || ids->count == 0)
+        return status;
+    arena_reset(arena);
+    messages = arena_alloc(arena, count * sizeof(*messages));
+    copies = arena_alloc(arena, count * sizeof(*copies));
+    for (size_t i = 0; i < count; i++) {
+        copies[i] = (*units)[i];
+        messages[i] = *copies[i].message;
+        messages[i].id = renewed_ids_map(ids, messages[i].position,
+                                         messages[i].id);
+        copies[i].message = &messages[i];
+    }
+    *units = copies;
+    return STATUS_OK;
+}
+
 /* Loading states uses only the host's own SQL. If the database refuses it, a
  * table is missing or changed, and no message is at fault. */
 static enum status begin(struct consumer *c, const struct unit *units,
@@ -105,8 +140,15 @@ static enum status begin(struct consumer *c, const struct unit *units,
 {
     const struct applier_ops *ops = c->applier.ops;
     struct diag refused;
-    enum status status;
+    enum status status = c->row.epoch > 0 &&
+                                 strcmp(c->name.type,
+                                        CONSUMER_TYPE_PROJECTION) != 0 &&
+                                 topic_table_source(c->source) != NULL
+                             ? renew_ids(c, &units, count, diag)
+                             : STATUS_OK;
 
+    if (status != STATUS_OK)
+        return status;
     if (ops->topic != NULL)
         ops->topic(c->applier.self, c->topic_on);
     status = ops->begin(c->applier.self, c->env->db, units, count,

@@ -93,6 +93,8 @@ void consumer_free(struct consumer *c)
     undelivered_keys_free(&c->held);
     undelivered_keys_free(&c->batch.newly);
     skips_free(&c->batch.skips);
+    arena_free(&c->batch.renewed.arena);
+    arena_free(&c->batch.renewed_units);
     arena_free(&c->arena);
 }
 

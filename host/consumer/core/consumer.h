@@ -10,6 +10,7 @@
 #include "consumer/core/applier.h"
 #include "consumer/core/batch_target.h"
 #include "consumer/store/checkpoint.h"
+#include "consumer/store/renewed_ids.h"
 #include "consumer/store/skipped.h"
 #include "consumer/store/undelivered.h"
 #include "telemetry/metrics.h"
@@ -189,6 +190,8 @@ struct consumer_replay {
 /** The current batch, whose memory is reused. Written by consumer/batch, and by
  * page.c, retry.c and fire.c. */
 struct consumer_batch {
+    struct renewed_ids renewed;
+    struct arena renewed_units; /* the applier's copies, if ids are renewed */
     size_t limit; /* messages per page; adapts to keep transactions short */
     struct batch_target target;
     size_t one_by_one; /* messages left to apply in a transaction each */

@@ -8,6 +8,7 @@
 #include "consumer/store/hole.h"
 #include "consumer/store/lost_history.h"
 #include "consumer/store/owner.h"
+#include "consumer/store/renewed_ids.h"
 #include "consumer/store/undelivered.h"
 #include "source/source_store.h"
 #include "sql_statements.h"
@@ -436,19 +437,27 @@ static enum status note_former(struct operation *op, struct diag *diag)
     return status == STATUS_OK ? db_release(db, diag) : status;
 }
 
-static enum status note_dropped(struct operation *op, const char *source,
-                                struct diag *diag)
+/* Updates the consumer's rows in the state table. */
+static enum status note_state(struct operation *op, const char *source,
+                              bool gone, struct diag *diag)
 {
     const struct operate_env *env = op->env;
+    const bool is_projection = strcmp(op->type, CONSUMER_TYPE_PROJECTION) == 0;
     struct state_table state;
     enum status status;
 
-    if (strcmp(op->type, CONSUMER_TYPE_PROJECTION) != 0)
+    if (is_projection && gone)
+        return lost_history_move(&(struct lost_history){NULL, env->db,
+                                                        env->catalog,
+                                                        env->names, op->name},
+                                 NULL, diag);
+    if (!is_projection && (!gone || op->row.epoch == 0))
         return STATUS_OK;
     status = state_table_open(&state, env->db, env->catalog, env->names, diag);
-    return status == STATUS_OK
-               ? dropped_source_write(&state, &op->row, source, diag)
-               : status;
+    if (status != STATUS_OK)
+        return status;
+    return is_projection ? dropped_source_write(&state, &op->row, source, diag)
+                         : renewed_ids_clear(&state, &op->row, diag);
 }
 
 /* Reports a read model topic that is still enabled but has no reader left. */
@@ -519,14 +528,8 @@ static enum status unsubscribe_it(struct operation *op, void *arg,
     status = remove_all(op, how->source, result, diag);
     if (status == STATUS_OK)
         status = note_former(op, diag);
-    if (status == STATUS_OK && !result->gone)
-        status = note_dropped(op, how->source, diag);
-    if (status == STATUS_OK && result->gone &&
-        strcmp(op->type, CONSUMER_TYPE_PROJECTION) == 0)
-        status = lost_history_move(
-            &(struct lost_history){NULL, op->env->db, op->env->catalog,
-                                   op->env->names, op->name},
-            NULL, diag);
+    if (status == STATUS_OK)
+        status = note_state(op, how->source, result->gone, diag);
     if (status == STATUS_OK)
         status = find_unread(op, how->source, result, diag);
     return status;

@@ -1,6 +1,5 @@
 #include "consumer/operate/table_readers.h"
 
-#include "consumer/operate/operation.h"
 #include "source/source.h"
 #include "sql_statements.h"
 
@@ -44,15 +43,8 @@ static enum status read_progress(struct operation *op, const char *id,
 
 /* --- a restored source ---------------------------------------------------- */
 
-struct halting {
-    const char *topic;
-    struct arena arena;
-    struct consumer_name *names; /* type is NULL unless it was halted */
-    size_t count;
-};
-
-static enum status list_consumers(struct operation *op, struct halting *h,
-                                  struct diag *diag)
+static enum status list_consumers(struct operation *op,
+                                  struct halted_readers *h, struct diag *diag)
 {
     struct db_rows *rows;
     bool more = false;
@@ -97,10 +89,10 @@ static enum status read_locked(struct operation *op,
     return status;
 }
 
-static enum status halt_all(struct operation *op, void *arg, struct diag *diag)
+enum status table_readers_halt_in(struct operation *op,
+                                  struct halted_readers *h, struct diag *diag)
 {
     const struct operate_env *env = op->env;
-    struct halting *h = arg;
     enum status status = list_consumers(op, h, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < h->count; i++) {
@@ -119,19 +111,30 @@ static enum status halt_all(struct operation *op, void *arg, struct diag *diag)
     return status;
 }
 
+void table_readers_log(const struct halted_readers *h, const struct log *log)
+{
+    for (size_t i = 0; i < h->count; i++)
+        if (h->names[i].type != NULL)
+            log_write(log, LOG_ERROR,
+                      &(struct log_about){.consumer = h->names[i].name,
+                                          .topic = h->topic},
+                      "halted with MISSING_HISTORY: %s " SOURCE_RESTORED,
+                      h->topic);
+}
+
+static enum status halt_all(struct operation *op, void *arg, struct diag *diag)
+{
+    return table_readers_halt_in(op, arg, diag);
+}
+
 enum status table_readers_halt(const struct operate_env *env, const char *topic,
                                const struct log *log, struct diag *diag)
 {
-    struct halting h = {.topic = topic};
+    struct halted_readers h = {.topic = topic};
     enum status status = operation_run(env, NULL, false, halt_all, &h, diag);
 
-    for (size_t i = 0; status == STATUS_OK && i < h.count; i++)
-        if (h.names[i].type != NULL)
-            log_write(log, LOG_ERROR,
-                      &(struct log_about){.consumer = h.names[i].name,
-                                          .topic = topic},
-                      "halted with MISSING_HISTORY: %s " SOURCE_RESTORED,
-                      topic);
+    if (status == STATUS_OK)
+        table_readers_log(&h, log);
     arena_free(&h.arena);
     return status;
 }

@@ -6,7 +6,7 @@
 #define HOST_CONSUMER_OPERATE_TABLE_READERS_H
 
 #include "base/log.h"
-#include "consumer/operate/operate.h"
+#include "consumer/operate/operation.h"
 #include "source/source_declaration.h"
 
 /** Halts every consumer that has read from the restored source, including
@@ -14,6 +14,22 @@
 enum status table_readers_halt(const struct operate_env *env, const char *topic,
                                const struct log *log,
                                struct diag *diag) MUST_CHECK;
+
+/** Set only `topic`. The caller frees `arena`. */
+struct halted_readers {
+    const char *topic;
+    struct arena arena;
+    struct consumer_name *names; /* type is NULL unless it was halted */
+    size_t count;
+};
+
+/** Like table_readers_halt, in the operation's transaction. It overwrites the
+ * operation's consumer. Call table_readers_log after the commit. */
+enum status table_readers_halt_in(struct operation *op,
+                                  struct halted_readers *halted,
+                                  struct diag *diag) MUST_CHECK;
+void table_readers_log(const struct halted_readers *halted,
+                       const struct log *log);
 
 /** REFUSED if the consumer is new to `topic` and has read a source that is not
  * declared any more. The source may have been renamed. */

@@ -36,7 +36,8 @@ static void incomplete_note(const struct status_consumer *consumer,
         return;
     buffer_printf(sentence,
                   "%s '%s' is incomplete up to position %" PRId64
-                  ": unread messages were deleted from its topic",
+                  ": unread messages were deleted from its topic, or skipped "
+                  "by `moontide seek`",
                   consumer->type, consumer->name, consumer->incomplete_through);
 }
 

@@ -370,6 +370,13 @@ function Host:history(projection, key, options) end
 ---@return table
 function Host:unsubscribe(consumer, options) end
 
+--- Moves a paused or halted consumer, which then continues after `position`.
+---@param consumer string
+---@param position integer
+---@param options? { source?: string, new_ids?: boolean, dry_run?: boolean }
+---@return table
+function Host:seek(consumer, position, options) end
+
 --- Erases a subject's personal data and returns the report. Raises an error if obstacles prevent that.
 ---@param subject string TAG=VALUE, or VALUE if all event types use one tag
 ---@param options? { dry_run?: boolean, force?: boolean }
