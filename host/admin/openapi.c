@@ -3,6 +3,7 @@
 #include "admin/shape.h"
 #include "admin/ticket.h"
 #include "base/json.h"
+#include "model/field_value.h"
 #include "script/vm/tool.h"
 
 #include <lauxlib.h>
@@ -117,11 +118,13 @@ static const struct result_type field_type = RESULT(
 static void field_members(struct result *r, const void *value)
 {
     const struct declaration_field *field = value;
+    const struct api *api = r->arg;
 
     result_string(r, "name?", field->name);
     result_string(r, "type", declaration_field_word(field->type));
     result_bool(r, "optional", field->optional);
-    result_integer(r, "max", field->max);
+    result_integer(r, "max",
+                   field_value_max(field, api->app->settings->inputs.strict));
     result_integer(r, "precision", field->precision);
     result_integer(r, "scale", field->scale);
     result_strings(r, "values?", field->values);

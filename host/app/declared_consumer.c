@@ -1,6 +1,7 @@
 #include "app/declared_consumer.h"
 
 #include "app/call_connection.h"
+#include "app/optional_tables.h"
 #include "app/typed_events.h"
 #include "base/memory.h"
 #include "consumer/core/sources.h"
@@ -50,11 +51,25 @@ struct aggregates_options declared_consumer_aggregates(struct application *app)
         .log = &app->log,
         .telemetry = app->telemetry,
         .payload_limit = app->settings->limit_payload,
+        .strict = app->settings->inputs.strict,
         .erasable = event_types_have_personal(script_event_types(app->script)),
     };
 
     options.declarations = script_aggregates(app->script, &options.count);
     return options;
+}
+
+enum status declared_consumer_prepare_commands(struct application *app,
+                                               const struct script *script,
+                                               struct diag *diag)
+{
+    size_t count;
+
+    (void)script_aggregates(script, &count);
+    return count > 0 && script_is_strict(script)
+               ? optional_tables_require(app, TABLE_BIT(TABLE_COMMAND_DIGESTS),
+                                         diag)
+               : STATUS_OK;
 }
 
 struct effects_options declared_consumer_effects(struct application *app)

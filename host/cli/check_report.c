@@ -5,6 +5,8 @@
 #include "model/saga/saga_steps.h"
 #include "model/typed/typed_layout.h"
 
+#include <stdlib.h>
+
 static void place_members(struct result *r, const char *name, const char *file,
                           int line)
 {
@@ -129,7 +131,7 @@ static void snapshot_members(struct result *r, const void *value)
     const struct declaration *d = value;
 
     result_integer(r, "every", d->snapshot_every);
-    result_integer(r, "version", d->snapshot_version);
+    result_integer(r, "version", abs(d->snapshot_version));
 }
 
 /* An aggregate or a decision. */
@@ -253,6 +255,8 @@ static void report_members(struct result *r, const void *value)
     const struct schedule_declarations *schedules = script_schedules(
         app->script);
     const struct source_declarations *sources = script_sources(app->script);
+    size_t nexposed;
+    const struct text *exposed = script_exposed(app->script, &nexposed);
 
     if (result_member(r, "configuration", "object", false))
         settings_print(app->settings, r->out);
@@ -278,6 +282,7 @@ static void report_members(struct result *r, const void *value)
                 RESULT_OF(struct source_declaration, source_members),
                 sources->items, sources->count);
     result_strings(r, "warnings", r->context);
+    result_texts(r, "exposed", exposed, nexposed);
 }
 
 void check_report_write(const struct application *app,

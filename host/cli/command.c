@@ -1,6 +1,7 @@
 #include "cli/cli.h"
 #include "cli/output.h"
 
+#include "app/declared_consumer.h"
 #include "app/tagging.h"
 #include "base/encoding.h"
 #include "base/json.h"
@@ -198,7 +199,8 @@ static enum status dispatch(struct cli *cli,
 
     if (status != STATUS_OK)
         return status;
-    if (command->by_tags)
+    status = declared_consumer_prepare_commands(&app, app.script, diag);
+    if (status == STATUS_OK && command->by_tags)
         status = tagging_catch_up(&app, diag);
     if (status == STATUS_OK)
         status = closing_prepare(&app, app.script, diag);

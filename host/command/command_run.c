@@ -4,6 +4,7 @@
 #include "app/tries.h"
 #include "base/json.h"
 #include "base/json_member.h"
+#include "model/aggregate/command_digest.h"
 #include "model/aggregate/command_results.h"
 
 /* Maximum number of expired results that each command deletes. A command adds
@@ -29,14 +30,19 @@ struct running {
 enum status command_expire(struct application *app, size_t commands,
                            struct diag *diag)
 {
-    int64_t now;
+    const int64_t limit = EXPIRE_LIMIT * (int64_t)commands;
+    int64_t now, before;
     enum status status = application_clock(app, &now, diag);
 
     if (status != STATUS_OK)
         return status;
-    return command_results_expire(app->db, app->catalog,
-                                  now - app->settings->commands_keep_us,
-                                  EXPIRE_LIMIT * (int64_t)commands, NULL, diag);
+    before = now - app->settings->commands_keep_us;
+    status = command_results_expire(app->db, app->catalog, before, limit, NULL,
+                                    diag);
+    return status == STATUS_OK && app->settings->inputs.strict
+               ? command_digests_expire(app->db, app->catalog, before, limit,
+                                        NULL, diag)
+               : status;
 }
 
 static enum status run_once(void *arg, struct diag *diag)

@@ -1,5 +1,6 @@
 #include "deploy/deploy_tables.h"
 
+#include "app/declared_consumer.h"
 #include "app/declared_table.h"
 #include "app/inboxes.h"
 #include "app/optional_tables.h"
@@ -132,6 +133,8 @@ static enum status prepare_all(struct application *app,
         status = typed_events_prepare(app, script, diag);
     if (status == STATUS_OK)
         status = schedules_prepare(app, script, diag);
+    if (status == STATUS_OK)
+        status = declared_consumer_prepare_commands(app, script, diag);
     if (status == STATUS_OK && tagging_is_used(script))
         status = optional_tables_require(app, TAGGING_TABLES, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)

@@ -44,6 +44,8 @@ struct manifest manifest_describe(const struct script *script,
         add(&manifest, arena, d->name, MANIFEST_VERSION, d->version);
         add(&manifest, arena, d->name, MANIFEST_KEY, d->key_reach);
         add_tables(&manifest, arena, d);
+        add(&manifest, arena, d->name, MANIFEST_STRICT,
+            script_is_strict(script) ? "true" : "false");
         if (d->kind != DECLARATION_SAGA)
             continue;
         buffer_clear(&names);

@@ -257,6 +257,26 @@ static enum status inspect_tables(const struct subject *s, struct diag *diag)
     return plan_take(plan, change, d->name, status, diag);
 }
 
+/* The fingerprint shows that the key has changed, but not why. */
+static void explain_strict(const struct subject *s)
+{
+    const char *former = former_entry(s, MANIFEST_STRICT);
+    const bool strict = script_is_strict(s->plan->script);
+
+    if (s->owner.version[0] != '\0' &&
+        !key_change_keeps_text(&s->owner, s->d) &&
+        strict != (former != NULL && strcmp(former, "true") == 0))
+        plan_add(s->plan, CHANGE_KEY_CODE, s->d->name,
+                 "%s: strict is now %s, which changes the values that its key "
+                 "reads; %s",
+                 s->title, strict ? "on" : "off",
+                 declaration_is_projection(s->d) ? "rebuild it"
+                 : s->d->kind == DECLARATION_SAGA
+                     ? "later events miss the sagas whose ids were spelled "
+                       "differently"
+                     : "deploy only while it has no lag");
+}
+
 static enum status inspect_key(struct subject *s, struct diag *diag)
 {
     struct plan *plan = s->plan;
@@ -266,6 +286,7 @@ static enum status inspect_key(struct subject *s, struct diag *diag)
     const char *reach = former_entry(s, MANIFEST_KEY);
     enum status status = key_change_detect(&change, &s->rekeys, diag);
 
+    explain_strict(s);
     if (status == STATUS_OK && s->rekeys)
         status = key_change_check(&change, diag);
     if (reach != NULL && strcmp(reach, d->key_reach) != 0 &&

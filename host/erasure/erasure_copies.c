@@ -5,6 +5,7 @@
 #include "erasure/erasure_streams.h"
 #include "erasure/json_splice.h"
 #include "model/aggregate/aggregate.h"
+#include "model/aggregate/command_results.h"
 #include "schema/rights.h"
 #include "sql_statements.h"
 
@@ -453,6 +454,41 @@ static enum status redact_rejections(struct erasure_work *work,
     return status;
 }
 
+/* A digest cannot be searched, so every digest that may cover the subject's
+ * data is deleted. */
+static enum status delete_digests(struct erasure_work *work, struct diag *diag)
+{
+    struct application *app = work->app;
+    const char *table = app->settings->names.table[TABLE_COMMAND_DIGESTS];
+    const struct erasure_topic *topic = erasure_work_topic(work,
+                                                           TOPIC_EVENT_STORE);
+    struct text *events = arena_alloc(&work->arena,
+                                      topic->count * sizeof(*events) + 1);
+    struct buffer event = BUFFER_EMPTY;
+    int64_t count = 0;
+    bool exists = false;
+    enum status status = erasure_work_has_table(work, table, &exists, diag);
+
+    if (status != STATUS_OK || !exists)
+        return status;
+    for (size_t i = 0; i < topic->count; i++) {
+        const struct message *message = &topic->changes[i].before;
+
+        buffer_clear(&event);
+        command_result_print_event(message->aggregate_type,
+                                   message->aggregate_id, message->sequence,
+                                   &event);
+        events[i] = arena_copy(&work->arena, buffer_text(&event));
+    }
+    buffer_free(&event);
+    status = db_execute(app->db, catalog_sql(app->catalog, SQL_ERASURE_DIGESTS),
+                        (struct db_value[]){db_text_value(work->subject->value),
+                                            db_texts(events, topic->count)},
+                        2, &count, diag);
+    erasure_work_erased(work, "command-results", table, NULL, count);
+    return status;
+}
+
 enum status erasure_copies_redact(struct erasure_work *work, struct diag *diag)
 {
     struct erasure_origins origins = {.work = work};
@@ -460,6 +496,8 @@ enum status erasure_copies_redact(struct erasure_work *work, struct diag *diag)
 
     if (status == STATUS_OK && work->takes_new)
         status = redact_rejections(work, diag);
+    if (status == STATUS_OK && work->takes_new)
+        status = delete_digests(work, diag);
     if (status == STATUS_OK)
         status = each_table(&origins, redact_table, diag);
     erasure_origins_free(&origins);

@@ -477,7 +477,7 @@ static enum status replace_typed(const struct typed_env *env,
         .message = *after,
         .rows = typed_rows_new(stored->type->layout, env->arena),
     };
-    enum status status = typed_encode(event.type->layout, after->payload,
+    enum status status = typed_encode(event.type->layout, after->payload, false,
                                       env->arena, event.rows, diag);
 
     if (status == STATUS_OK)

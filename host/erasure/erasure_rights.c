@@ -27,6 +27,7 @@ static unsigned rights_on(enum table_id table)
         [TABLE_CHECKPOINTS] = READ_UPDATE,
         [TABLE_SKIPPED] = RIGHT_SELECT,
         [TABLE_SNAPSHOTS] = RIGHT_SELECT | RIGHT_DELETE,
+        [TABLE_COMMAND_DIGESTS] = RIGHT_SELECT | RIGHT_DELETE,
         [TABLE_EPOCHS] = RIGHT_SELECT | RIGHT_DELETE,
     };
 

@@ -550,6 +550,10 @@ int luaopen_moontide_core(lua_State *L)
     lua_setfield(L, -2, "host");
     lua_pushcfunction(L, core_read_fold);
     lua_setfield(L, -2, "fold");
+    lua_pushcfunction(L, core_read_contracts);
+    lua_setfield(L, -2, "contracts");
+    lua_pushcfunction(L, core_read_canonical);
+    lua_setfield(L, -2, "canonical");
     lua_pushcfunction(L, core_command_decide);
     lua_setfield(L, -2, "decide");
     lua_pushcfunction(L, test_mock_serve);

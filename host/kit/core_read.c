@@ -1,11 +1,13 @@
 #include "kit/core_read.h"
 
+#include "base/canonical.h"
 #include "base/json.h"
 #include "db/db.h"
 #include "db/placeholder.h"
 #include "kit/core_module.h"
 #include "kit/fold.h"
 #include "kit/test_host.h"
+#include "model/event_contract.h"
 #include "model/projection/read_model.h"
 #include "script/vm/probe.h"
 
@@ -216,4 +218,48 @@ static const luaL_Reg methods[] = {
 void core_read_register(lua_State *L)
 {
     luaL_register(L, NULL, methods);
+}
+
+int core_read_contracts(lua_State *L)
+{
+    const struct clock clock = {.offset_us = 0};
+    const struct log log = {.out = NULL};
+    const struct script_options options = core_module_options(L, &clock, &log);
+    struct buffer *out = core_module_scratch(L);
+    const struct event_types *types;
+    struct script *script;
+    struct diag diag;
+    bool first = true;
+    enum status status = script_open(&options, &script, &diag);
+
+    if (status != STATUS_OK)
+        return core_module_answer(L, status, out, &diag);
+    types = script_event_types(script);
+    buffer_append_char(out, '{');
+    for (size_t i = 0; i < types->count; i++) {
+        if (!types->items[i].has_fields)
+            continue;
+        json_write_key(out, &first, types->items[i].name);
+        event_contract_write(&types->items[i], out);
+    }
+    buffer_append_char(out, '}');
+    script_close(script);
+    return core_module_answer(L, STATUS_OK, out, &diag);
+}
+
+int core_read_canonical(lua_State *L)
+{
+    const enum canonical_kind kind = canonical_kind_of(
+        text_of(luaL_optstring(L, 2, "")));
+    char out[CANONICAL_SIZE];
+    struct text text;
+
+    text.data = luaL_checklstring(L, 1, &text.len);
+    if (kind == CANONICAL_DECIMAL
+            ? !canonical_decimal(text, (int)luaL_checkinteger(L, 3),
+                                 (int)luaL_checkinteger(L, 4), out)
+            : !canonical_text(kind, text, out))
+        return 0;
+    lua_pushstring(L, out);
+    return 1;
 }

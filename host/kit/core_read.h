@@ -13,4 +13,12 @@ void core_read_register(lua_State *L);
 /** core.fold: the read models of a pure fold over events. */
 int core_read_fold(lua_State *L);
 
+/** core.contracts(app, scripts, nil, nil, settings) -> a JSON object of the
+ * event types that have fields; see model/event_contract.h */
+int core_read_contracts(lua_State *L);
+
+/** core.canonical(text, type, precision, scale) -> its form under `strict`, or
+ * nothing */
+int core_read_canonical(lua_State *L);
+
 #endif

@@ -90,6 +90,21 @@ enum canonical_kind field_value_kind(const struct declaration_field *field)
     }
 }
 
+int field_value_max(const struct declaration_field *field, bool strict)
+{
+    return strict && field->type == FIELD_TEXT && field->max == 0
+               ? FIELD_VALUE_TEXT_MAX
+               : field->max;
+}
+
+bool field_value_canonical(const struct declaration_field *field,
+                           struct text text, char out[CANONICAL_SIZE])
+{
+    return field->type == FIELD_DECIMAL
+               ? canonical_decimal(text, field->precision, field->scale, out)
+               : canonical_text(field_value_kind(field), text, out);
+}
+
 bool field_value_from_text(const struct declaration_field *field,
                            struct text text, struct arena *arena,
                            struct db_value *value, const char **wants)

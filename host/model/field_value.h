@@ -11,6 +11,8 @@
 #include "db/value.h"
 #include "model/declaration.h"
 
+#define FIELD_VALUE_TEXT_MAX 255 /* characters in a text column */
+
 /**
  * Converts text to the value of a textual field: text, enum, decimal (padded to
  * the declared scale), date, time (without trailing zeros), timestamp, uuid or
@@ -36,5 +38,14 @@ enum status field_value_parse(const struct declaration_field *field,
 
 /** Returns the kind of canonical text that the field's values have. */
 enum canonical_kind field_value_kind(const struct declaration_field *field);
+
+/** Returns the most characters that a new value of a text field may have, or 0
+ * for any number. */
+int field_value_max(const struct declaration_field *field, bool strict);
+
+/** Writes the form in which a strict application receives a time, UUID or
+ * decimal. Returns false for other types and for invalid text. */
+bool field_value_canonical(const struct declaration_field *field,
+                           struct text text, char out[CANONICAL_SIZE]);
 
 #endif

@@ -75,6 +75,7 @@ static const char *const WANTED[TABLE_COUNT][WANTED_MAX] = {
                           "compensation_sent_at",
                           "compensated_at",
                           "updated_at"},
+    [TABLE_COMMAND_DIGESTS] = {"id", "digest", "created_at"},
     [TABLE_COMMAND_RESULTS] = {"id", "aggregate_type", "aggregate_id", "name",
                                "outcome", "created_at"},
     [TABLE_OUTBOX] =

@@ -31,6 +31,7 @@ static const char *const NEEDED[TABLE_COUNT][KEYS_MAX] = {
     [TABLE_SAGA_DEADLINES] = {"saga_type, saga_id, name"},
     [TABLE_SAGA_STEPS] = {"instance_id, step_name, round"},
     [TABLE_COMMAND_RESULTS] = {"id"},
+    [TABLE_COMMAND_DIGESTS] = {"id"},
     [TABLE_OUTBOX] = {"event_id, outbox_route"},
     [TABLE_OUTBOX_PUBLISHERS] = {"publisher_name"},
     [TABLE_OUTBOX_CLAIMS] = {"outbox_name, row_id"},

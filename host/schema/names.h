@@ -96,6 +96,8 @@
     X(EVENT_TAGS, "event_tags_table", "MOONTIDE_EVENT_TAGS", "event-store")    \
     X(TAG_RULES, "tag_rules_table", "MOONTIDE_TAG_RULES", "event-store")       \
     X(TAG_HEADS, "tag_heads_table", "MOONTIDE_TAG_HEADS", "event-store")       \
+    X(COMMAND_DIGESTS, "command_digests_table", "MOONTIDE_COMMAND_DIGESTS",    \
+      "saga")                                                                  \
     X(CALL_KEYS, "call_keys_table", "MOONTIDE_CALL_KEYS", "messaging")         \
     X(STATE, "state_table", "MOONTIDE_STATE", "messaging")                     \
     X(CLOSED_STREAMS, "closed_streams_table", "MOONTIDE_CLOSED_STREAMS",       \

@@ -431,6 +431,17 @@ const char *const *script_warnings(const struct script *script)
     return script->set.warnings;
 }
 
+bool script_is_strict(const struct script *script)
+{
+    return script->state_options.inputs.strict;
+}
+
+const struct text *script_exposed(const struct script *script, size_t *count)
+{
+    *count = script->set.nexposed;
+    return script->set.exposed;
+}
+
 /* Returns the declaration set whose references are valid in script->state.
  * After a memory error, it replaces that state first. */
 static const struct declare_set *current_set(const struct script *script)

@@ -79,6 +79,12 @@ void script_bundle(const struct script *script, struct buffer *out);
  */
 const char *const *script_warnings(const struct script *script);
 
+/** Whether the scripts were loaded with the setting `strict`. */
+bool script_is_strict(const struct script *script);
+
+/** One message for each declaration that `strict` would protect. */
+const struct text *script_exposed(const struct script *script, size_t *count);
+
 /**
  * Fills in the revisions and checks the payloads of events that are about to be
  * appended; see script/call/event_check.h. On INVALID, *bad is the index of the

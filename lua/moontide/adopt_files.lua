@@ -20,6 +20,7 @@ return {
   -- Moontide only reads this database.
   databases = { store = @url },
   scripts = "handlers",
+  strict = true, -- declared values arrive in one form, and null as nil
   test = { scratch = true }, -- specs never write to the file in DATABASE_URL
 }
 ]]

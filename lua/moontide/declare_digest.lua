@@ -18,6 +18,7 @@ assert(name)
 ---@field queue any[] the tables and functions, in the order of their first use
 ---@field places table<any, integer> their indexes in `queue`
 ---@field texts string[]
+---@field words table<string, true> the names and strings that the code and its values contain
 
 ---@param value any
 ---@return boolean
@@ -43,6 +44,7 @@ local function add(walk, value)
     walk.places[value] = #walk.queue
   end
   walk.texts[#walk.texts + 1] = is_object(value) and "#" .. walk.places[value] or text_of(value)
+  if type(value) == "string" then walk.words[value] = true end
   if type(value) == "userdata" then walk.texts[#walk.texts + 1] = walk.library(value) end
 end
 
@@ -57,6 +59,9 @@ local function add_table(walk, value)
   table.sort(entries, function(a, b) return a.text < b.text end)
   for _, entry in ipairs(entries) do
     walk.texts[#walk.texts + 1] = entry.text
+    for _, word in ipairs { entry.key, rawget(real, entry.key) } do
+      if type(word) == "string" then walk.words[word] = true end
+    end
     -- Keys that are objects have no stable order, so their members are not followed.
     local member = not is_object(entry.key) and rawget(real, entry.key)
     if is_object(member) or type(member) == "userdata" and walk.library(member) then add(walk, member) end
@@ -87,6 +92,7 @@ local function add_function(walk, value)
   walk.texts[#walk.texts + 1] = code or walk.library(value) or walk.names[value] or "library"
   if tokens then walk.texts[#walk.texts + 1] = walk.library(table.concat(tokens, " ")) end
   for at, token in ipairs(tokens or {}) do
+    walk.words[token:match "^[\"'](.*).$" or token] = true
     if upvalues[token] ~= nil and tokens[at - 1] ~= "." and tokens[at - 1] ~= ":" then
       add(walk, member_at(walk, upvalues[token], tokens, at))
     end
@@ -112,10 +118,10 @@ end
 ---@param inspect moontide.Inspect
 ---@param root function
 ---@param library? fun(value: any): string? omit it for a fingerprint, in which libraries do not count
----@return string
+---@return string digest, table<string, true> words
 return function(inspect, root, library)
   local walk = { inspect = inspect, library = library or function() end,
-    names = {}, queue = {}, places = {}, texts = {} }
+    names = {}, queue = {}, places = {}, texts = {}, words = {} }
   add_names(walk, select(4, inspect(root)) or {}, "", 1)
   add_names(walk, require "moontide", "moontide", 1)
   add(walk, root)
@@ -123,5 +129,5 @@ return function(inspect, root, library)
     walk.texts[#walk.texts + 1] = ";"
     if type(value) == "table" then add_table(walk, value) else add_function(walk, value) end
   end
-  return native.sha256(table.concat(walk.texts, " ")):sub(1, 32)
+  return native.sha256(table.concat(walk.texts, " ")):sub(1, 32), walk.words
 end

@@ -12,6 +12,7 @@ if type(native) ~= "table" then
 end
 assert(name)
 local personal = require "moontide.declare_personal"
+local strict = require "moontide.declare_strict"
 local tags = require "moontide.declare_tags"
 local take = require "moontide.declare_take"
 local types = require "moontide.types"
@@ -200,4 +201,5 @@ return function(d, spec)
   take_extra_fields(d, spec.extra_fields)
   tags.take(d, spec)
   personal.take(d, spec.personal)
+  strict.event_types[d.name] = d
 end

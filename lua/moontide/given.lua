@@ -3,6 +3,7 @@
 --   testing.given(account, { moontide.event("account.Opened") })
 --     :when("withdraw", { amount = 5 }):rejects("insufficient funds", { missing = 5 })
 local flat_tables = require "moontide.flat_tables"
+local strict = require "moontide.testing_strict"
 
 local ID = "A-1"
 
@@ -149,7 +150,8 @@ local function decide_here(kit, d, asked)
   apply(asked.events, 0)
   local before = encode_state(kit, state)
   local metadata = asked.metadata and kit.decode(asked.metadata) or {}
-  local result = d.command_functions[asked.command](state, kit.decode(asked.args), {
+  local args = strict.arguments(kit.folders(d.file) or ".", d.command_args[asked.command], kit.decode(asked.args))
+  local result = d.command_functions[asked.command](state, args, {
     metadata = metadata, command_id = "00000000-0000-7000-8000-000000000000",
     now = function() return "1970-01-01T00:00:00.000000Z" end,
     log = setmetatable({}, { __index = function() return function() end end }),

@@ -116,6 +116,11 @@ return {
     out:say ""
     out:say("Declarations (%s/)", report.scripts)
     declarations(out, report)
+    if #report.exposed > 0 then
+      out:say ""
+      out:say "Exposed without strict = true (see docs/values.md#strict-mode)"
+    end
+    for _, note in ipairs(report.exposed) do out:say("  %s", note) end
     if #report.warnings > 0 then
       out:say ""
       out:say "Warnings"

@@ -12,6 +12,7 @@ return function(annotations)
 return {
   database = "sqlite:moontide.db",
   scripts = "handlers",
+  strict = true, -- declared values arrive in one form, and null as nil
   outbox = { relay = true, keep = "7d" },
   test = { scratch = true }, -- specs never write to the file in DATABASE_URL
 }
@@ -52,13 +53,13 @@ return moontide.projection "orders" {
 }
 ]] },
     { path = "handlers/events.lua", text = [[
--- Payloads are checked when they are appended. Without `max`, one overlong name
--- would be stored, and would halt the projection that keeps it in a column.
+-- Payloads are checked when they are appended, so an overlong name is refused
+-- before it can halt the projection that keeps it in a column.
 local moontide = require "moontide"
 local t = moontide.types
 
 return moontide.event_type "order.Placed" {
-  fields = { customer = t.text { max = 255, optional = true } },
+  fields = { customer = t.text { optional = true } },
   extra_fields = true,
 }
 ]] },

@@ -29,15 +29,9 @@ end
 local made = {}
 
 -- Whether the file in DATABASE_URL was checked, and the values of `configure`.
-local checked, configured = false, {}
+local checked, configured = false, reader.configured
 
---- The settings that apply to tests without a database.
----@param folder string
----@return table
-local function sandbox(folder)
-  local settings = nearest(folder)
-  return merge({ grants = settings.grants, modules = settings.modules, app = settings.app }, { app = configured })
-end
+local sandbox = reader.sandbox
 
 --- Overrides values of moontide.config, here and in scripts loaded later.
 ---@param values table

@@ -68,4 +68,17 @@ local function nearest(folder)
   return nearest(folder:match "^(.+)/[^/]*$" or ".")
 end
 
-return { copy = copy, merge = merge, read = configuration, nearest = nearest }
+local configured = {} -- the values of testing.configure
+
+--- The settings that apply to tests without a database.
+---@param folder string
+---@return table
+local function sandbox(folder)
+  local settings = nearest(folder)
+  return merge({ grants = settings.grants, modules = settings.modules, app = settings.app, strict = settings.strict },
+    { app = configured })
+end
+
+return {
+  configured = configured, copy = copy, merge = merge, nearest = nearest, read = configuration, sandbox = sandbox,
+}

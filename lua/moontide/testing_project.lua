@@ -19,7 +19,7 @@ local CHANGED = "read-model.Changed"
 ---@param flat table
 local function apply(declaration, states, key, event, flat)
   local handler = declaration.handlers[event.type] or declaration.handlers["*"]
-  event.payload = moontide.json.decode(flat.payload)
+  event.payload = support.payload_of(declaration, flat)
   event.metadata = flat.metadata and moontide.json.decode(flat.metadata)
   local state = states[key] or (declaration.initial and declaration.initial(key)) or {}
   local result = handler(state, event, { key = key, attempt = 1, replaying = false })

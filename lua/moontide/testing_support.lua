@@ -1,5 +1,6 @@
 --- Helpers that the parts of the testing kit share.
 local moontide = require "moontide"
+local strict = require "moontide.testing_strict"
 local core = require "moontide.core"
 local copy = require("moontide.testing_config").copy
 
@@ -100,12 +101,21 @@ local function keys_of(declaration, event, first)
   return keys
 end
 
+--- Returns a fresh payload, as the declaration's functions receive it.
+---@param declaration table
+---@param flat table
+---@return any
+local function payload_of(declaration, flat)
+  local app, scripts = folders(declaration.file)
+  return strict.payload(app or ".", not declaration.file:match "_spec%.lua$" and scripts or nil, flat)
+end
+
 -- What a handler or a key function sees of event number `i`.
 local function event_of(declaration, flat, i)
   return {
     id = flat.id, type = flat.type, revision = flat.revision or 0, position = i, topic = declaration.source,
     key = flat.aggregate_id, aggregate_type = flat.aggregate_type, aggregate_id = flat.aggregate_id,
-    sequence = i - 1, part = 1, occurred_at = flat.occurred_at, payload = moontide.json.decode(flat.payload),
+    sequence = i - 1, part = 1, occurred_at = flat.occurred_at, payload = payload_of(declaration, flat),
     metadata = flat.metadata and moontide.json.decode(flat.metadata),
   }
 end
@@ -127,4 +137,5 @@ end
 return {
   answer = answer, at_spec = at_spec, check_words = check_words, copy_tagged = copy_tagged, encode = encode,
   event_of = event_of, flatten = flatten, folders = folders, firsts_of = firsts_of, keys_of = keys_of, raise = raise,
+  payload_of = payload_of,
 }

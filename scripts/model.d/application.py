@@ -74,6 +74,7 @@ class Application:
     batch: int
     partitions: int
     live: bool  # the host works as under `moontide run`, with shared transactions
+    strict: bool
     ticks: tuple[Tick, ...]
     cases: tuple[Case, ...]
 

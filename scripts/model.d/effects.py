@@ -7,6 +7,7 @@ from operations import Body, Operation, flatten
 from state import Call, Failure, Message
 
 BROKEN_AMOUNT = 13
+NULL_AMOUNT = 3  # is sent with `free = null`
 
 
 @dataclasses.dataclass(frozen=True)
@@ -35,29 +36,39 @@ class Publish(Operation):
 
 @dataclasses.dataclass(frozen=True)
 class Dispatch(Operation):
-    """Adds to a total that must not become negative, in an aggregate or by a decision."""
+    """Adds to a total that must not become negative, in an aggregate or by a decision.
+
+    The spelling of the argument `at` varies, which never makes a repeat another command.
+    """
 
     decision: bool
     amount: int
     has_id: bool
+    strict: bool = False
 
     def run(self, call: Call) -> None:
         data = call.data
         command_id = f"{self.decision}/{call.message.value}"
         if self.has_id and command_id in data.outcomes:
-            call.notes.append(data.outcomes[command_id])
+            first_amount, outcome = data.outcomes[command_id]
+            if self.strict and first_amount != self.amount:
+                raise Failure("error")
+            call.notes.append(outcome)
             return
-        outcome = add_to(data.decided if self.decision else data.totals, self.amount)
+        is_free = self.amount == NULL_AMOUNT and not self.strict
+        outcome = add_to(data.decided if self.decision else data.totals,
+                         0 if is_free else self.amount)
         if self.has_id:
-            data.outcomes[command_id] = outcome
+            data.outcomes[command_id] = (self.amount, outcome)
         call.notes.append(outcome)
 
     def lua(self) -> str:
         target = 'NAME .. "_decision"' if self.decision else 'NAME .. "_total", key, "add"'
         options = (f', {{ command_id = support.id(NAME, key, value, "{self.decision}") }}'
                    if self.has_id else "")
-        return (f"support.outcome(notes, ctx:dispatch({target}, "
-                f"{{ account = key, amount = {self.amount} }}{options}))")
+        free = "moontide.null" if self.amount == NULL_AMOUNT else "nil"
+        return (f"support.outcome(notes, ctx:dispatch({target}, {{ account = key, "
+                f"amount = {self.amount}, free = {free}, at = support.noon(number) }}{options}))")
 
     def declaration(self) -> str:
         """The way in which a decision selects its events does not change its result."""
@@ -66,7 +77,7 @@ class Dispatch(Operation):
         return "varied_decision" if self.has_id else "decision"
 
     def failure_classes(self) -> tuple[str, ...]:
-        return ("error",) if self.amount == BROKEN_AMOUNT else ()
+        return ("error",) if self.amount == BROKEN_AMOUNT or self.strict and self.has_id else ()
 
 
 def add_to(totals: list[int], amount: int) -> int | str:

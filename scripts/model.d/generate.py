@@ -40,7 +40,8 @@ SHADOW_ACTIONS = ["side by side", "rollback", "rollback", "end", "shadow retry",
 class Generator:
     """Generates one case."""
 
-    def __init__(self, seed: str, name: str, areas: list[str]) -> None:
+    def __init__(self, seed: str, name: str, areas: list[str], strict: bool) -> None:
+        self.strict = strict
         self.random = random.Random(seed)
         self.name = name
         self.areas = areas
@@ -77,7 +78,7 @@ class Generator:
 
     def dispatch(self, decision: bool) -> Operation:
         amount = self.pick(1, 2, 2, 3, -2, -2, -3, effects.BROKEN_AMOUNT)
-        return effects.Dispatch(decision, amount, self.chance(0.3))
+        return effects.Dispatch(decision, amount, self.chance(0.3), self.strict)
 
     def effects(self) -> list[Maker]:
         readable = [item.name for item in self.consumers
@@ -256,8 +257,9 @@ def application(seed: int, number: int, areas: list[str]) -> Application:
     ticks = [Tick(chooser.randrange(END), name) for name in names]
     ticks += [Tick(END, "run"), Tick(END, "advance"), Tick(END, "run"), Tick(END, "advance")]
     timeline = tuple(sorted(ticks, key=lambda tick: tick.time))
-    cases = (Generator(f"{seed}/{number}/{case}", f"c{case}", areas).case()
+    strict = number % 2 == 1
+    cases = (Generator(f"{seed}/{number}/{case}", f"c{case}", areas, strict).case()
              for case in range(CASES))
     return Application(chooser.choice([1, 2, 3, 7, 5000, 5000, 5000]),
-                       chooser.choice([1, 2, 5, 16]), number % 3 != 2, timeline,
+                       chooser.choice([1, 2, 5, 16]), number % 3 != 2, strict, timeline,
                        tuple(without_races(case, timeline) for case in cases))

@@ -42,7 +42,8 @@ def write(application: Application, dialect: str, folder: pathlib.Path) -> histo
     files |= {f"sql/{item.name}.sql": item.ddl(dialect) for item in application.consumers()}
     files["handlers/lib/support.lua"] = (HERE / "support.lua").read_text()
     files["moontide.conf.lua"] = (f"return {{ batch = {application.batch}, "
-                                  f"partitions = {application.partitions}, {SETTINGS} }}\n")
+                                  f"partitions = {application.partitions}, "
+                                  f"strict = {str(application.strict).lower()}, {SETTINGS} }}\n")
     files["plan.json"] = "[\n" + ",\n".join(map(json.dumps, prediction.steps)) + "\n]\n"
     for name, text in files.items():
         if text:

@@ -60,7 +60,7 @@ class Data:
     published: list[Any] = dataclasses.field(default_factory=list)
     totals: list[int] = dataclasses.field(default_factory=list)
     decided: list[int] = dataclasses.field(default_factory=list)
-    outcomes: dict[str, int | str] = dataclasses.field(default_factory=dict)
+    outcomes: dict[str, tuple[int, int | str]] = dataclasses.field(default_factory=dict)
     total: int = 0
     ended: bool = False
     deadlines: dict[int, Deadline] = dataclasses.field(default_factory=dict)

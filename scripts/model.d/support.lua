@@ -5,6 +5,16 @@ local support = {}
 
 local BROKEN_AMOUNT = 13
 
+local t, optional = moontide.types, { optional = true }
+local ARGS = { account = t.text(), amount = t.integer(), free = t.boolean(optional), at = t.timestamp(optional) }
+
+--- One instant, in several spellings.
+---@param number integer
+---@return string
+function support.noon(number)
+  return ("2030-01-02T1%d:00:00+0%d:00"):format(2 + number % 3, number % 3)
+end
+
 ---@param notes any[]
 ---@param value any
 function support.note(notes, value)
@@ -144,9 +154,10 @@ end
 local function add(event_type, stream)
   return function(state, args)
     if args.amount == BROKEN_AMOUNT then error "planned" end
-    local total = (state.total or 0) + args.amount
+    local amount = args.free and 0 or args.amount
+    local total = (state.total or 0) + amount
     if total < 0 then return moontide.reject "rejected" end
-    return moontide.event(event_type, { account = args.account, amount = args.amount, total = total },
+    return moontide.event(event_type, { account = args.account, amount = amount, total = total },
       stream and { aggregate_type = stream, aggregate_id = args.account })
   end
 end
@@ -155,7 +166,7 @@ end
 ---@return table
 function support.total(name)
   return moontide.aggregate(name .. "_total") {
-    commands = { add = add(name .. ".Added") },
+    commands = { add = { args = ARGS, run = add(name .. ".Added") } },
     apply = { [name .. ".Added"] = apply },
     snapshot = { every = 2 },
   }
@@ -167,6 +178,7 @@ function support.decision(name)
   return {
     moontide.event_type(name .. ".Decided") { tags = { [name] = "account" } },
     moontide.decision(name .. "_decision") {
+      args = ARGS,
       query = function(args) return { { tags = { [name] = args.account } } } end,
       apply = { [name .. ".Decided"] = apply },
       run = add(name .. ".Decided", name .. "_decided"),
@@ -178,13 +190,14 @@ end
 ---@param name string
 ---@return table[]
 function support.varied_decision(name)
-  local t, decided, unit = moontide.types, name .. ".Decided", name .. "_unit"
+  local decided, unit = name .. ".Decided", name .. "_unit"
   local run = add(decided, name .. "_decided")
   local function one(args) return ("0"):rep(args.amount % 3) .. "1." .. ("0"):rep(args.amount % 5 + 1) end
   return {
     moontide.event_type(decided) { tags = { [name] = "account", [unit] = "units.size" }, extra_fields = true,
       fields = { units = t.list(t.record { size = t.decimal(9, 5) }) } },
     moontide.decision(name .. "_decision") {
+      args = ARGS,
       query_types = { decided },
       query = function(args)
         if args.amount % 4 == 0 then return { types = { decided } } end

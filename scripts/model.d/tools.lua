@@ -78,7 +78,8 @@ function Tools:given()
     local declaration = { file = self:script(consumer), kind = "aggregate", by_tags = kind == "decided",
       name = kind == "decided" and consumer .. "_decision" or name, command_functions = { add = true } }
     local agrees, reason = pcall(function()
-      testing.given(declaration, earlier):when(declaration.by_tags and declaration.name or "add", last.payload)
+      local args = { account = last.payload.account, amount = last.payload.amount }
+      testing.given(declaration, earlier):when(declaration.by_tags and declaration.name or "add", args)
         :emits(moontide.event(last.type, last.payload))
     end)
     if not agrees then self.report(consumer, "testing.given: " .. tostring(reason)) end

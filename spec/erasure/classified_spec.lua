@@ -7,6 +7,7 @@ local process = require "spec.support.process"
 local TABLES = {
   aggregate_snapshots = { erased = "payload", key = "aggregate_id", host = "aggregate_type" },
   call_keys = { host = "calls" },
+  command_digests = { erased = "digest" },
   command_results = { erased = "outcome aggregate_id", host = "aggregate_type name" },
   consumer_checkpoints = { host = "source_name" },
   consumer_skipped_messages = { erased = "resolved_key", host = "source_name" },

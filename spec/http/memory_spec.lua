@@ -26,6 +26,15 @@ describe("the HTTP server", function()
     assert.matches("limits.memory", response.json.detail)
   end)
 
+  -- Complete decoding would take far longer, and would end with an error about the type of `by`.
+  it("stops decoding arguments at limits.time", function()
+    serve 'limits = { time = "10ms", memory = "1GiB" }'
+    local response = api:post("/v1/commands/counter/A/add", '{"by":[' .. ("{},"):rep(2700000) .. "{}]}")
+    assert.equal(400, response.code)
+    assert.matches("limits.time", response.json.detail)
+    assert.equal(200, api:get("/livez").code)
+  end)
+
   it("refuses large responses while slow readers hold its memory, and then drops those readers", function()
     serve 'admin = { timeout = "3s" }'
     local large = http.added("A", { by = 1, text = ("x"):rep(900000) })

@@ -79,6 +79,8 @@ dialect.each(function(database)
       assert.matches("rejected: taken", app:fails(3, register(PARIS)))
       app:ok(register(UTC))
       assert.matches("as a timestamp until no host before 0.4.0 runs", note())
+      app:configure 'scripts = "next", strict = true'
+      assert.matches("strict = true needs the tag", app:fails(3, register(MILLIS)))
       api:stop()
       assert.matches("until the existing events are indexed", note())
       assert.matches("rejected: taken", app:fails(3, register(MILLIS)))

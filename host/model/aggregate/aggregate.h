@@ -37,6 +37,7 @@ struct aggregates_options {
     const struct log *log;
     struct telemetry telemetry;
     int64_t payload_limit; /* bytes, limits.payload */
+    bool strict;           /* see command_digest.h */
     bool erasable;         /* some event type has personal members */
 };
 

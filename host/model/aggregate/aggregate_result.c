@@ -4,6 +4,7 @@
 #include "base/json_member.h"
 #include "base/refusal.h"
 #include "consumer/store/deadline.h"
+#include "model/aggregate/command_digest.h"
 #include "model/aggregate/command_results.h"
 #include "topic/event_stream.h"
 
@@ -33,13 +34,10 @@ static void write_accepted(struct buffer *out,
                   outcome->version);
     for (size_t i = 0; i < outcome->nevents; i++) {
         const struct aggregate_event *event = &outcome->events[i];
-        bool first = true;
 
-        buffer_printf(out, "%s\"%zu\":{", i > 0 ? "," : "", i);
-        json_member_text(out, &first, "aggregate_type", event->aggregate_type);
-        json_member_text(out, &first, "aggregate_id", event->aggregate_id);
-        json_write_key(out, &first, "sequence");
-        buffer_printf(out, "%" PRId64 "}", event->sequence);
+        buffer_printf(out, "%s\"%zu\":", i > 0 ? "," : "", i);
+        command_result_print_event(event->aggregate_type, event->aggregate_id,
+                                   event->sequence, out);
     }
     buffer_append_string(out, "}}");
 }
@@ -62,6 +60,53 @@ static struct command_result result_of(const struct dispatch *d)
     };
 }
 
+static struct command_digest digest_of(const struct dispatch *d)
+{
+    const struct declaration *declaration = d->declaration;
+    const struct declaration_field *declared = NULL;
+    struct command_digest digest = {.id = d->id};
+
+    for (size_t i = 0; i < declaration->ncommands; i++)
+        if (text_equal(declaration->commands[i], d->command->name))
+            declared = &declaration->arguments[i];
+    command_digest_compute(&digest, declared, aggregate_args(d));
+    return digest;
+}
+
+static enum status keep_digests(struct dispatch **all, size_t count,
+                                int64_t now, struct diag *diag)
+{
+    struct aggregates *a = all[0]->aggregates;
+    struct command_digest *digests = arena_alloc(&a->arena,
+                                                 count * sizeof(*digests));
+    size_t kept = 0;
+
+    for (size_t i = 0; i < count; i++)
+        if (all[i]->command->has_command_id)
+            digests[kept++] = digest_of(all[i]);
+    return command_digests_write(all[0]->db, a->options.names, digests, kept,
+                                 now, &a->arena, diag);
+}
+
+/* REFUSED if the stored result belongs to other arguments. */
+static enum status check_digest(const struct dispatch *d, struct diag *diag)
+{
+    const struct command_digest digest = digest_of(d);
+    char id[UUID_TEXT_LEN + 1];
+    bool differs;
+    enum status status = command_digest_compare(
+        d->db, d->aggregates->options.catalog, &digest, &differs, diag);
+
+    if (status != STATUS_OK || !differs)
+        return status;
+    uuid_format(&d->id, id);
+    diag_set(diag, STATUS_REFUSED,
+             "command id %s was used with other arguments already; use a new "
+             "id for each command",
+             id);
+    return refusal_mark(diag, REFUSAL_ID);
+}
+
 enum status aggregate_result_keep(struct dispatch **all, size_t count,
                                   struct diag *diag)
 {
@@ -78,10 +123,12 @@ enum status aggregate_result_keep(struct dispatch **all, size_t count,
     if (kept == 0)
         return STATUS_OK;
     status = deadline_clock(all[0]->db, a->options.clock, &now, diag);
-    if (status != STATUS_OK)
-        return status;
-    return command_result_write(all[0]->db, a->options.names, results, kept,
-                                now, &a->arena, diag);
+    if (status == STATUS_OK)
+        status = command_result_write(all[0]->db, a->options.names, results,
+                                      kept, now, &a->arena, diag);
+    return status == STATUS_OK && a->options.strict
+               ? keep_digests(all, count, now, diag)
+               : status;
 }
 
 /* Finds a member of an already validated JSON object. */
@@ -215,6 +262,10 @@ enum status aggregate_result_find(struct dispatch *d, bool *done,
                 TEXT_ARGS(result.aggregate_id));
         return refusal_mark(diag, REFUSAL_ID);
     }
+    if (a->options.strict)
+        status = check_digest(d, diag);
+    if (status != STATUS_OK)
+        return status;
     *done = d->outcome->repeated = true;
     document = json_first(result.outcome);
     if (!member(document, "rejected", &rejected))

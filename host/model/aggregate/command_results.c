@@ -1,5 +1,7 @@
 #include "model/aggregate/command_results.h"
 
+#include "base/json.h"
+#include "base/json_member.h"
 #include "sql_statements.h"
 
 enum { COLUMN_COUNT = 6 };
@@ -9,6 +11,19 @@ static const struct db_column COLUMNS[COLUMN_COUNT] = {
     {"aggregate_id", DB_TEXT, DB_SET}, {"name", DB_TEXT, DB_SET},
     {"outcome", DB_TEXT, DB_SET},      {"created_at", DB_TIMESTAMP, DB_SET},
 };
+
+void command_result_print_event(struct text aggregate_type,
+                                struct text aggregate_id, int64_t sequence,
+                                struct buffer *out)
+{
+    bool first = true;
+
+    buffer_append_char(out, '{');
+    json_member_text(out, &first, "aggregate_type", aggregate_type);
+    json_member_text(out, &first, "aggregate_id", aggregate_id);
+    json_member_int64(out, &first, "sequence", sequence);
+    buffer_append_char(out, '}');
+}
 
 struct reading {
     struct arena *arena;

@@ -23,6 +23,11 @@ struct command_result {
     struct text outcome; /* JSON; .data is NULL if the id is unknown */
 };
 
+/** Appends the JSON by which an outcome refers to an event. */
+void command_result_print_event(struct text aggregate_type,
+                                struct text aggregate_id, int64_t sequence,
+                                struct buffer *out);
+
 /** Looks up result->id and fills the other fields. */
 enum status command_result_read(struct db *db, const struct catalog *catalog,
                                 struct arena *arena,

@@ -372,6 +372,16 @@ static enum status refuse_behind(struct diag *diag)
     return refusal_mark(diag, REFUSAL_TAGS);
 }
 
+static enum status refuse_text(const struct tag *tag, struct diag *diag)
+{
+    diag_set(diag, STATUS_REFUSED,
+             "strict = true needs the tag \"" TEXT_FORMAT
+             "\" to be compared by value, "
+             "which it is not yet; `moontide status` gives the reason",
+             TEXT_ARGS(tag->name));
+    return refusal_mark(diag, REFUSAL_TAGS);
+}
+
 static void want(struct step *s, struct text name, struct arena *arena)
 {
     if (s->names != NULL && is_wanted(s, name))
@@ -381,8 +391,9 @@ static void want(struct step *s, struct text name, struct arena *arena)
 }
 
 /* Chooses the rules that a reader of the tag needs. A further form of a tag is
- * behind on its own only when it is new, and nothing is refused for that. */
-static void want_tag(struct step *s, struct tag *tag, struct arena *arena)
+ * behind on its own only when it is new, and only `strict` refuses for that. */
+static enum status want_tag(struct step *s, struct tag *tag,
+                            struct arena *arena, struct diag *diag)
 {
     const struct event_types *types = s->index->types;
 
@@ -399,9 +410,12 @@ static void want_tag(struct step *s, struct tag *tag, struct arena *arena)
                 (form->form == TAG_NESTED &&
                  !tag_rules_have(&s->all, form->name)))
                 want(s, form->name, arena);
+            else if (form->form == TAG_VALUE && s->index->strict)
+                return refuse_text(tag, diag);
             else if (form->form == TAG_VALUE)
                 tag->kind = CANONICAL_NONE;
         }
+    return STATUS_OK;
 }
 
 enum status tag_index_complete(const struct tag_index *index, struct tag *tags,
@@ -417,7 +431,7 @@ enum status tag_index_complete(const struct tag_index *index, struct tag *tags,
     if (status == STATUS_CONFLICT)
         event_tags_trust(index->store, 0);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
-        want_tag(&s, &tags[i], &names);
+        status = want_tag(&s, &tags[i], &names, diag);
     select_rules(&s);
     more = status == STATUS_OK && has_work(&s);
     if (status == STATUS_OK)

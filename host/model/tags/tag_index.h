@@ -23,7 +23,8 @@ enum status tag_index_update(struct tag_index *index, int64_t until_us,
  * if the rules do not agree with the scripts, if a trigger may have missed
  * events, or if an event cannot be read.
  * With index->brief, also if more than a few pages of other work remain.
- * Clears the kind of each tag that cannot be compared by value yet.
+ * Clears the kind of each tag that cannot be compared by value yet; with
+ * index->strict, such a tag is refused.
  */
 enum status tag_index_complete(const struct tag_index *index, struct tag *tags,
                                size_t count, struct diag *diag) MUST_CHECK;

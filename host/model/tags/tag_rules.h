@@ -18,8 +18,10 @@ struct tag_index {
     struct event_store *store;
     const struct event_types *types;
     struct handler handler;
-    bool brief;            /* the caller is a handler, which has a time limit */
-    bool alone;            /* see event_tags_lock */
+    bool brief; /* the caller is a handler, which has a time limit */
+    bool alone; /* see event_tags_lock */
+    bool
+        strict; /* queries have canonical values, which exact text would miss */
     bool withholds_values; /* no tag may start to be compared by value */
     int64_t pending_after; /* where tag_index_update continues; initially 0 */
 };

@@ -19,6 +19,7 @@ struct codec {
     struct arena *arena;
     struct buffer text;
     size_t items;
+    bool strict;
     struct diag *diag;
 };
 
@@ -134,8 +135,11 @@ static enum status encode_scalar(struct codec *c, const struct place *place,
         good = json.kind == JSON_NUMBER &&
                encode_number(c, field->type, json, value);
     } else if (json.kind == JSON_STRING) {
+        struct declaration_field limited = *field;
+
+        limited.max = field_value_max(field, c->strict);
         json_decode_string(json, &c->text);
-        good = field_value_from_text(field, buffer_text(&c->text), c->arena,
+        good = field_value_from_text(&limited, buffer_text(&c->text), c->arena,
                                      value, &wanted);
     }
     /* The DATE of PostgreSQL has no year 0. */
@@ -259,11 +263,14 @@ static enum status encode(struct codec *c, const struct place *place,
 }
 
 enum status typed_encode(const struct typed_layout *layout, struct text payload,
-                         struct arena *arena, struct typed_rows *rows,
-                         struct diag *diag)
+                         bool strict, struct arena *arena,
+                         struct typed_rows *rows, struct diag *diag)
 {
-    struct codec c = {
-        .layout = layout, .rows = rows, .arena = arena, .diag = diag};
+    struct codec c = {.layout = layout,
+                      .rows = rows,
+                      .arena = arena,
+                      .strict = strict,
+                      .diag = diag};
     const struct place root = {
         .row = typed_rows_add(rows, layout->tables, arena)};
     enum status status = encode_record(&c, &root, layout->fields,

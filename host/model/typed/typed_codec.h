@@ -26,8 +26,8 @@ struct db_value *typed_rows_add(struct typed_rows *rows,
 /** `payload` must have passed json_check. The caller fills TYPED_ID and the
  * leading columns of the event's row. */
 enum status typed_encode(const struct typed_layout *layout, struct text payload,
-                         struct arena *arena, struct typed_rows *rows,
-                         struct diag *diag) MUST_CHECK;
+                         bool strict, struct arena *arena,
+                         struct typed_rows *rows, struct diag *diag) MUST_CHECK;
 
 /** Converts the rows to canonical JSON, in `arena`: equal values have equal
  * bytes. */

@@ -64,8 +64,8 @@ enum status typed_emit_make(const struct typed_env *env,
         .occurred_nanos = from->occurred_nanos,
         .sequence = MESSAGE_NO_SEQUENCE,
     };
-    if (typed_encode(type->layout, from->payload, env->arena, event->rows,
-                     diag) != STATUS_OK ||
+    if (typed_encode(type->layout, from->payload, env->strict, env->arena,
+                     event->rows, diag) != STATUS_OK ||
         typed_decode(type->layout, event->rows, env->arena,
                      &event->message.payload, diag) != STATUS_OK)
         return diag_append(diag, "; see event type \"%s\" (%s:%d)", type->name,

@@ -21,6 +21,7 @@ struct typed_env {
     struct uuid_source *ids;
     const struct clock *clock;
     bool notify;
+    bool strict; /* text has the limits of a column */
     /* Whether the tables of job_detail.h and job_unique.h can be used. */
     const bool *has_details;
     const bool *has_routes;   /* see job_routes.h */

@@ -494,7 +494,8 @@ bool aggregate_call_push_arguments(lua_State *L, struct handler_job *job)
     }
     if (json_codec_decode(L, job->command->args, "args", &diag) != STATUS_OK)
         luaL_error(L, "%s", diag.message);
-    declared_value_convert(L, record->inner, record->ninner);
+    declared_value_convert(L, record->inner, record->ninner,
+                           job->code->state->inputs.strict);
     return true;
 }
 

@@ -98,7 +98,7 @@ static void push_field(struct handler_code *code, lua_State *L,
         push_json(code, L, m->payload, "payload");
         if (code->older != NULL)
             upcast_payload(code, L, code->older, m->revision);
-        upcast_convert(code, L, m->type);
+        upcast_convert(code, L, m->type, code->state->inputs.strict);
         return;
     case EVENT_METADATA:
         push_json(code, L, m->metadata, "metadata");

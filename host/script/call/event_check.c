@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "model/field_value.h"
 #include "script/call/event_renamed.h"
+#include "script/value/declared_value.h"
 #include "script/value/json_codec.h"
 #include "script/value/json_tags.h"
 #include "script/value/value.h"
@@ -15,6 +16,7 @@
 struct check {
     const struct declaration_field *record;
     struct text payload;
+    bool strict;
     struct arena arena; /* for values that are converted only to check them */
     struct buffer *json;
     char path[PATH_SIZE];
@@ -197,8 +199,12 @@ static bool check_list(lua_State *L, struct check *check, int index,
         bool good;
 
         lua_rawgeti(L, index, i);
-        good = check_value(L, check, lua_gettop(L), field->inner) &&
-               (field->type != FIELD_SET || check_distinct(L, check, seen, i));
+        good = check_value(L, check, lua_gettop(L), field->inner);
+        if (good && field->type == FIELD_SET) {
+            if (check->strict)
+                declared_value_convert_item(L, field->inner, true);
+            good = check_distinct(L, check, seen, i);
+        }
         lua_pop(L, 1);
         if (!good)
             return false;
@@ -208,11 +214,12 @@ static bool check_list(lua_State *L, struct check *check, int index,
     return true;
 }
 
-/* Without `max`, text of any length is allowed, because the field has no
+/* Without `max` and `strict`, any text is allowed, because the field has no
  * column. */
 static bool check_text(lua_State *L, struct check *check, int index,
                        const struct declaration_field *field)
 {
+    struct declaration_field limited = *field;
     struct db_value value;
     struct text text;
     const char *wanted;
@@ -220,8 +227,10 @@ static bool check_text(lua_State *L, struct check *check, int index,
     if (lua_type(L, index) != LUA_TSTRING)
         return refuse(L, check, index, "text");
     text.data = lua_tolstring(L, index, &text.len);
-    return field->max == 0 ||
-           field_value_from_text(field, text, &check->arena, &value, &wanted) ||
+    limited.max = field_value_max(field, check->strict);
+    return limited.max == 0 ||
+           field_value_from_text(&limited, text, &check->arena, &value,
+                                 &wanted) ||
            refuse(L, check, index, wanted);
 }
 
@@ -300,7 +309,10 @@ enum status event_check_record(struct script_state *state,
                                struct text json, struct diag *diag)
 {
     struct buffer scratch = BUFFER_EMPTY;
-    struct check check = {.record = record, .payload = json, .json = &scratch};
+    struct check check = {.record = record,
+                          .payload = json,
+                          .strict = state->inputs.strict,
+                          .json = &scratch};
     struct lua_failure failure;
     enum lua_outcome outcome;
 

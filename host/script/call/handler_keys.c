@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "consumer/core/applier.h"
+#include "model/field_value.h"
 #include "script/call/association_call.h"
 #include "script/call/event.h"
 #include "script/call/handler_parts.h"
@@ -217,6 +218,22 @@ static bool is_read_as_stored(const struct handler_code *code,
                  MAP_ABSENT));
 }
 
+/* Whether handlers receive the member in another form than the stored one. */
+static bool is_normalized(const struct handler_code *code,
+                          struct text type_name, struct text member)
+{
+    const struct event_type *type = code->state->inputs.strict
+                                        ? event_types_find(
+                                              &code->set->event_types,
+                                              type_name)
+                                        : NULL;
+
+    for (size_t i = 0; type != NULL && i < type->nfields; i++)
+        if (text_equal(text_of(type->fields[i].name), member))
+            return field_value_kind(&type->fields[i]) != CANONICAL_NONE;
+    return false;
+}
+
 /* Fast path for moontide.by and by_first: finds a key that is a plain string or
  * an unsigned integer without decoding the payload. The Lua function handles
  * all other values and every error. */
@@ -227,6 +244,7 @@ static bool find_key(const struct handler_code *code,
     if (field.data == NULL || call->declaration->retracts ||
         call->declaration->nassociations > 0 ||
         !is_read_as_stored(code, call) ||
+        is_normalized(code, call->message->type, field) ||
         !json_find_scalar(call->message->payload, field, key))
         return false;
     if (*key->data != '"')

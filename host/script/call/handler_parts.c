@@ -137,6 +137,11 @@ void handler_parts_push_event(lua_State *L, struct handler_job *job)
         lua_rawget(L, job->part_at);
         lua_rawset(L, -3);
     }
+    if (job->code->state->inputs.strict) {
+        lua_getfield(L, job->part_at, "payload");
+        upcast_convert(job->code, L, job->type, true);
+        lua_pop(L, 1);
+    }
     lua_pushliteral(L, "part");
     lua_pushinteger(L, job->part);
     lua_rawset(L, -3);

@@ -261,7 +261,7 @@ static void expand(struct handler_code *code, lua_State *L, int parts,
         part.revision = run_steps(code, L, type, part.revision, &split);
     }
     if (!split) {
-        upcast_convert(code, L, part.name);
+        upcast_convert(code, L, part.name, false);
         add_part(L, parts, part.name, part.revision);
         return;
     }
@@ -291,13 +291,13 @@ void upcast_parts(struct handler_code *code, lua_State *L,
 }
 
 void upcast_convert(const struct handler_code *code, lua_State *L,
-                    struct text name)
+                    struct text name, bool strict)
 {
     const struct event_type *type;
 
-    if (!json_tags_get(L)->wide)
+    if (!strict && !json_tags_get(L)->wide)
         return;
     type = event_types_find(&code->set->event_types, name);
     if (type != NULL)
-        declared_value_convert(L, type->fields, type->nfields);
+        declared_value_convert(L, type->fields, type->nfields, strict);
 }

@@ -27,6 +27,6 @@ void upcast_parts(struct handler_code *code, lua_State *L,
 /** Applies script/value/declared_value.h to the payload on top of the stack,
  * which was just decoded and has the newest revision of the type `name`. */
 void upcast_convert(const struct handler_code *code, lua_State *L,
-                    struct text name);
+                    struct text name, bool strict);
 
 #endif

@@ -168,6 +168,8 @@ static void take_fingerprint(const struct declare_build *b,
         .key_field = b->code->key_field.data,
         .key = b->code->key,
         .key_digest = declare_text(b, "key_digest"),
+        .strict_key = declare_text(b, "strict_key"),
+        .strict_code = declare_boolean(b, b->at, "strict_code"),
         .raw_tables = raw_tables,
     };
 
@@ -546,6 +548,8 @@ void declare_end(lua_State *L, struct declare_set *set)
     take_publishers(&b, top + 4);
     declare_outboxes(&b, top + 4);
     take_declarations(&b, top + 1, top + 2);
+    b.at = top + 3;
+    set->exposed = declare_texts(&b, "exposed", &set->nexposed);
     lua_settop(L, top);
     check_tables(&b);
 }

@@ -61,6 +61,8 @@ struct declare_set {
     struct inbox_declarations inboxes;
     struct source_declarations sources;
     int **steps; /* per event type: upcast functions, oldest revision first */
+    const struct text *exposed; /* see script_exposed */
+    size_t nexposed;
     const char **warnings; /* NULL-terminated */
 };
 

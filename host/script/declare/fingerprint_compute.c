@@ -214,6 +214,8 @@ static void compute_key(lua_State *L, struct declaration *declaration,
     } else if (code->key != LUA_NOREF && code->key_field == NULL) {
         add_function(L, &digest, code->key);
     }
+    if (code->strict_key.data != NULL)
+        digest_text(&digest, code->strict_key);
     end_part(&digest, declaration, FINGERPRINT_KEY);
 }
 
@@ -285,7 +287,8 @@ static bool has_text(const struct text *list, size_t count, const char *text)
  * dependencies, because their upcast steps change what the handlers see. The
  * first event of a stream can have any type. */
 static void compute_code(lua_State *L, struct declaration *declaration,
-                         const char *file, const struct declare_set *set)
+                         const struct fingerprint_code *code,
+                         const struct declare_set *set)
 {
     const struct script_state *state = script_state_of(L);
     const struct event_types *types = &set->event_types;
@@ -294,7 +297,7 @@ static void compute_code(lua_State *L, struct declaration *declaration,
     struct digest all;
     size_t count = 0;
 
-    source_set_digest(state->sources, state, file, digest);
+    source_set_digest(state->sources, state, code->file, digest);
     for (size_t i = 0; i < types->count; i++) {
         const struct event_type *type = &types->items[i];
 
@@ -305,6 +308,8 @@ static void compute_code(lua_State *L, struct declaration *declaration,
         if (strcmp(other, digest) != 0 && !has_text(digests, count, other))
             digests[count++] = arena_copy(set->arena, text_of(other));
     }
+    if (code->strict_code)
+        digests[count++] = TEXT_LITERAL("strict");
     if (count > 0) {
         digest_begin(&all);
         digest_text(&all, text_of(digest));
@@ -327,7 +332,7 @@ void fingerprint_compute(lua_State *L, struct declaration *declaration,
     if (code->raw_tables.data != NULL)
         compute_shape(declaration, code->raw_tables, set->dialect,
                       declaration->fingerprint.raw_shape);
-    compute_code(L, declaration, code->file, set);
+    compute_code(L, declaration, code, set);
 }
 
 /* Pops a value. If it is a function that was not seen yet, adds it to the

@@ -1,13 +1,13 @@
 #include "script/value/declared_value.h"
 
+#include "model/field_value.h"
 #include "script/value/big_number.h"
 
 #include <lauxlib.h>
 
-static void convert(lua_State *L, const struct declaration_field *field);
-
-static void convert_record(lua_State *L, const struct declaration_field *fields,
-                           size_t count)
+void declared_value_convert(lua_State *L,
+                            const struct declaration_field *fields,
+                            size_t count, bool strict)
 {
     if (!lua_istable(L, -1))
         return;
@@ -20,42 +20,56 @@ static void convert_record(lua_State *L, const struct declaration_field *fields,
             lua_pop(L, 2);
             continue;
         }
-        convert(L, &fields[i]);
+        declared_value_convert_item(L, &fields[i], strict);
+        if (strict && fields[i].optional && lua_islightuserdata(L, -1) &&
+            lua_touserdata(L, -1) == NULL) {
+            lua_pop(L, 1);
+            lua_pushnil(L);
+        }
         lua_rawset(L, -3);
     }
 }
 
-static void convert_list(lua_State *L, const struct declaration_field *item)
+static void convert_list(lua_State *L, const struct declaration_field *item,
+                         bool strict)
 {
     const int count = lua_istable(L, -1) ? (int)lua_objlen(L, -1) : 0;
 
     luaL_checkstack(L, 8, "the payload is nested too deeply");
     for (int i = 1; i <= count; i++) {
         lua_rawgeti(L, -1, i);
-        convert(L, item);
+        declared_value_convert_item(L, item, strict);
         lua_rawseti(L, -2, i);
     }
 }
 
-/* Replaces the value on top of the stack. */
-static void convert(lua_State *L, const struct declaration_field *field)
+static void convert_text(lua_State *L, const struct declaration_field *field)
+{
+    char canonical[CANONICAL_SIZE];
+    struct text text;
+
+    text.data = lua_tolstring(L, -1, &text.len);
+    if (!field_value_canonical(field, text, canonical))
+        return;
+    lua_pop(L, 1);
+    lua_pushstring(L, canonical);
+}
+
+void declared_value_convert_item(lua_State *L,
+                                 const struct declaration_field *field,
+                                 bool strict)
 {
     double number;
 
     if (field->type == FIELD_RECORD) {
-        convert_record(L, field->inner, field->ninner);
+        declared_value_convert(L, field->inner, field->ninner, strict);
     } else if (field->type == FIELD_LIST || field->type == FIELD_SET) {
-        convert_list(L, field->inner);
+        convert_list(L, field->inner, strict);
     } else if (field->type == FIELD_DOUBLE &&
                big_number_to_double(L, lua_gettop(L), &number)) {
         lua_pop(L, 1);
         lua_pushnumber(L, number);
+    } else if (strict && lua_type(L, -1) == LUA_TSTRING) {
+        convert_text(L, field);
     }
-}
-
-void declared_value_convert(lua_State *L,
-                            const struct declaration_field *fields,
-                            size_t count)
-{
-    convert_record(L, fields, count);
 }

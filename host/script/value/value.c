@@ -10,7 +10,6 @@
 #include <math.h>
 #include <stdio.h>
 
-#define TEXT_CHARS    255 /* characters in a text column */
 #define DESCRIBE_SIZE 64
 #define NAME_SIZE     256 /* buffer size for a name in a message */
 
@@ -190,11 +189,11 @@ static enum status string_field(lua_State *L, int index,
 
     text.data = lua_tolstring(L, index, &text.len);
     if (field->type == FIELD_TEXT && is_text(text) &&
-        text_utf8_length(text) > TEXT_CHARS)
+        text_utf8_length(text) > FIELD_VALUE_TEXT_MAX)
         return diag_set(
             diag, STATUS_INVALID,
             "field %s: the text has %zu characters; a text column allows %d",
-            field->name, text_utf8_length(text), TEXT_CHARS);
+            field->name, text_utf8_length(text), FIELD_VALUE_TEXT_MAX);
     if (field_value_from_text(field, text, arena, value, &wants))
         return STATUS_OK;
     if (field->type == FIELD_DECIMAL)

@@ -52,6 +52,8 @@ void script_inputs_register(lua_State *L)
 
     script_inputs_push_config(L, inputs);
     lua_setfield(L, -2, "config");
+    lua_pushboolean(L, inputs->strict);
+    lua_setfield(L, -2, "strict");
     lua_pushcfunction(L, call_breakpoint);
     lua_setfield(L, -2, "breakpoint");
     if (inputs->mock == NULL)

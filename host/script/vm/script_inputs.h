@@ -13,6 +13,7 @@ struct script_inputs {
     char **modules;      /* installed modules that scripts may require */
     char *config;        /* a Lua chunk that returns the `app` table */
     char **secrets;      /* masked in messages; see base/secrets.h */
+    bool strict;         /* see script/value/declared_value.h */
     bool calls_services; /* http.allow is set: reruns must be reproducible */
     /** Asks a spec about a mocked module. The reply lives until the next call,
      * and is TEXT_NONE on failure. */
@@ -28,8 +29,8 @@ struct lua_State;
 void script_inputs_push_config(struct lua_State *L,
                                const struct script_inputs *inputs);
 
-/** Adds `config`, `breakpoint` and `mock` to the table on top of a script
- * state's stack. */
+/** Adds `config`, `strict`, `breakpoint` and `mock` to the table on top of a
+ * script state's stack. */
 void script_inputs_register(struct lua_State *L);
 
 /** Like text_clean, with the secrets masked first. */
