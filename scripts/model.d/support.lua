@@ -209,7 +209,7 @@ function support.varied_decision(name)
       end },
       run = function(state, args)
         local event = run(state, args)
-        if (state.total or 0) + args.amount >= 0 then event.payload.units = { { size = one(args) } } end
+        if (state.total or 0) + args.amount >= 0 then event.payload.units = { { size = one(event.payload) } } end
         return event
       end,
     },
