@@ -213,10 +213,12 @@ dialect.only("postgres", function(database)
     app:drain()
     app:add { { "A", 1 }, { "A", 2 } }
     -- Reading a payload of `live` blocks on the lock. Row 1 meanwhile leaves `archive`, which is still to be read.
+    -- A function that is not STABLE would also block the earlier queries, which read only positions.
     app.shop:execute [[CREATE TABLE archive (LIKE events); INSERT INTO archive SELECT * FROM events WHERE seq = 1;
       DELETE FROM events WHERE seq = 1;
-      CREATE VIEW live AS SELECT seq, stream, kind, body || pg_advisory_xact_lock_shared(4747)::text AS body
-        FROM events]]
+      CREATE FUNCTION held(body text) RETURNS text STABLE LANGUAGE plpgsql
+        AS 'BEGIN PERFORM pg_advisory_xact_lock_shared(4747); RETURN body; END';
+      CREATE VIEW live AS SELECT seq, stream, kind, held(body) AS body FROM events]]
     app:declare((app.fields:gsub('"events"', '{ "live", "archive" }')) .. "ordered = true")
     -- The anchor also reads payloads, so this row keeps it away from row 2.
     app.shop:execute [[INSERT INTO archive VALUES (100, 'B', 'Added', '{}')]]
