@@ -63,6 +63,95 @@ return moontide.event_type "order.Placed" {
   extra_fields = true,
 }
 ]] },
+    { path = "handlers/payment.lua", text = [[
+-- The commands of an order, and a saga that cancels an order that is not paid in time.
+local moontide = require "moontide"
+local t = moontide.types
+
+local function end_with(event_type)
+  return function(order)
+    if order.status ~= "placed" then return moontide.reject("the order is " .. order.status) end
+    return moontide.event(event_type, {})
+  end
+end
+
+return {
+  moontide.aggregate "shop.order" {
+    initial = function() return { status = "unknown" } end,
+    commands = {
+      place = {
+        args = { customer = t.text(), item = t.text(), cents = t.integer() },
+        run = function(order, args)
+          if order.status ~= "unknown" then return moontide.reject "the order exists" end
+          return {
+            moontide.event("order.Placed", { customer = args.customer }),
+            moontide.event("order.ItemAdded", { item = args.item, cents = args.cents }),
+          }
+        end,
+      },
+      pay = end_with "order.Paid",
+      cancel = end_with "order.Cancelled",
+    },
+    apply = {
+      ["order.Placed"] = function(order) order.status = "placed" end,
+      ["order.ItemAdded"] = function() end,
+      ["order.Paid"] = function(order) order.status = "paid" end,
+      ["order.Cancelled"] = function(order) order.status = "cancelled" end,
+    },
+  },
+
+  moontide.saga "payment-period" {
+    aggregates = { "shop.order" },
+    id = function(event) return event.aggregate_id end,
+    start = "beginning",
+    starts = { "order.Placed" },
+    on = {
+      ["order.Placed"] = function(saga) saga:deadline("unpaid", "2d") end,
+      ["order.Paid"] = function(saga) saga:complete() end,
+      ["order.Cancelled"] = function(saga) saga:complete() end,
+    },
+    deadlines = {
+      -- If the payment arrives at the last moment, the aggregate rejects the command.
+      unpaid = function(saga, _, ctx) ctx:dispatch("shop.order", saga.id, "cancel", {}) end,
+    },
+  },
+}
+]] },
+    { path = "spec/payment_spec.lua", text = [[
+local testing = require "moontide.testing"
+
+describe("an order", function()
+  local host
+
+  local function command(name, args) return host:command("shop.order", "O-1", name, args or {}) end
+  local function wait(duration)
+    host:run()
+    host:advance(duration)
+    host:run()
+  end
+
+  before_each(function()
+    host = testing.host { database = testing.database() }
+    command("place", { customer = "Ada", item = "tea", cents = 450 })
+  end)
+
+  after_each(function()
+    host:close()
+  end)
+
+  it("is kept once it is paid", function()
+    command "pay"
+    wait "2d"
+    assert.is_true(host:read("orders", "O-1").paid)
+  end)
+
+  it("is cancelled after two days without a payment", function()
+    wait "2d"
+    assert.is_nil(host:read("orders", "O-1"))
+    assert.rejected(command "pay", "the order is cancelled")
+  end)
+end)
+]] },
     { path = "spec/orders_spec.lua", text = [[
 local moontide = require "moontide"
 local testing = require "moontide.testing"
@@ -148,7 +237,8 @@ end)
     moontide test                           # run the specs in spec/
     moontide check                          # check configuration and scripts
     moontide append events.ndjson           # append seven events for three orders
-    moontide run --until-idle               # apply them
+    moontide command shop.order O-2 pay     # send a command
+    moontide run --until-idle               # apply the events
     moontide read orders                    # show the read models
     moontide status                         # show progress and problems
 
@@ -156,7 +246,9 @@ Next steps:
 
 * `handlers/orders.lua` declares the projection. Change it, or put a second
   file beside it: each file returns a declaration, or a list of them.
-* `moontide run` applies new events until it receives SIGTERM.
+* `handlers/payment.lua` has the commands, and a saga with a deadline.
+* `moontide run --listen 127.0.0.1:7780` applies new events, reloads the scripts
+  when you save them, and serves the HTTP API and a web console.
 * `moontide read orders --where paid=true --order cents:desc` filters and sorts.
 * `moontide console` is a Lua prompt with this application loaded.
 * `moontide.conf.lua` chooses the database.

@@ -3,7 +3,7 @@
     tour.py MOONTIDE URL CLIENT...
 
 Each command must print the output that the tutorial shows,
-except for times, rates and ids. CLIENT are the words of the
+except for times and rates. CLIENT are the words of the
 database's own client, which takes the place of `sqlite3 moontide.db`. Ends
 with `N passed, N failed`.
 """
@@ -18,32 +18,22 @@ import tempfile
 import time
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
-HANDLER = "handlers/loans.lua"
-WAIT = 20  # seconds
+WAIT = 60  # seconds
+ADDRESS = r"(localhost|127\.0\.0\.1):7780"
 
-# What a reader is told to change in the handler, by words of that sentence.
+# What a reader is told to change, by words of that sentence.
 EDITS = [
-    ("reject the return of a book that was never lent", None),  # the code follows
-    ("Replace `error(...)` with", ('error("returned, but never lent")',
-                                   "return moontide.delete")),
-    ("Add `branch = t.text", ("since = t.date() }",
-                              "since = t.date(), branch = t.text { optional = true } }")),
-    ("`loan.branch =", ("loan.reader = event.payload.reader\n",
-                        "loan.reader = event.payload.reader\n"
-                        "      loan.branch = event.payload.branch\n")),
+    ('replace `"already on loan"` with', "handlers/book.lua",
+     [('"already on loan"', '("on loan to " .. book.reader)')]),
+    ("add `since = t.date()` to the fields", "handlers/loans.lua",
+     [("overdue = t.boolean()", "overdue = t.boolean(), since = t.date()"),
+      ("reader, false\n", "reader, false\n      loan.since = moontide.date.of(event.occurred_at)\n")]),
 ]
 
 VARIABLE = [
     (r"\d+\.\d s \([\d,]+/s\)", "TIME"),
-    (r"\d\d:\d\d:\d\d(?= (error|warn|info))", "CLOCK"),
-    (r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d+Z", "MOMENT"),
-    (r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "ID"),
-    (r"declared as [^,]+, missing", "declared as TYPE, missing"),
-    (r" in \d+\.\d+ s", " in TIME"),
-    (r"the oldest \d+ s old", "the oldest AGE old"),
-    (r"next attempt is (at MOMENT, in \d+ s|due now)",
-     "next attempt is at MOMENT"),
-    (r"FAILED \(\d+(\.\d)? m?s\)", "FAILED (AGE)"),
+    (r"[\d.]+ seconds", "TIME"),
+    (r"\d{4}-\d\d-\d\d", "DAY"),
 ]
 
 
@@ -54,18 +44,16 @@ def plain(text):
 
 
 def same(wanted, found):
-    """`...` stands for lines that are left out."""
-    wanted, found = plain(wanted), plain(found)
-    if "  ..." in wanted:
-        head = wanted[:wanted.index("  ...")]
-        return found[:len(head)] == head
-    return wanted == found
+    """A final ` ...` stands for the rest of the output."""
+    wanted, found = "\n".join(plain(wanted)), "\n".join(plain(found))
+    return found.startswith(wanted[:-4]) if wanted.endswith(" ...") else wanted == found
 
 
 class Tour:
     def __init__(self, folder, moontide, url, client):
         self.folder, self.client = folder, client
         self.passed = self.failed = 0
+        self.host = self.address = None
         self.env = {name: value for name, value in os.environ.items()
                     if not name.startswith(("MOONTIDE", "LUA_"))}
         self.env["PATH"] = f"{pathlib.Path(moontide).parent}:{self.env['PATH']}"
@@ -85,43 +73,70 @@ class Tour:
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT, check=False)
 
+    def serve(self, text):
+        """The host in the second terminal, on a free port."""
+        log = self.folder / "host.log"
+        with log.open("w") as out:
+            self.host = subprocess.Popen(
+                shlex.split(re.sub(ADDRESS, "127.0.0.1:0", text)), cwd=self.folder, env=self.env,
+                stdin=subprocess.DEVNULL, stdout=out, stderr=out)
+        limit = time.monotonic() + WAIT
+        while not (found := re.search(r"http://(\S+)", log.read_text())):
+            if self.host.poll() is not None or time.monotonic() > limit:
+                raise RuntimeError(log.read_text())
+            time.sleep(0.05)
+        self.address = found[1]
+
     def script(self, text):
         """A block of commands without output."""
-        if self.client:
-            text = text.replace("sqlite3 moontide.db", shlex.join(self.client))
+        if "--listen" in text:
+            self.serve(text)
+            return
         if text.startswith("mkdir -p library"):
-            text = text.replace("library/handlers && cd library", "handlers")
+            text = text.replace("library/handlers library/spec && cd library", "handlers spec")
         done = self.shell("set -e\n" + text)
         self.judge(done.returncode == 0, text.splitlines()[0], "\n" + done.stdout)
 
     def session(self, text):
         """Commands behind `$ `, each with what it prints."""
-        for part in re.split(r"^\$ ", text, flags=re.MULTILINE)[1:]:
+        for part in re.split(r"^\$ ", text.replace("\\\n", ""), flags=re.MULTILINE)[1:]:
             command, _, wanted = part.partition("\n")
             limit = time.monotonic() + WAIT
             while True:
-                done = self.shell(command)
+                done = self.shell(re.sub(ADDRESS, lambda _: self.address, command))
                 good = same(wanted, done.stdout)
-                # 75: try again later, which a reader has done by then
-                if good or done.returncode != 75 or time.monotonic() > limit:
+                # A reader is slower than the running host.
+                if good or not self.host or time.monotonic() > limit:
                     break
+                time.sleep(0.1)
             self.judge(good, command,
                        f"\nwanted:\n{wanted}\nfound:\n{done.stdout}")
 
-    def edit(self, old, new):
-        path = self.folder / HANDLER
+    def edit(self, name, changes):
+        path = self.folder / name
         text = path.read_text()
-        self.judge(old in text, f"change of {HANDLER}", f": no {old}")
-        path.write_text(text.replace(old, new, 1))
+        for old, new in changes:
+            self.judge(old in text, f"change of {name}", f": no {old}")
+            text = text.replace(old, new, 1)
+        path.write_text(text)
 
-    def replace_handler(self, code):
-        """The code of one event type, which stands last in the file."""
-        path = self.folder / HANDLER
-        first = code.splitlines()[0]
-        text = path.read_text()
-        start = text.index(first.split("(")[0])
-        end = text.index("    end,\n", start) + len("    end,\n")
-        path.write_text(text[:start] + code + text[end:])
+    def follow(self, page):
+        told = 0
+        for part in re.split(r"^(```\w*\n.*?^```\n)", page, flags=re.MULTILINE | re.DOTALL):
+            block = re.match(r"```(\w*)\n(.*)^```\n", part, re.MULTILINE | re.DOTALL)
+            if block is not None:
+                (self.script if block[1] == "sh" else self.session)(block[2])
+                continue
+            prose = " ".join(part.split())
+            for words, name, changes in EDITS:
+                if words in prose:
+                    told += 1
+                    self.edit(name, changes)
+            for query in re.findall(r"`sqlite3 moontide.db '(.*?)'`", prose):
+                client = shlex.join(self.client or ["sqlite3", "moontide.db"])
+                found = self.shell(f"{client} '{query}'").stdout
+                self.judge("Ada" in found, query, f"\n{found}")
+        self.judge(told == len(EDITS), "every change was told")
 
 
 def main():
@@ -129,29 +144,12 @@ def main():
     section = (ROOT / "docs/tutorial.md").read_text()
     with tempfile.TemporaryDirectory(prefix="moontide-tour-") as folder:
         tour = Tour(pathlib.Path(folder), moontide, url, client)
-        told = set()
-        for part in re.split(r"^(```\w*\n.*?^```\n)", section,
-                             flags=re.MULTILINE | re.DOTALL):
-            block = re.match(r"```(\w*)\n(.*)^```\n", part,
-                             re.MULTILINE | re.DOTALL)
-            if block is None:
-                prose = " ".join(part.split())
-                for words, change in EDITS:
-                    if words in prose:
-                        told.add(words)
-                        if change:
-                            tour.edit(*change)
-            elif block[1] == "sh":
-                tour.script(block[2])
-            elif block[1] == "lua":
-                tour.replace_handler(block[2])
-            elif block[2].startswith("$ "):
-                tour.session(block[2])
-            else:  # the end of what `moontide check` prints
-                found = tour.shell("moontide check").stdout
-                tour.judge("\n".join(plain(block[2])) in "\n".join(plain(found)),
-                           "moontide check", f"\n{found}")
-        tour.judge(len(told) == len(EDITS), "every change was told")
+        try:
+            tour.follow(section)
+        finally:
+            if tour.host:
+                tour.host.terminate()
+                tour.host.wait()
     print(f"{tour.passed} passed, {tour.failed} failed")
     sys.exit(1 if tour.failed else 0)
 

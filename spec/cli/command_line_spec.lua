@@ -118,7 +118,7 @@ dialect.each(function(database)
     it("has specs that pass", function()
       local code, out = folder:run "test"
       assert.equal(0, code)
-      assert.matches("5 successes / 0 failures / 0 errors", out)
+      assert.matches("7 successes / 0 failures / 0 errors", out)
     end)
 
     it("passes check", function()
@@ -136,7 +136,7 @@ dialect.each(function(database)
       local code, out, err = fill()
       assert.equal(0, code)
       assert.equal("", out)
-      assert.matches("applied 7 messages", err)
+      assert.matches("applied 12 messages", err)
 
       code, out = folder:run("read", "orders", "--json", "--order", "cents:desc")
       assert.equal(0, code)

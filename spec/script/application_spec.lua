@@ -169,7 +169,7 @@ dialect.only("sqlite", function(database)
       local result = app:shell [[mkdir bin && ln -s "$MOONTIDE" bin/moontide && PATH="$PWD/bin:$PATH" && cd shop &&
         busted -v --filter-out "isn't good" && ! busted]]
       assert.equal(0, result.code, result.out .. result.err)
-      assert.matches("5 successes / 0 failures / 0 errors", result.out)
+      assert.matches("7 successes / 0 failures / 0 errors", result.out)
     end)
 
     it("keeps specs out of DATABASE_URL's file when it is new, and warns otherwise", function()
@@ -182,7 +182,7 @@ dialect.only("sqlite", function(database)
       app:write("shop/moontide.conf.lua", "return {}")
       assert.matches("already holds events", app:moontide("test", where).err)
       where.env.DATABASE_URL = "sqlite:empty.db"
-      assert.not_matches("already holds events", app:moontide("test", where).err)
+      assert.not_matches("already holds events", app:moontide("test", "spec/orders_spec.lua", where).err)
     end)
   end)
 end)

@@ -24,6 +24,15 @@ cases["README.md: Moontide"] = manual.everywhere(function(case, code)
   assert.same({ { reader = "Ada", since = "2025-02-03" } }, host:query "SELECT reader, since FROM loans")
 end)
 
+cases["README.md: Moontide (2)"] = function(case, code)
+  local host = case:open(code)
+  for _, id in ipairs { "B-1", "B-2" } do case:give("library.book", id, "book.Lent") end
+  case:give("library.book", "B-2", "book.Returned")
+  host:advance "2w"
+  case:run()
+  assert.same({ 1, "B-1" }, { #host:emitted "book.Overdue", host:emitted("book.Overdue")[1].payload.book })
+end
+
 cases["aggregates: Aggregates"] = function(case, code)
   local host = case:open(code)
   local function command(name, amount) return host:command("bank.account", "A-1", name, { amount = amount }) end

@@ -45,6 +45,21 @@ cases["http-calls: Calling HTTP services (2)"] = function(case, code)
   assert.emitted(host, "mail.Sent", { key = "A-1", payload = { id = "m-1" } })
 end
 
+cases["http-calls: OAuth tokens"] = manual.everywhere(function(case, code)
+  local host = case:open(code, { http = { allow = { "crm.example.com" } }, secrets = { crm = "Basic abcd" }, files = {
+    ["tokens.sql"] = "CREATE TABLE tokens (name VARCHAR(40) PRIMARY KEY, token TEXT, expires_at VARCHAR(40));" } })
+  host:mock_http("https://crm.example.com/token", { json = { access_token = "t-1", expires_in = 3600 } })
+  host:mock_http("https://crm.example.com/contacts", {})
+  local paths = {}
+  for i, pause in ipairs { "1m", "58m", "2m" } do
+    host:advance(pause)
+    case:give("bank.account", "A-" .. i, "account.Opened", {})
+  end
+  for i, request in ipairs(host:requests()) do paths[i] = request.url:match "%a+$" end
+  assert.same({ "token", "contacts", "contacts", "token", "contacts" }, paths)
+  assert.equal("Bearer t-1", host:requests()[3].headers.authorization)
+end)
+
 cases["jobs: Jobs"] = function(case, code)
   local host = case:open(code, { http = MAIL })
   host:mock_http("https://mail.example.com/send", {})

@@ -138,13 +138,4 @@ cases["scripts: Files"] = function(case, code)
   assert.same({ declared = true }, evaluate(case, "", code, "{ declared = t.text() ~= nil and moontide.saga ~= nil }"))
 end
 
-cases["tutorial: Handle a failure"] = function(case, code)
-  local host = case:open(([[return moontide.projection "loans" { on = { %s
-    ["book.Lent"] = function(loan) loan.reader = "Alan" end } }]]):format(code))
-  case:give("library.book", "B-4", "book.Lent")
-  case:give("library.book", "B-4", "book.Returned")
-  assert.same({}, host:read "loans")
-  assert.error_matches(function() case:give("library.book", "B-5", "book.Returned") end, "returned, but never lent")
-end
-
 return cases

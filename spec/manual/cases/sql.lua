@@ -147,6 +147,12 @@ cases[APPEND .. " (2)"] = { postgres = function(case, code)
   end)
 end }
 
+cases["postgresql: Vacuuming the queue tables"] = { postgres = function(case, code)
+  case:open(manual.code "projections: Projections")
+  assert.matches("threshold=10000",
+    case.db:client(code .. "SELECT reloptions FROM pg_class WHERE oid = 'saga_deadlines'::regclass;"))
+end }
+
 cases["postgresql: Notifications"] = { postgres = function(case, code)
   case:open(manual.code "projections: Projections")
   local name = postgres_role(case)
