@@ -69,7 +69,7 @@ static enum status reach(struct admin_session *session, struct diag *diag)
                                            APPLICATION_ROWS | wait, diag);
 
     if (status == STATUS_OK)
-        table_sources_hurry(&session->app);
+        table_sources_wait_briefly(&session->app);
     return status;
 }
 

@@ -68,9 +68,9 @@ void table_sources_open(struct application *app)
         }));
 }
 
-void table_sources_hurry(struct application *app)
+void table_sources_wait_briefly(struct application *app)
 {
-    source_list_hurry(app->topics.tables.arg);
+    source_list_wait_briefly(app->topics.tables.arg);
 }
 
 /* Both are shallow copies of the application. Each has its own sources. */
@@ -102,7 +102,7 @@ enum status table_sources_preview(struct application *app,
 
     p.next.script = script;
     table_sources_open(&p.next);
-    table_sources_hurry(&p.next);
+    table_sources_wait_briefly(&p.next);
     app->topics.tables = (struct topic_finder){find_previewed, &p};
     status = fn(arg, diag);
     app->topics.tables = p.running.topics.tables;

@@ -10,8 +10,8 @@
 /** Adds the sources to app->topics. Call it once the database is open. */
 void table_sources_open(struct application *app);
 void table_sources_close(struct application *app);
-/** See source_list_hurry. */
-void table_sources_hurry(struct application *app);
+/** See source_list_wait_briefly. */
+void table_sources_wait_briefly(struct application *app);
 
 typedef enum status (*table_sources_fn)(void *arg, struct diag *diag);
 

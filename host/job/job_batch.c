@@ -18,9 +18,9 @@
 #define LONG_WAIT_US (CLOCK_SECOND / 5)
 /* For this duration after a long lock wait, further lock waits are kept
  * short. */
-#define WARY_US      (2 * CLOCK_SECOND)
-#define LOSSES_ALONE 3
-#define LOSSES_MAX   13
+#define SHORT_WAITS_US (2 * CLOCK_SECOND)
+#define LOSSES_ALONE   3
+#define LOSSES_MAX     13
 
 #define CONFIRMED "; requests that had succeeded: "
 
@@ -123,7 +123,7 @@ static bool may_run(const struct pass *p, const struct task *task)
  * and each wait delays the remaining jobs. */
 static enum db_wait lock_wait(const struct pass *p)
 {
-    if (clock_monotonic() < *p->batch->wary_until)
+    if (clock_monotonic() < *p->batch->short_waits_until)
         return DB_WAIT_LEAST;
     return p->count > 1 ? DB_WAIT_YIELD : DB_WAIT_BRIEF;
 }
@@ -395,9 +395,9 @@ static enum status run(struct pass *p, struct diag *diag)
     status = transact(p, &blamed, diag);
     if (status != STATUS_OK && !blamed)
         return status;
-    if (status == STATUS_CONFLICT && began >= *batch->wary_until &&
+    if (status == STATUS_CONFLICT && began >= *batch->short_waits_until &&
         clock_monotonic() - began >= LONG_WAIT_US)
-        *batch->wary_until = clock_monotonic() + WARY_US;
+        *batch->short_waits_until = clock_monotonic() + SHORT_WAITS_US;
     if (p->count > 1)
         return blamed || batch->isolates ? run_halves(p, diag) : STATUS_OK;
     if (status == STATUS_CONFLICT && first->state == TASK_OPEN)

@@ -54,7 +54,7 @@ struct job_batch {
     int64_t room;          /* how many more jobs may be suspended */
     bool isolates;         /* one transaction per job */
     /* Monotonic time until which lock waits are kept short. */
-    int64_t *wary_until;
+    int64_t *short_waits_until;
     /* Results of job_batch_run. */
     size_t started, completed;
     bool blocked; /* a handler has reached a blocking call */

@@ -36,7 +36,7 @@ struct job_lane {
     struct job_grace grace;
     struct job_throttle throttle;
     bool isolates;
-    int64_t wary_until;
+    int64_t short_waits_until;
     /* Monotonic time when the last postponed job is due, or 0. */
     int64_t postponed_until;
 };
@@ -436,7 +436,7 @@ static enum status run_claimed(struct job_lane *lane,
                               .time_limit = lane->options.listener.time_limit,
                               .room = waiting_max(lane),
                               .isolates = lane->isolates,
-                              .wary_until = &lane->wary_until};
+                              .short_waits_until = &lane->short_waits_until};
     enum status status;
 
     if (lane->count == 0) /* released jobs may have left unsaved keys */

@@ -161,7 +161,8 @@ struct declaration {
     bool by_tags;
     /* listeners */
     struct delivery_rule delivery;
-    bool starts_now; /* start = "now": skips earlier messages */
+    bool starts_now;   /* start = "now": skips earlier messages */
+    bool states_start; /* a saga's script has `start` */
     /* Fields for sagas. Their key function is `id`; `starts_now` also
      * applies. */
     const bool *starts; /* per type: whether it starts a saga */

@@ -62,10 +62,10 @@ struct route {
     uint64_t step;
     bool applied; /* this step reached the end of a batch */
     bool sending;
-    bool retrying; /* the batch consists of earlier failures */
-    bool full;     /* the topic has more messages than the batch */
-    bool doubtful; /* one of the messages may have caused the outage */
-    int64_t mark;  /* keeps the batch from growing between passes; 0: none */
+    bool retrying;     /* the batch consists of earlier failures */
+    bool full;         /* the topic has more messages than the batch */
+    bool may_be_cause; /* one of the messages may have caused the outage */
+    int64_t mark; /* keeps the batch from growing between passes; 0: none */
     struct arena send_arena;
 
     uint64_t sent;
@@ -450,12 +450,12 @@ static void judge_timeouts(struct route *route)
  */
 static void judge_doubts(struct route *route)
 {
-    route->doubtful = false;
+    route->may_be_cause = false;
     for (size_t i = 0; i < route->queued; i++) {
         struct delivery *delivery = route->queue[i];
         bool refused = delivery->result.doubt == CONNECTOR_DOUBT_REFUSED;
 
-        route->doubtful |= delivery->result.doubt != CONNECTOR_DOUBT_NONE;
+        route->may_be_cause |= delivery->result.doubt != CONNECTOR_DOUBT_NONE;
         if (sender_doubts(route->sender, delivery) >= DOUBTS_MAX)
             delivery->unanswered = route->retrying || (route->full && refused);
     }
@@ -483,7 +483,7 @@ static void adapt(const struct route *route, struct consumer *consumer)
 {
     size_t sent = 0;
 
-    if (route->doubtful)
+    if (route->may_be_cause)
         return;
     for (size_t i = 0; i < route->queued; i++) {
         if (delivery_failed(route->queue[i]))
@@ -515,7 +515,7 @@ enum status route_step(struct route *route, struct consumer *consumer,
         adapt(route, consumer);
     }
     pinned = route->mark != 0 && route->mark < mark->mark &&
-             !(route->doubtful &&
+             !(route->may_be_cause &&
                sender_report(route->sender, NULL) != STATUS_OK);
     if (pinned)
         upto.mark = route->mark;

@@ -21,13 +21,14 @@
  * duration. */
 #define PROBE_KEEP_US (5 * CLOCK_SECOND)
 
-/* How long a subcommand, and a process that hurries, wait for an answer. */
-#define PATIENCE_US (120 * CLOCK_SECOND)
-#define HURRIED_US  (10 * CLOCK_SECOND)
+/* How long a subcommand, and a process that waits_briefly, wait for an answer.
+ */
+#define PATIENCE_US   (120 * CLOCK_SECOND)
+#define BRIEF_WAIT_US (10 * CLOCK_SECOND)
 
 int64_t source_patience(const struct source *source)
 {
-    return source->env->hurries ? HURRIED_US : PATIENCE_US;
+    return source->env->waits_briefly ? BRIEF_WAIT_US : PATIENCE_US;
 }
 
 enum status source_fail(const struct source *source, const struct diag *error,
@@ -138,7 +139,7 @@ enum status source_poll(struct source *source, int64_t wait_us,
     if (status != STATUS_OK)
         return status;
     take_report(source);
-    if (source->env->hurries && report->began < source->unanswered_at)
+    if (source->env->waits_briefly && report->began < source->unanswered_at)
         wait_us = 0;
     source_feed_poll(source->feed, 0, wait_us);
     take_report(source);

@@ -32,7 +32,7 @@ struct source_env {
     const struct names *names;
     int partitions;
     int64_t poll_min_us, poll_max_us;
-    bool hurries; /* see source_list_hurry */
+    bool waits_briefly; /* see source_list_wait_briefly */
     void *arg;
     /** Returns the current declaration, or NULL. */
     const struct source_declaration *(*find)(void *arg, const char *name);
@@ -48,7 +48,7 @@ struct source_env {
 struct source_list *source_list_new(const struct source_env *env);
 /** For a process that has other work: reads wait only briefly for a source, and
  * not at all while an earlier poll is unanswered. */
-void source_list_hurry(struct source_list *list);
+void source_list_wait_briefly(struct source_list *list);
 void source_list_free(struct source_list *list); /* NULL is allowed */
 /** For struct topics. A source is created on first use, and connects when it is
  * read. It lives as long as the list, and follows changed declarations. */

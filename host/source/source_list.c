@@ -22,9 +22,9 @@ struct source_list *source_list_new(const struct source_env *env)
     return list;
 }
 
-void source_list_hurry(struct source_list *list)
+void source_list_wait_briefly(struct source_list *list)
 {
-    list->env.hurries = true;
+    list->env.waits_briefly = true;
 }
 
 void source_list_free(struct source_list *list)

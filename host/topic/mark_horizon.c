@@ -371,9 +371,10 @@ static enum status round_once(struct db *db, const struct catalog *catalog,
 /* Moves the mark straight to the end that the caller has seen, if nothing
  * blocked the mark within the last FREE_US. The statement itself checks the
  * mark, the lease and the sequence. Sets *target if the move was attempted. */
-static enum status hurry(struct db *db, const struct catalog *catalog,
-                         const char *topic, struct mark_detector *detector,
-                         int64_t *target, struct diag *diag)
+static enum status move_to_end(struct db *db, const struct catalog *catalog,
+                               const char *topic,
+                               struct mark_detector *detector, int64_t *target,
+                               struct diag *diag)
 {
     const struct watch seen = {.mark = detector->seen};
     bool was_free = detector->free_at != 0 &&
@@ -402,7 +403,8 @@ enum status mark_horizon_advance(struct db *db, const struct catalog *catalog,
     struct watch watch = {.cache = 1};
     int64_t target = INT64_MAX;
     bool again = true;
-    enum status status = hurry(db, catalog, topic, detector, &target, diag);
+    enum status status = move_to_end(db, catalog, topic, detector, &target,
+                                     diag);
 
     if (status == STATUS_OK)
         status = read_horizon(db, catalog, topic, detector->owner, &watch,

@@ -305,7 +305,8 @@ local function build_consumer(d, spec)
     d.tables = take_tables(d, spec.tables)
     d.starts_now = not d.delivery and check_start(d, spec.start)
   elseif d.kind == "saga" then
-    d.starts_now = spec.start ~= nil and check_start(d, spec.start)
+    d.states_start = spec.start ~= nil
+    d.starts_now = d.states_start and check_start(d, spec.start)
     saga.build(d, spec)
     sources.check_saga(d)
     for _, association in ipairs(d.associations) do association.field = key_fields[association.value] end

@@ -24,6 +24,7 @@ dialect.each(function(database)
       assert.is_false(warns("first", ""))
       app:append { { type = "Put" } }
       assert.is_false(warns("second", 'start = "now",'))
+      assert.is_false(warns("stated", 'start = "beginning",'))
       assert.is_true(warns("third", ""))
       assert.is_false(warns("third", ""))
     end)

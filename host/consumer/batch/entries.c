@@ -108,7 +108,7 @@ void entries_report(struct consumer *c)
         const struct undelivered_entry *e = &c->batch.entries[i];
 
         if (e->failure == NULL)
-            c->retries.doubtful = true;
+            c->retries.needs_recheck = true;
         if (e->unresolved && e->status != UNDELIVERED_DEAD_LETTER)
             c->held.blocked[e->partition] = true;
         /* A keyless message has a row per partition, but is reported once. */

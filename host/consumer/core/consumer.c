@@ -20,7 +20,7 @@
 #define BACKLOG_TARGET_US (200 * CLOCK_SECOND / 1000)
 
 /* Target duration of a batch that delays consumers which have caught up. */
-#define HURRIED_TARGET_US (10 * CLOCK_SECOND / 1000)
+#define LIVE_TARGET_US (10 * CLOCK_SECOND / 1000)
 
 /* A smaller page would list all parked messages again and be no faster. */
 #define LISTED_PER_MESSAGE 16
@@ -109,8 +109,8 @@ void consumer_declare(struct consumer *c, const char *version,
 
 static int64_t target_us(const struct consumer *c, int64_t backlog)
 {
-    if (c->env->hurried && !c->applier.ops->has_effects)
-        return HURRIED_TARGET_US;
+    if (c->env->live_traffic && !c->applier.ops->has_effects)
+        return LIVE_TARGET_US;
     if ((db_abilities(c->env->db) & DB_CAN_MANY_HOSTS) == 0)
         return TARGET_US;
     if (!c->applier.ops->has_effects && backlog > (int64_t)c->env->batch)

@@ -45,8 +45,8 @@ struct consumer_env {
     size_t *cached_bytes;
     struct attempt_slot *slot; /* shows the supervisor each call; may be NULL */
     bool live;                 /* the host runs until it is stopped */
-    bool hurried;     /* consumers that have caught up are getting messages */
-    bool others_wait; /* a lock wait would delay other work of this round */
+    bool live_traffic; /* consumers that have caught up are getting messages */
+    bool others_wait;  /* a lock wait would delay other work of this round */
     int64_t lock_timeout; /* the usual wait for a lock, in microseconds */
 };
 
@@ -67,12 +67,13 @@ struct consumer_retries {
     int64_t polled_at;  /* consumer_time of the last poll */
     int64_t not_before; /* no poll before this consumer_time; limits the cost of
                            empty polls */
-    int64_t gathers;    /* consumer_time until which pages take priority */
-    bool doubtful; /* messages were queued behind a failure that an operator may
-                      have resolved since */
-    bool cut;      /* the last batch did not include all due rows */
-    size_t one_by_one; /* rows left to retry in a transaction each */
-    int conflicts;     /* number of consecutive conflicts */
+    int64_t
+        pages_first_until; /* consumer_time until which pages take priority */
+    bool needs_recheck;    /* messages were queued behind a failure that an
+                         operator may    have resolved since */
+    bool cut;              /* the last batch did not include all due rows */
+    size_t one_by_one;     /* rows left to retry in a transaction each */
+    int conflicts;         /* number of consecutive conflicts */
     struct consumer_drain drain;
 };
 
@@ -83,7 +84,8 @@ struct consumer_fire {
                         known; INT64_MIN: poll now */
     int64_t not_before; /* no poll before this consumer_time; limits the cost of
                            empty polls */
-    int64_t gathers;    /* consumer_time until which pages take priority */
+    int64_t
+        pages_first_until; /* consumer_time until which pages take priority */
     bool yields; /* the last step fired, so the next step applies a page */
     /* Messages up to this position are applied before deadlines fire.
      * CHECKPOINT_NONE until a deadline is found due. */
@@ -124,7 +126,8 @@ struct consumer_counted {
     /* The state of the current step. */
     int64_t began;              /* clock_monotonic when `through` was set */
     const struct message *next; /* the message after the current one, or NULL */
-    bool rides; /* the open transaction also counts the attempt of `next` */
+    bool
+        with_batch; /* the open transaction also counts the attempt of `next` */
 };
 
 /** Fixed after consumer_init. */
@@ -133,6 +136,7 @@ struct consumer_options {
     struct event_filter
         filter;   /* the event types and aggregates that the consumer handles */
     bool own_key; /* has a key function, so it reads all partitions */
+    bool states_start;  /* a new saga need not warn of existing events */
     bool starts_now;    /* the first start begins at the end of the topic */
     bool takes_keyless; /* applies messages without a key independently */
     bool retracts;      /* holds back the compaction of read model topics */

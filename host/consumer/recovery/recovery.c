@@ -86,7 +86,7 @@ void recovery_passed(struct consumer *c, const struct poll *poll,
             *end = CHECKPOINT_NONE;
     }
     recovery_page_passed(c, poll);
-    if (c->recovery.counted.rides)
+    if (c->recovery.counted.with_batch)
         recovery_count_keep(c, poll, c->recovery.counted.next);
 }
 
@@ -167,7 +167,7 @@ static void take_one(struct consumer *c, const struct poll *poll)
     const struct message *m = c->page.messages;
 
     c->recovery.counted.next = NULL;
-    c->recovery.counted.rides = false;
+    c->recovery.counted.with_batch = false;
     if (c->page.count > 1 && !c->options.own_key && m[1].key.data != NULL &&
         m[1].position <= poll->upto)
         c->recovery.counted.next = &m[1];
@@ -286,13 +286,13 @@ enum status recovery_begin_page(struct consumer *c, const struct poll *poll,
 enum status recovery_next(struct consumer *c, const struct poll *poll, bool *go,
                           struct diag *diag)
 {
-    bool rode = c->recovery.counted.rides;
+    bool was_with_batch = c->recovery.counted.with_batch;
     enum status status = STATUS_OK;
 
     *go = false;
-    c->recovery.counted.rides = false;
+    c->recovery.counted.with_batch = false;
     c->recovery.counted.next = NULL;
-    if (!rode)
+    if (!was_with_batch)
         return STATUS_OK;
     status = poll_read(c, poll, 2, diag);
     if (status != STATUS_OK || c->page.count == 0 ||
@@ -324,8 +324,10 @@ static bool is_free(const struct consumer *c, const struct message *next)
 
 /* Whether this transaction can also count the attempt of the next message. That
  * message must be suspect, and must be attempted in this step. */
-static bool may_ride(const struct consumer *c, const struct poll *poll,
-                     const struct undelivered_recorded *rows, size_t count)
+static bool may_count_with_batch(const struct consumer *c,
+                                 const struct poll *poll,
+                                 const struct undelivered_recorded *rows,
+                                 size_t count)
 {
     const struct message *next = c->recovery.counted.next;
     bool recovering = false;
@@ -346,8 +348,8 @@ enum status recovery_count_next(struct consumer *c, const struct poll *poll,
                                 const struct undelivered_recorded *rows,
                                 size_t count, struct diag *diag)
 {
-    c->recovery.counted.rides = may_ride(c, poll, rows, count);
-    if (!c->recovery.counted.rides)
+    c->recovery.counted.with_batch = may_count_with_batch(c, poll, rows, count);
+    if (!c->recovery.counted.with_batch)
         return STATUS_OK;
     return recovery_count_queue(c, poll, c->recovery.counted.next, diag);
 }

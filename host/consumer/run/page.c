@@ -276,7 +276,7 @@ static enum status page_apply_pipelined(struct consumer *c,
     if (status == STATUS_OK && !*again && !pass->repeat) {
         poll_announce(c, poll, through);
         if (is_plain(c)) {
-            c->retries.doubtful |= c->batch.nentries > 0;
+            c->retries.needs_recheck |= c->batch.nentries > 0;
             status = pending_commit_send(c, poll, through, diag);
         } else {
             status = transaction_commit(c, false, diag);
@@ -350,7 +350,7 @@ static enum status page_recover(struct consumer *c, const struct poll *poll,
         if (status == STATUS_OK)
             status = recovery_next(c, &here, &go, diag);
     }
-    c->recovery.counted.rides = false;
+    c->recovery.counted.with_batch = false;
     c->recovery.counted.next = NULL;
     return status;
 }

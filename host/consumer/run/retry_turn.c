@@ -12,9 +12,9 @@
 #define POLL_EVERY_US (2 * CLOCK_SECOND)
 
 /* While there are pages, due retries are collected so that they take at most
- * 1/GATHER_SHARE of the time. This delays a retry by at most GATHER_MAX_US. */
-#define GATHER_SHARE  10
-#define GATHER_MAX_US CLOCK_SECOND
+ * 1/POLL_SHARE of the time. This delays a retry by at most POSTPONE_MAX_US. */
+#define POLL_SHARE      10
+#define POSTPONE_MAX_US CLOCK_SECOND
 
 bool retry_turn_is_awaited(const struct consumer *c)
 {
@@ -42,16 +42,16 @@ bool retry_turn_is_due(const struct consumer *c)
 bool retry_turn_comes(const struct consumer *c)
 {
     return !c->retries.yields && retry_turn_is_due(c) &&
-           consumer_time(c->env) >= c->retries.gathers;
+           consumer_time(c->env) >= c->retries.pages_first_until;
 }
 
 /* Returns the time until which pages take priority, after retries that took
  * `took_us`. */
-static int64_t gather_until(const struct consumer_retries *r, int64_t took_us)
+static int64_t priority_end(const struct consumer_retries *r, int64_t took_us)
 {
-    int64_t pages = (GATHER_SHARE - 1) * took_us;
+    int64_t pages = (POLL_SHARE - 1) * took_us;
 
-    return r->polled_at + (pages < GATHER_MAX_US ? pages : GATHER_MAX_US);
+    return r->polled_at + (pages < POSTPONE_MAX_US ? pages : POSTPONE_MAX_US);
 }
 
 static bool any_blocked(const struct consumer *c)
@@ -96,7 +96,7 @@ enum status retry_turn_take(struct consumer *c, bool *worked, struct diag *diag)
         return status;
     }
     r->polled_at = consumer_time(c->env);
-    r->doubtful = false;
+    r->needs_recheck = false;
     r->not_before = *worked ? 0
                             : r->polled_at + poll_rest(r->polled_at - began);
     if (blocked && !*worked)
@@ -105,7 +105,8 @@ enum status retry_turn_take(struct consumer *c, bool *worked, struct diag *diag)
      * partition would fall behind the other partitions and need separate
      * pages. */
     r->yields = *worked && !blocked;
-    r->gathers = r->yields && !r->cut ? gather_until(r, r->polled_at - began)
-                                      : 0;
+    r->pages_first_until = r->yields && !r->cut
+                               ? priority_end(r, r->polled_at - began)
+                               : 0;
     return STATUS_OK;
 }

@@ -70,7 +70,8 @@ static enum status find_saga_history(struct consumer *c, int64_t *end,
     bool known;
     enum status status;
 
-    if (strcmp(c->name.type, CONSUMER_TYPE_SAGA) != 0)
+    if (strcmp(c->name.type, CONSUMER_TYPE_SAGA) != 0 ||
+        c->options.states_start)
         return STATUS_OK;
     status = find_checkpoints(c, &row, &known, diag);
     if (status != STATUS_OK || known)

@@ -79,13 +79,13 @@ static enum status handle_idle(struct consumer *c, int64_t topic_start,
                          clock_monotonic() - c->live.applied_at < KEEP_CACHE_US;
     if (!c->live.cache_aged)
         applier_drop_cache(&c->applier);
-    if (c->retries.doubtful)
+    if (c->retries.needs_recheck)
         return retry_turn_take(c, worked, diag);
     if (checkpoint_cache_save_is_due(c, topic_start))
         return checkpoint_cache_save(c, diag);
     /* There is no page to apply, so retries and deadlines need not wait any
      * longer. */
-    c->retries.gathers = 0;
+    c->retries.pages_first_until = 0;
     *worked = retry_turn_is_due(c) || fire_left(c) <= 0;
     return STATUS_OK;
 }

@@ -12,7 +12,7 @@
 
 /* For this duration after a consumer that has caught up gets a message,
  * projections with a backlog keep their batches short. */
-#define HURRY_US (2 * CLOCK_SECOND)
+#define LIVE_TRAFFIC_US (2 * CLOCK_SECOND)
 
 /* The consumers of one topic: `first` and those after it with the same topic.
  */
@@ -142,7 +142,7 @@ enum status host_live_step(struct host *host, bool *worked, struct diag *diag)
 
     if (!host->env.live)
         return STATUS_OK;
-    host->env.hurried = silence < HURRY_US;
+    host->env.live_traffic = silence < LIVE_TRAFFIC_US;
     for (size_t i = 0; status == STATUS_OK && i < host->nconsumers; i++) {
         struct host_topic *topic = host->consumers[i].topic;
         struct readers readers = {

@@ -400,6 +400,7 @@ static void take_declaration(struct declare_build *b, size_t index)
     d->first_field = declare_text(b, "first_field").data;
     d->resettable = b->code->reset != LUA_NOREF;
     d->starts_now = declare_boolean(b, b->at, "starts_now");
+    d->states_start = declare_boolean(b, b->at, "states_start");
     d->topic = declare_boolean(b, b->at, "topic");
     d->every_change = declare_boolean(b, b->at, "every_change");
     if (d->kind == DECLARATION_ROUTE)
