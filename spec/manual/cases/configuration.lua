@@ -30,7 +30,8 @@ cases["brokers: Brokers"] = sets({ ["brokers.kafka.url"] = "kafka://localhost:90
   ["brokers.partner.options.tls_ca"] = HIDDEN }, { AMQP_URL = "amqps://127.0.0.1:1" }, "brokers: Brokers (2)")
 
 cases["configuration: Configuration"] = function(case, code)
-  local expected = { database = "sqlite:bank.db", partitions = 16, ["limits.time"] = "2s", ["log.level"] = "warn" }
+  local expected = { database = "sqlite:bank.db", strict = true, partitions = 16, ["limits.time"] = "2s",
+    ["log.level"] = "warn" }
   sets(expected)(case, code)
   expected.database = "sqlite:other.db"
   sets(expected, { BANK_DATABASE = expected.database })(case, code)
