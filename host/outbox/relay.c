@@ -6,7 +6,6 @@
 #include "outbox/relay_batch.h"
 
 #define ERROR_PAUSE_US CLOCK_SECOND
-#define PRUNE_PAUSE_US (10 * CLOCK_SECOND)
 
 /* Scans that find nothing take at most about a tenth of the worker's time. */
 #define REST_FACTOR 10
@@ -19,7 +18,8 @@ struct relay {
     bool stalled; /* `status` shows the source's error */
     /* `poll_us` is the polling interval; the other members are monotonic
      * times. */
-    int64_t poll_us, poll_at, rest_until, error_until, prune_at;
+    int64_t poll_us, poll_at, rest_until, error_until;
+    bool pruned; /* since the last relay_prune_soon */
     /* Time of the first of consecutive empty scans; 0: none. */
     int64_t drained_at;
     int64_t scan_us; /* the duration of the previous empty scan */
@@ -159,15 +159,21 @@ void relay_wake(struct relay *relay, bool urgent)
 {
     relay->woken = true;
     relay->poll_us = relay->options.poll_min_us;
-    if (urgent)
-        relay->rest_until = relay->error_until = relay->prune_at = 0;
+    if (!urgent)
+        return;
+    relay->rest_until = relay->error_until = 0;
+    relay_prune_soon(relay);
+}
+
+void relay_prune_soon(struct relay *relay)
+{
+    relay->pruned = false;
 }
 
 static bool prunes(const struct relay *relay)
 {
     return relay->options.source.ops->prune != NULL &&
-           leases_hold(&relay->leases, 0) &&
-           clock_monotonic() >= relay->prune_at;
+           leases_hold(&relay->leases, 0) && !relay->pruned;
 }
 
 static int64_t poll_delay(const struct relay *relay)
@@ -288,7 +294,7 @@ static enum status prune(struct relay *relay, bool *worked, struct diag *diag)
                                             diag);
 
     more = more && status == STATUS_OK;
-    relay->prune_at = more ? 0 : clock_monotonic() + PRUNE_PAUSE_US;
+    relay->pruned = !more;
     *worked |= more;
     return status;
 }

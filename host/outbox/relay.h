@@ -39,6 +39,9 @@ struct leases *relay_leases(struct relay *relay);
  * or at once if `urgent`. */
 void relay_wake(struct relay *relay, bool urgent);
 
+/** Makes the next steps delete the rows that are no longer needed. */
+void relay_prune_soon(struct relay *relay);
+
 /** Microseconds until relay_step has work; INT64_MAX while it is sending. */
 int64_t relay_delay(const struct relay *relay);
 

@@ -24,6 +24,7 @@ static void host_free(struct host *host)
     host_free_consumers(host);
     host_shadow_free(host);
     host_lease_free(host);
+    cleanup_forget(&host->cleanup);
     compactor_free(&host->compactor);
     host_topics_free(host);
     host_wakeup_close(host);
@@ -68,6 +69,9 @@ enum status host_open(struct application *app,
     host->server_id = db_server_id(app->db);
     if (options != NULL)
         host->options = *options;
+    host->cleanup.scopes = CLEANUP_SCRIPTS |
+                           (host->options.supervised ? 0 : CLEANUP_SHARED);
+    host->cleanup.publishing = &host->outbox.publishing;
     host->env = declared_consumer_env(app);
     host->env.pending_commit = &host->pending_commit;
     host->env.pages = &host->pages;
@@ -250,13 +254,14 @@ enum status host_step(struct host *host, struct host_progress *progress,
         status = pending_commit_wait(&host->pending_commit, &worked, diag);
     count_progress(host, progress);
     if (status == STATUS_OK)
-        status = host_retain(host, worked, diag);
+        status = cleanup_step(&host->cleanup, host->app,
+                              consumer_time(&host->env), worked, diag);
     if (status == STATUS_OK)
         status = host_compact(host, diag);
     worked |= host_fill_empties(host, !worked);
     host->worked = status == STATUS_OK && worked;
     progress->idle = status == STATUS_OK && !worked && !host->marks_wait &&
-                     !host_retains_more(host);
+                     !cleanup_has_more(&host->cleanup);
     return status;
 }
 

@@ -6,9 +6,6 @@
 
 #include <stdlib.h>
 
-#define EXPIRY_PAUSE_US (60 * CLOCK_SECOND)
-#define EXPIRY_BATCH    1000
-
 static enum status add_lane(struct host *host,
                             const struct inbox_declaration *declaration,
                             struct diag *diag)
@@ -89,33 +86,6 @@ size_t host_inbox_leases(struct host *host, struct coordinator_consumer *out)
     return count;
 }
 
-static enum status expire(struct host *host, bool *worked, struct diag *diag)
-{
-    const struct settings *settings = host->app->settings;
-    struct host_inbox *inbox = &host->inbox;
-    int64_t now = clock_now(&host->app->clock);
-    /* The limit exceeds the number of messages that one step can receive, so
-     * that message ids expire faster than they arrive. */
-    int64_t limit = EXPIRY_BATCH +
-                    (int64_t)inbox->count * settings->inbox_batch;
-    bool more = false;
-    enum status status;
-
-    if (settings->inbox_keep_us == 0 ||
-        llabs(now - inbox->expired_at) < EXPIRY_PAUSE_US)
-        return STATUS_OK;
-    status = inbox_expire(&inbox->env, settings->inbox_keep_us, limit, &more,
-                          diag);
-    *worked |= more;
-    if (!more)
-        inbox->expired_at = now;
-    if (status == STATUS_OK || backoff_helps(status))
-        return status;
-    log_write(&host->app->log, LOG_WARN, NULL,
-              "cannot delete expired inbox rows: %s", diag->message);
-    return STATUS_OK;
-}
-
 enum status host_inbox_step(struct host *host, bool *worked, struct diag *diag)
 {
     enum status status = STATUS_OK;
@@ -129,7 +99,7 @@ enum status host_inbox_step(struct host *host, bool *worked, struct diag *diag)
             continue;
         status = inbox_reader_step(reader, worked, diag);
     }
-    return status == STATUS_OK ? expire(host, worked, diag) : status;
+    return status;
 }
 
 int64_t host_inbox_due(const struct host *host, int64_t us)

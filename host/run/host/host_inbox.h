@@ -24,8 +24,6 @@ struct host_inbox {
     struct host_inbox_lane *lanes;
     size_t count;
     struct host_replies replies;
-    /* Time of the last expiry, on the host's clock, which tests advance. */
-    int64_t expired_at;
 };
 
 /** Opens the readers of the current scripts unless they are open. */

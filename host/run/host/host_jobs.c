@@ -29,7 +29,7 @@ struct host_jobs {
     struct job_heads heads;
     struct deferred *listeners; /* ordered by priority */
     size_t count;
-    struct typed_page *expiry; /* per event type; NULL if no type is stored */
+    bool stores; /* some typed event is stored */
     int64_t poll_at, upkeep_at, due_at, stalled_until; /* monotonic */
 };
 
@@ -86,9 +86,8 @@ enum status host_jobs_open(struct host *host, struct diag *diag)
     for (size_t i = 0; i < types->nlisteners; i++)
         if (types->listeners[i].delivery.mode == DELIVERY_DEFERRED)
             add_listener(host, &types->listeners[i]);
-    for (size_t i = 0; jobs->expiry == NULL && i < types->count; i++)
-        if (typed_is_stored(types, &types->items[i]))
-            jobs->expiry = mem_alloc(types->count * sizeof(*jobs->expiry));
+    for (size_t i = 0; i < types->count; i++)
+        jobs->stores |= typed_is_stored(types, &types->items[i]);
     return STATUS_OK;
 }
 
@@ -139,45 +138,11 @@ void host_jobs_close(struct host *host, int64_t timeout_us)
     http_client_set_wake(host->app->http, NULL, NULL);
     arena_free(&jobs->arena);
     mem_free(jobs->listeners);
-    mem_free(jobs->expiry);
     mem_free(jobs);
     host->jobs = NULL;
 }
 
-static enum status expire(struct host_jobs *jobs,
-                          const struct settings *settings, int64_t now,
-                          bool *more, struct diag *diag)
-{
-    const struct event_types *types = jobs->env.types;
-    struct typed_env env = jobs->env;
-    struct arena arena = ARENA_EMPTY;
-    enum status status = STATUS_OK;
-
-    env.arena = &arena;
-    for (size_t i = 0; status == STATUS_OK && settings->jobs_keep_us > 0 &&
-                       i < jobs->heads.count;
-         i++) {
-        status = job_upkeep_expire_jobs(&env, jobs->heads.items[i].listener,
-                                        now - settings->jobs_keep_us, more,
-                                        diag);
-        arena_reset(&arena);
-    }
-    for (size_t i = 0; status == STATUS_OK && i < types->count; i++) {
-        const struct event_type *type = &types->items[i];
-        int64_t keep = type->recorded ? settings->recorded_keep_us
-                                      : settings->jobs_keep_us;
-
-        if (keep > 0 && typed_is_stored(types, type))
-            status = job_upkeep_expire_events(&env, type, now - keep,
-                                              &jobs->expiry[i], more, diag);
-        arena_reset(&arena);
-    }
-    arena_free(&arena);
-    return status;
-}
-
-static enum status upkeep(struct host *host, int64_t now, bool *more,
-                          struct diag *diag)
+static enum status upkeep(struct host *host, int64_t now, struct diag *diag)
 {
     struct host_jobs *jobs = host->jobs;
     enum status status = STATUS_OK;
@@ -193,16 +158,12 @@ static enum status upkeep(struct host *host, int64_t now, bool *more,
             status = job_upkeep_listener(&jobs->env, d->declaration,
                                          &jobs->heads, &d->cursor, diag);
     }
-    if (status == STATUS_OK)
-        status = expire(jobs, host->app->settings, now, more, diag);
     if (backoff_helps(status))
         return status;
-    if (status != STATUS_OK) {
+    if (status != STATUS_OK)
         log_write(&host->app->log, LOG_ERROR, NULL,
                   "the upkeep of jobs failed: %s", diag->message);
-        *more = false;
-    }
-    jobs->upkeep_at = *more ? 0 : clock_monotonic() + UPKEEP_US;
+    jobs->upkeep_at = clock_monotonic() + UPKEEP_US;
     return job_store_heads(&jobs->env, &jobs->heads, diag);
 }
 
@@ -272,7 +233,7 @@ enum status host_jobs_step(struct host *host, bool *worked, struct diag *diag)
     int64_t now = 0;
     enum status status;
 
-    if (jobs == NULL || jobs->expiry == NULL ||
+    if (jobs == NULL || !jobs->stores ||
         clock_monotonic() < jobs->stalled_until ||
         (*worked && clock_monotonic() < jobs->poll_at))
         return STATUS_OK;
@@ -283,7 +244,7 @@ enum status host_jobs_step(struct host *host, bool *worked, struct diag *diag)
     if (status == STATUS_OK)
         status = job_store_now(&jobs->env, &now, diag);
     if (status == STATUS_OK && clock_monotonic() >= jobs->upkeep_at)
-        status = upkeep(host, now, &progress.worked, diag);
+        status = upkeep(host, now, diag);
     if (status == STATUS_OK)
         status = step_listeners(host, now, &progress, diag);
     jobs->poll_at = progress.worked ? 0 : clock_monotonic() + BUSY_POLL_US;

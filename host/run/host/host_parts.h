@@ -19,11 +19,10 @@
 #include "run/host/host_tables.h"
 #include "run/host/host_tags.h"
 #include "run/host/host_tasks.h"
+#include "run/upkeep/cleanup.h"
 #include "run/upkeep/compactor.h"
 #include "run/upkeep/mark_watch.h"
 #include "run/upkeep/pace.h"
-#include "run/upkeep/retainer.h"
-#include "run/upkeep/saga_retainer.h"
 #include "run/upkeep/wake.h"
 #include "run/upkeep/wal_growth_watch.h"
 #include "topic/high_water_mark.h"
@@ -104,8 +103,7 @@ struct host {
     int64_t marked_at; /* monotonic time of the last poll of the marks */
     bool worked;       /* the last round applied something */
     bool marks_wait;   /* this round postponed the poll of a mark */
-    struct retainer retainer;
-    struct saga_retainer saga_retainer;
+    struct cleanup cleanup;
     struct compactor compactor;
     struct wake *wake;       /* during host_run, unless options.wait is set */
     struct backoff backoff;  /* after conflicts and lost connections */
@@ -252,13 +250,6 @@ bool host_marks_are_behind(const struct host *host);
 bool host_marks_are_left(const struct host *host);
 /** Logs every blocked mark that has not been logged yet. */
 void host_log_blocked_now(struct host *host);
-
-/** Deletes one batch of expired captured events and completed sagas, if due.
- * Does nothing under a supervisor. */
-enum status host_retain(struct host *host, bool busy,
-                        struct diag *diag) MUST_CHECK;
-/** Whether more batches are left to delete. */
-bool host_retains_more(const struct host *host);
 
 /** Compacts one batch of a read model topic, if due. Does nothing under a
  * supervisor. */

@@ -100,7 +100,7 @@ static void forget(struct host *host)
     host_shadow_forget(host);
     host_fill_forget(host);
     host->tags = (struct host_tags){.poll_at = 0};
-    retainer_forget(&host->retainer);
+    cleanup_forget(&host->cleanup);
     compactor_forget(&host->compactor);
     traits_expire(host->app->db);
 }

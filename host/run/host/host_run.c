@@ -131,11 +131,11 @@ static enum status wind_up(struct host *host, const volatile sig_atomic_t *stop,
     if (status != STATUS_OK || !*done)
         return status;
     /* Retention can now delete the messages that this run has read. */
-    host->retainer.polled = host->saga_retainer.polled = false;
-    host->retainer.once = true;
+    cleanup_finish(&host->cleanup);
     do {
-        status = host_retain(host, false, diag);
-    } while (status == STATUS_OK && host_retains_more(host) && !*stop);
+        status = cleanup_step(&host->cleanup, host->app,
+                              consumer_time(&host->env), false, diag);
+    } while (status == STATUS_OK && cleanup_has_more(&host->cleanup) && !*stop);
     return status == STATUS_OK ? host_compact_all(host, stop, diag) : status;
 }
 

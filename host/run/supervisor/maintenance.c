@@ -6,10 +6,9 @@
 #include "base/memory.h"
 #include "partition/instance.h"
 #include "run/supervisor/script_queue.h"
+#include "run/upkeep/cleanup.h"
 #include "run/upkeep/compactor.h"
 #include "run/upkeep/mark_keeper.h"
-#include "run/upkeep/retainer.h"
-#include "run/upkeep/saga_retainer.h"
 #include "run/upkeep/wake.h"
 #include "run/upkeep/wal_growth_watch.h"
 #include "topic/notify.h"
@@ -58,8 +57,7 @@ struct maintenance {
     struct backoff backoff;
     struct mark_keeper marks;
     struct wal_growth_watch wal_growth;
-    struct retainer retainer;
-    struct saga_retainer sagas;
+    struct cleanup cleanup;
     struct compactor compactor;
     int64_t beat_at;    /* monotonic time of the next heartbeat */
     int64_t blocked_at; /* monotonic end of the backoff; 0: none */
@@ -185,7 +183,7 @@ static enum status connect_now(struct maintenance *maintenance,
     enum status status;
 
     mark_keeper_forget(&maintenance->marks);
-    retainer_forget(&maintenance->retainer);
+    cleanup_forget(&maintenance->cleanup);
     compactor_forget(&maintenance->compactor);
     if (app->db != NULL) {
         status = db_reopen(app->db, diag);
@@ -193,7 +191,6 @@ static enum status connect_now(struct maintenance *maintenance,
             return status;
         /* The file was replaced. The workers have restarted with the new one.
          */
-        maintenance->sagas = (struct saga_retainer){.polled = false};
         application_close(app);
     }
     return application_open(maintenance->settings, APPLICATION_ROWS, app, diag);
@@ -348,13 +345,9 @@ static enum status work(struct maintenance *maintenance, struct diag *diag)
                                   on_moved, maintenance, diag);
     if (status == STATUS_OK)
         wal_growth_watch_poll(&maintenance->wal_growth, &maintenance->app);
-    if (status == STATUS_OK &&
-        retainer_is_due(&maintenance->retainer, &maintenance->app, now, false))
-        status = retainer_step(&maintenance->retainer, &maintenance->app, now,
-                               diag);
-    if (status == STATUS_OK && saga_retainer_is_due(&maintenance->sagas, now))
-        status = saga_retainer_step(&maintenance->sagas, &maintenance->app, now,
-                                    diag);
+    if (status == STATUS_OK)
+        status = cleanup_step(&maintenance->cleanup, &maintenance->app, now,
+                              false, diag);
     if (status == STATUS_OK &&
         now >= compactor_due(&maintenance->compactor, &maintenance->app, now))
         status = compactor_step(&maintenance->compactor, &maintenance->app, now,
@@ -395,7 +388,7 @@ static int64_t next_due(struct maintenance *maintenance)
 
     if (maintenance->blocked_at != 0)
         return maintenance->blocked_at;
-    if (maintenance->retainer.more || maintenance->sagas.more)
+    if (cleanup_has_more(&maintenance->cleanup))
         return 0;
     if (!maintenance->connected)
         return due;
@@ -495,6 +488,7 @@ enum status maintenance_open(uv_loop_t *loop, const struct settings *settings,
     maintenance->settings = settings;
     maintenance->quiet = quiet;
     maintenance->events = *events;
+    maintenance->cleanup.scopes = CLEANUP_SHARED;
     maintenance->backoff = backoff_make(RETRY_FIRST_US, RETRY_CAP_US);
     instance_new_id(&(struct uuid_source){.left = 0}, maintenance->id);
     mark_keeper_init(&maintenance->marks, settings, maintenance->id);
