@@ -9,6 +9,7 @@
 #include "config/settings.h"
 #include "db/catalog.h"
 #include "db/db.h"
+#include "model/typed/typed_store.h"
 #include "outbox/outbox.h"
 #include "script/script.h"
 #include "telemetry/telemetry.h"
@@ -50,8 +51,8 @@ struct application {
     struct typed_names typed_names;
     bool tables_surveyed;    /* see optional_tables_survey */
     bool has_failure_traces; /* their optional table is usable */
-    bool has_job_routes;     /* see struct typed_env */
-    bool has_job_details;    /* see struct typed_env */
+    struct job_routes_access job_routes;
+    bool has_job_details; /* see struct typed_env */
     /** Set by the testing kit: replaces every destination. */
     const struct sender_function *stand_in;
     /** Set by the testing kit: these sources replace the declared sources with

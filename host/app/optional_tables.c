@@ -26,6 +26,12 @@ static enum status prepare(struct application *app, uint64_t tables,
     return keys_require(app->db, schema.names, tables, NULL, diag);
 }
 
+enum status optional_tables_check(struct application *app, uint64_t tables,
+                                  struct diag *diag)
+{
+    return tables != 0 ? prepare(app, tables, false, diag) : STATUS_OK;
+}
+
 enum status optional_tables_survey(struct application *app, struct diag *diag)
 {
     enum status status = prepare(app, TABLES_ALL & ~TABLES_CORE, false, diag);

@@ -20,6 +20,10 @@ enum status optional_tables_require(struct application *app, uint64_t tables,
 enum status optional_tables_try(struct application *app, uint64_t tables,
                                 bool *usable, struct diag *diag) MUST_CHECK;
 
+/** Checks the columns and keys of `tables`. CONFIG: one is missing. */
+enum status optional_tables_check(struct application *app, uint64_t tables,
+                                  struct diag *diag) MUST_CHECK;
+
 /** Inspects all optional tables at once, and sets app->tables_surveyed if they
  * are complete. Until the caller clears that, the functions above check only
  * privileges. Fails only if the database is unavailable. */

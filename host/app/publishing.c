@@ -6,7 +6,6 @@
 #include "outbox/foreign_table.h"
 #include "outbox/outbox_source.h"
 #include "outbox/publisher_state.h"
-#include "schema/rights.h"
 
 static bool relays(const struct application *app,
                    const struct publisher *publisher)
@@ -108,9 +107,6 @@ enum status publishing_prepare(struct application *app,
 {
     const struct settings *settings = app->settings;
     const struct publishers *publishers = script_publishers(script);
-    const struct rights_wanted rights = {
-        settings->names.table[TABLE_OUTBOX],
-        RIGHT_UPDATE | (settings->outbox_keep_us > 0 ? RIGHT_DELETE : 0)};
     bool stamps = settings->outbox_relay && publishers->count > 0;
     uint64_t tables = stamps ? TABLE_BIT(TABLE_HLC_CHECKPOINT) : 0;
     enum status status = publishing_check(app, script, diag);
@@ -128,11 +124,8 @@ enum status publishing_prepare(struct application *app,
                                     &table, diag);
         foreign_table_close(&table);
     }
-    if (status == STATUS_OK)
-        status = optional_tables_require(app, tables, diag);
-    if (status == STATUS_OK && stamps)
-        status = rights_check(app->db, &rights, 1, diag);
-    return status;
+    return status == STATUS_OK ? optional_tables_require(app, tables, diag)
+                               : status;
 }
 
 struct opening {

@@ -28,7 +28,8 @@ struct typed_env typed_events_env(struct application *app,
         .notify = app->settings->notify,
         .strict = app->settings->inputs.strict,
         .has_details = &app->has_job_details,
-        .has_routes = &app->has_job_routes,
+        .routes = &app->job_routes,
+        .log = &app->log,
         .version = script != NULL ? script_version(script) : "",
         .keeps_traces = &app->has_failure_traces,
         .arena = arena,
@@ -38,6 +39,7 @@ struct typed_env typed_events_env(struct application *app,
 struct review {
     struct typed_env env;
     bool create;
+    bool previews, has_jobs; /* for the plan */
     int64_t types, checked, unreadable;
     struct diag first;
 };
@@ -171,20 +173,40 @@ static enum status accept_type(struct review *review,
     const struct db_value row[] = {db_string(type->name),
                                    db_string(type->layout->digest)};
     struct acceptance accepted = {type->layout->digest, false};
+    const enum typed_creation creation = review->previews ? TYPED_MAY_BE_NEW
+                                                          : TYPED_CREATE;
     enum status status = typed_schema_prepare(
-        env, type, review->create ? TYPED_CREATE : TYPED_MUST_EXIST, diag);
+        env, type, review->create ? creation : TYPED_MUST_EXIST, diag);
 
+    if (review->previews && !review->has_jobs)
+        return status;
     if (status == STATUS_OK)
         status = db_lookup(env->db, &table, &row->as.text, 1, take_digest,
                            &accepted, diag);
     if (status != STATUS_OK || accepted.same)
         return status;
     status = check_jobs(review, type, diag);
-    if (status == STATUS_OK)
-        status = db_begin(env->db, diag);
+    if (status != STATUS_OK || review->previews)
+        return status;
+    status = db_begin(env->db, diag);
     if (status == STATUS_OK)
         status = db_queue_bulk(env->db, DB_UPSERT, &table, row, 1, -1, diag);
     return job_store_end(env, status, diag);
+}
+
+enum status typed_events_inspect(struct application *app,
+                                 const struct script *script, struct diag *diag)
+{
+    struct review review = {.env = typed_events_env(app, script, NULL),
+                            .create = app->settings->schema_create,
+                            .previews = true};
+    enum status status = each_stored(&review, check_names, diag);
+
+    if (status != STATUS_OK || review.types == 0)
+        return status;
+    review.has_jobs = optional_tables_can_read(app, TABLE_TYPED_TYPES) &&
+                      optional_tables_can_read(app, TABLE_JOBS);
+    return each_stored(&review, accept_type, diag);
 }
 
 static bool was_paused(const struct job_heads *heads,
@@ -263,7 +285,7 @@ enum status typed_events_prepare(struct application *app,
         status = prepare_details(app, types, diag);
     if (status == STATUS_OK && review.types > 0)
         status = optional_tables_try(app, TABLE_BIT(TABLE_STATE),
-                                     &app->has_job_routes, diag);
+                                     &app->job_routes.usable, diag);
     /* Subcommands run synchronous listeners too, and those may publish. */
     if (status == STATUS_OK && script_publishers(script)->count > 0)
         status = optional_tables_try(app, TABLE_BIT(TABLE_OUTBOX_DELAYS),

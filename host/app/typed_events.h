@@ -23,6 +23,11 @@ enum status typed_events_check_names(struct application *app,
 enum status typed_events_check(struct application *app, int64_t *checked,
                                struct diag *diag) MUST_CHECK;
 
+/** Returns the refusal of typed_events_prepare, and only reads. */
+enum status typed_events_inspect(struct application *app,
+                                 const struct script *script,
+                                 struct diag *diag) MUST_CHECK;
+
 /** Prepares the database for the script's typed events, unless this script was
  * the last one prepared. No transaction may be open. */
 enum status typed_events_prepare(struct application *app,

@@ -43,8 +43,10 @@ enum status cli_plan(struct cli *cli, struct diag *diag)
 
     if (status != STATUS_OK)
         return status;
-    plan = (struct plan){
-        .app = &app, .script = app.script, .occasion = PLAN_PREVIEW};
+    plan = (struct plan){.app = &app,
+                         .script = app.script,
+                         .occasion = PLAN_PREVIEW,
+                         .user = cli_value(cli, "user")};
     status = plan_make(&plan, diag);
     op_begin(&call, &report);
     deployable = write_findings(&plan, &call.json);

@@ -40,6 +40,13 @@ static const struct cli_option forget_options[] = {
     {.name = NULL},
 };
 
+static const struct cli_option plan_options[] = {
+    {.name = "user",
+     .argument = "NAME",
+     .doc = "check the privileges of this database user, which the hosts use"},
+    {.name = NULL},
+};
+
 static const char *const schema_words[] = {"print", "names", "upgrade", NULL};
 
 static const struct cli_option openapi_options[] = {
@@ -255,7 +262,7 @@ const struct cli_subcommand cli_subcommands[] = {
      .details =
          "Writes nothing. Exits with status 3 if the deployment would be "
          "refused, halt a consumer or need --accept.",
-     .options = no_options,
+     .options = plan_options,
      .run = cli_plan},
     {.name = "openapi",
      .arguments = "",

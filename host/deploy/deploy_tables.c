@@ -11,7 +11,6 @@
 #include "consumer/store/former.h"
 #include "deploy/closing.h"
 #include "deploy/contracts.h"
-#include "deploy/needed_rights.h"
 #include "outcall/http_client.h"
 #include "rebuild/old_rows.h"
 #include "rebuild/projection_rename.h"
@@ -160,18 +159,16 @@ static enum status prepare_all(struct application *app,
             return diag_wrap(diag, "%s:%d", declaration->file,
                              declaration->line);
     }
-    return needed_rights_read_models(app, script, diag);
+    return STATUS_OK;
 }
 
 enum status deploy_tables_create(struct application *app,
                                  const struct script *script,
                                  const struct script *former, struct diag *diag)
 {
-    enum status status = needed_rights_host(app, script, diag);
+    enum status status = optional_tables_survey(app, diag);
 
     app->typed_version[0] = '\0'; /* a failover may have lost those tables */
-    if (status == STATUS_OK)
-        status = optional_tables_survey(app, diag);
     if (status == STATUS_OK)
         status = prepare_all(app, script, former, diag);
     app->tables_surveyed = false;

@@ -134,7 +134,7 @@ static enum status claim_jobs(const struct deployment *deployment,
     enum status status = STATUS_OK;
 
     /* Hosts that start together can deadlock on the routes. */
-    if (app->has_job_routes)
+    if (app->job_routes.usable)
         status = tries_run(app->db, deploy_routes, &env, diag);
     arena_free(&arena);
     if (status == STATUS_OK && script_schedules(script)->count > 0)

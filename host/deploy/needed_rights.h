@@ -1,25 +1,27 @@
 /*
- * Needed rights -- checks that the database user has the privileges that these
- * declarations need. The check runs before the host registers an instance, a
- * membership or a lease.
+ * Needed rights -- the tables and privileges that the features of some scripts
+ * need. docs/schema.md has the same list, and a spec compares the two.
  */
 #ifndef HOST_DEPLOY_NEEDED_RIGHTS_H
 #define HOST_DEPLOY_NEEDED_RIGHTS_H
 
 #include "app/application.h"
 
-/**
- * Checks the host's own tables. REFUSED names the user, table and privilege,
- * or a unique key that is missing from a table that the host writes.
- */
-enum status needed_rights_host(struct application *app,
-                               const struct script *script,
-                               struct diag *diag) MUST_CHECK;
+/** Release both buffers, even after a failure. */
+struct needed_rights {
+    /* GRANT statements without which a host cannot start */
+    struct buffer required;
+    /* GRANT statements without which only a feature fails or is off */
+    struct buffer optional;
+    uint64_t tables; /* TABLE_BIT of each optional table that must exist */
+    uint64_t absent; /* those of `tables` that are missing or hidden */
+};
 
-/** Checks the projections' query tables, which must exist. */
-enum status needed_rights_read_models(struct application *app,
-                                      const struct script *script,
-                                      struct diag *diag) MUST_CHECK;
+/** Finds the privileges that `user` lacks; see rights_grants. It only reads. */
+enum status needed_rights_survey(struct application *app,
+                                 const struct script *script, const char *user,
+                                 struct needed_rights *found,
+                                 struct diag *diag) MUST_CHECK;
 
 /** The TABLE_BITs of the core tables whose unique keys a host with these
  * declarations cannot start without. */

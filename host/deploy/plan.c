@@ -6,8 +6,11 @@
 #include "app/typed_events.h"
 #include "deploy/closing.h"
 #include "deploy/plan_consumer.h"
+#include "deploy/plan_database.h"
 #include "deploy/undeclared.h"
 #include "schedule/schedules.h"
+
+#define SHOWN_MAX (DIAG_MESSAGE_SIZE - 256)
 
 static const struct {
     const char *word;
@@ -55,11 +58,18 @@ void plan_add(struct plan *plan, enum change change, const char *name,
     buffer_free(&message);
 }
 
+static bool is_refused(const struct plan *plan)
+{
+    struct diag ignored;
+
+    return plan_refusal(plan, &ignored) != STATUS_OK;
+}
+
 enum status plan_take(struct plan *plan, enum change change, const char *name,
                       enum status status, struct diag *diag)
 {
     if (status == STATUS_PERMANENT && diag->denied &&
-        plan->occasion == PLAN_PREVIEW) {
+        (plan->occasion == PLAN_PREVIEW || is_refused(plan))) {
         plan_add(plan, CHANGE_NOT_CHECKED, name, "not checked: %s",
                  diag->message);
         return STATUS_OK;
@@ -84,7 +94,7 @@ bool plan_has(const struct plan *plan, enum change change, const char *name)
 enum status plan_refusal(const struct plan *plan, struct diag *diag)
 {
     const struct finding *first = NULL;
-    size_t count = 0;
+    size_t count = 0, length;
 
     /* A finding that --accept cannot override is reported first. */
     for (enum verdict wanted = VERDICT_REFUSE;
@@ -96,7 +106,17 @@ enum status plan_refusal(const struct plan *plan, struct diag *diag)
                 first = &plan->findings[i];
     if (first == NULL)
         return STATUS_OK;
-    diag_set(diag, first->status, "%s", first->message);
+    /* A list of statements is cut between two of them. */
+    length = strlen(first->message);
+    if (length > SHOWN_MAX)
+        for (length = SHOWN_MAX;
+             length > 1 && first->message[length - 1] != ';';)
+            length--;
+    diag_set(diag, first->status, "%.*s%s",
+             length > 1 ? (int)length : SHOWN_MAX, first->message,
+             first->message[length] != '\0'
+                 ? " -- `moontide plan` prints the rest"
+                 : "");
     if (count > 1)
         diag_append(diag, " (and %zu more; see `moontide plan`)", count - 1);
     return first->status;
@@ -109,10 +129,13 @@ static enum status inspect_settings(struct plan *plan, struct diag *diag)
 
     if (status == STATUS_OK)
         status = inboxes_check(app, plan->script, diag);
-    if (status == STATUS_OK)
-        status = typed_events_check_names(app, plan->script, diag);
     return status == STATUS_OK ? schedules_check(app, plan->script, diag)
                                : status;
+}
+
+static enum status inspect_typed_events(struct plan *plan, struct diag *diag)
+{
+    return typed_events_inspect(plan->app, plan->script, diag);
 }
 
 static enum status read_former(struct plan *plan, struct diag *diag)
@@ -137,8 +160,16 @@ static enum status read_former(struct plan *plan, struct diag *diag)
 /* Each runs outside a transaction, and only reads. It adds its findings, or
  * returns REFUSED or CONFIG for a CHANGE_ENVIRONMENT. */
 static enum status (*const INSPECTIONS[])(struct plan *, struct diag *) = {
-    read_former,        inspect_settings, plan_consumers,
-    undeclared_inspect, closing_inspect,
+    read_former,
+    inspect_settings,
+    plan_database_tables,
+    plan_database_routines,
+    plan_database_triggers,
+    plan_database_zones,
+    plan_consumers,
+    undeclared_inspect,
+    closing_inspect,
+    inspect_typed_events,
 };
 
 enum status plan_make(struct plan *plan, struct diag *diag)

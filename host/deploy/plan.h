@@ -23,12 +23,13 @@ struct finding {
     enum status status;  /* returned if the finding refuses the deployment */
 };
 
-/** The caller sets the first five fields and zeroes the rest. */
+/** The caller sets the fields before `arena`, and zeroes the rest. */
 struct plan {
     struct application *app;
     struct script *script;
     enum plan_occasion occasion;
-    bool accept; /* `reload --accept` */
+    bool accept;      /* `reload --accept` */
+    const char *user; /* in a preview: the hosts' database user, or NULL */
     struct arena arena;
     struct state_table state;
     /* The stored manifest. Without one, it describes the running scripts. */
@@ -47,8 +48,8 @@ void plan_add(struct plan *plan, enum change change, const char *name,
               const char *format, ...) PRINTF_LIKE(4, 5);
 
 /** Takes the result of a check. REFUSED and CONFIG become a finding with the
- * message of `diag`, and the result is OK. In a preview, a missing privilege
- * becomes CHANGE_NOT_CHECKED. Other statuses are returned. */
+ * message of `diag`, and the result is OK. In a preview or a refused plan, a
+ * missing privilege becomes CHANGE_NOT_CHECKED. Other statuses are returned. */
 enum status plan_take(struct plan *plan, enum change change, const char *name,
                       enum status status, struct diag *diag) MUST_CHECK;
 

@@ -37,6 +37,11 @@ enum verdict {
     X(ASSOCIATION, "association", HALT, ACCEPT)                                \
     X(DEADLINE, "deadline", WARN, ACCEPT)                                      \
     X(ENVIRONMENT, "environment", REFUSE, REFUSE)                              \
+    X(GRANTS, "grants", REFUSE, REFUSE)                                        \
+    X(OPTIONAL_GRANTS, "optional-grants", WARN, WARN)                          \
+    X(ROUTINE, "routine", WARN, WARN)                                          \
+    X(TRIGGER, "trigger", WARN, WARN)                                          \
+    X(TIME_ZONE, "time-zone", WARN, WARN)                                      \
     X(NOT_CHECKED, "not-checked", WARN, WARN)
 
 enum change {

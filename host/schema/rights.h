@@ -6,6 +6,7 @@
 #ifndef HOST_SCHEMA_RIGHTS_H
 #define HOST_SCHEMA_RIGHTS_H
 
+#include "base/buffer.h"
 #include "db/db.h"
 
 #define RIGHT_SELECT 1u
@@ -13,14 +14,23 @@
 #define RIGHT_UPDATE 4u /* for a sequence, INSERT and UPDATE mean USAGE */
 #define RIGHT_DELETE 8u
 #define RIGHT_ALL    15u
+#define RIGHT_SCHEMA 16u /* to use the schema; the table is ignored */
+#define RIGHT_CREATE 32u /* to create the table */
+#define RIGHT_ABSENT 64u /* the table does not exist yet, or is hidden */
 
 struct rights_wanted {
-    const char *table; /* an existing table; the name was validated */
+    const char *table; /* a validated name; skipped if there is no such table */
     unsigned rights;
 };
 
-/** REFUSED if a privilege is missing, naming the user, table and privilege. No
- * transaction may be open. */
+/** Appends a GRANT statement for each table on which `user` lacks privileges.
+ * NULL is the connection's user. No transaction may be open. CONFIG: there is
+ * no such user. PERMANENT with diag->denied: the privileges cannot be read. */
+enum status rights_grants(struct db *db, const char *user,
+                          const struct rights_wanted *wanted, size_t count,
+                          struct buffer *out, struct diag *diag) MUST_CHECK;
+
+/** REFUSED with the statements of rights_grants, if there are any. */
 enum status rights_check(struct db *db, const struct rights_wanted *wanted,
                          size_t count, struct diag *diag) MUST_CHECK;
 

@@ -17,6 +17,10 @@ static const struct routine ROUTINES[] = {
 
 #define ROUTINE_COUNT (sizeof(ROUTINES) / sizeof(ROUTINES[0]))
 
+#define OUTDATED                                                               \
+    "the SQL %s routine is outdated; run `moontide schema upgrade` as its "    \
+    "owner, or apply the script \"%s\" from `moontide schema print`"
+
 struct survey {
     struct db *db;
     size_t missing;
@@ -117,11 +121,8 @@ static enum status prepare(struct db *db, const struct routine *routine,
     }
     /* A routine that looks missing may only be hidden from this user. */
     if (survey.outdated > 0)
-        log_write(log, LOG_WARN, NULL,
-                  "the SQL %s routine is outdated; run `moontide schema "
-                  "upgrade` as its owner, or apply the script \"%s\" from "
-                  "`moontide schema print`",
-                  routine->script, routine->script);
+        log_write(log, LOG_WARN, NULL, OUTDATED, routine->script,
+                  routine->script);
     /* A long call of the old routine may block its replacement. */
     return status == STATUS_PERMANENT || status == STATUS_CONFLICT ? STATUS_OK
                                                                    : status;
@@ -134,6 +135,21 @@ enum status routines_upgrade(struct db *db, const struct names *names,
 
     for (size_t i = 0; status == STATUS_OK && i < ROUTINE_COUNT; i++)
         status = upgrade(db, names, &ROUTINES[i], report, diag);
+    return status;
+}
+
+enum status routines_check(struct db *db, const struct names *names,
+                           struct diag *diag)
+{
+    struct survey survey;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < ROUTINE_COUNT; i++) {
+        status = survey_all(db, names, &ROUTINES[i], &survey, diag);
+        if (status == STATUS_OK && survey.outdated > 0)
+            status = diag_set(diag, STATUS_REFUSED, OUTDATED,
+                              ROUTINES[i].script, ROUTINES[i].script);
+    }
     return status;
 }
 

@@ -15,6 +15,10 @@ enum status routines_upgrade(struct db *db, const struct names *names,
                              struct buffer *report,
                              struct diag *diag) MUST_CHECK;
 
+/** REFUSED if a routine is outdated, or names a schema that was renamed. */
+enum status routines_check(struct db *db, const struct names *names,
+                           struct diag *diag) MUST_CHECK;
+
 /** Like routines_upgrade, for startup, as far as schema.create and the user's
  * privileges allow. Logs a warning about a routine that stays outdated. */
 enum status routines_prepare(struct db *db,

@@ -61,6 +61,18 @@ local function watch(app)
   end
 end
 
+local DAILY = 'm.schedule "a" { cron = "0 3 * * *", emit = "A" }, m.schedule "b" { cron = "0 4 * * *", emit = "B" }, '
+
+-- The stored due time is an hour off, as after a change of the zone's rules.
+local function shift(app)
+  app.db:execute(("UPDATE MOONTIDE_SCHEDULES SET next_at = '%s' WHERE schedule_name = 'a'")
+    :format(app.db:value "SELECT next_at FROM MOONTIDE_SCHEDULES WHERE schedule_name = 'b'"))
+end
+
+local function typed(field)
+  return ('m.event_type "Due" { store = "typed", recorded = true, fields = { %s = m.types.integer() } }'):format(field)
+end
+
 -- The finding, the declarations before and after, and what happens in between.
 local CASES = {
   { "added", PLAIN, PLAIN .. ', totals("d", {})' },
@@ -90,6 +102,8 @@ local CASES = {
   { "deadline", saga(WAITS:format "late"), saga(WAITS:format "other") },
   { "environment", PLAIN,
     PLAIN .. ', m.schedule "daily" { cron = "0 3 * * *", emit = "Due", overlap = "skip" }', code = 78 },
+  { "environment", typed "n", typed "other", code = 78, name = "a typed event's table" },
+  { "time-zone", DAILY, DAILY .. PLAIN, shift, again = true, says = "gets another due time" },
 }
 
 local function read(path)
@@ -179,6 +193,7 @@ dialect.each(function(database)
         prepare(case)
         if case[1] == "unsubscribed" then write(PLAIN) end
         local host = await.running(app, "run", "--workers", "1")
+        if case.again then case[4](app) end -- the start has undone it
         local found = plan(case)
         if case.unaccepted then -- the changed declaration is reported first
           check_refusal({}, case.unaccepted, "reload")
@@ -201,6 +216,18 @@ dialect.each(function(database)
       assert.matches("^declaration %(start: halt, reload: accept%): handlers/c.lua:%d+: projection 'c' [^\n]*\n$",
         app:expect(3, "plan").out)
     end)
+
+    if database.name == "postgres" then
+      it("reports a disabled trigger and the routines of a renamed schema", function()
+        prepare { "trigger", PLAIN .. ', m.event_type "Paid" { tags = { "who" } }' }
+        app.db:execute "ALTER TABLE event_store DISABLE TRIGGER moontide_tags"
+        app.db:execute "ALTER FUNCTION moontide_emit SET search_path = former_name"
+        local changes = app:json "plan".changes
+        assert.same({ 2, "routine", "trigger" }, { #changes, changes[1].change, changes[2].change })
+        assert.matches(changes[2].message, app:expect(0, "run", "--until-idle").err, 1, true)
+        assert.same({}, app:json "plan".changes)
+      end)
+    end
 
     it("refuses to accept a projection's new key while its partitions differ", function()
       local function by(key) return ('totals("c", { key = function() return %q end })'):format(key) end

@@ -4,7 +4,8 @@
 #include "schema/state_table.h"
 #include "sql_statements.h"
 
-#define KIND "job-route"
+#define KIND     "job-route"
+#define RETRY_US (2 * CLOCK_SECOND)
 
 struct reading {
     const struct typed_env *env;
@@ -14,7 +15,7 @@ struct reading {
 
 static bool has_routes(const struct typed_env *env)
 {
-    return env->has_routes != NULL && *env->has_routes;
+    return env->routes != NULL && env->routes->usable;
 }
 
 /* Whether the scripts handle the type with this listener, under any of its
@@ -69,6 +70,37 @@ static enum status take_route(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
+static enum status regain(const struct typed_env *env, struct diag *diag)
+{
+    struct job_routes_access *access = env->routes;
+    struct state_table state;
+    enum status status;
+
+    if (access == NULL || access->usable || access->retry_at == 0 ||
+        clock_monotonic() < access->retry_at)
+        return STATUS_OK;
+    status = state_table_open(&state, env->db, env->catalog, env->names, diag);
+    access->usable = state.writable;
+    access->retry_at = clock_monotonic() + RETRY_US;
+    return status;
+}
+
+/* The failure may have aborted the transaction, so the caller must repeat it.
+ * It may also belong to a statement that was queued earlier. */
+static enum status lose(const struct typed_env *env, struct diag *diag)
+{
+    if (strcasestr(diag->message, env->names->table[TABLE_STATE]) == NULL)
+        return STATUS_PERMANENT;
+    log_write(env->log, LOG_WARN, NULL,
+              "typed events get jobs only for the listeners of these scripts, "
+              "until this is repaired: %s",
+              diag->message);
+    *env->routes = (struct job_routes_access){false,
+                                              clock_monotonic() + RETRY_US};
+    return diag_set(diag, STATUS_CONFLICT, "table %s can no longer be read",
+                    env->names->table[TABLE_STATE]);
+}
+
 enum status job_routes_read(const struct typed_env *env,
                             struct job_routes *routes, int64_t *now,
                             struct diag *diag)
@@ -76,9 +108,11 @@ enum status job_routes_read(const struct typed_env *env,
     struct reading reading = {env, routes, 0};
     char pattern[DIGEST_LEN + 2];
     struct db_value param;
-    enum status status;
+    enum status status = regain(env, diag);
 
     *routes = (struct job_routes){.count = 0};
+    if (status != STATUS_OK)
+        return status;
     if (!has_routes(env))
         return db_now(env->db, now, diag);
     (void)snprintf(pattern, sizeof(pattern), "%s%%", env->version);
@@ -86,6 +120,8 @@ enum status job_routes_read(const struct typed_env *env,
     status = db_rows_each(env->db,
                           catalog_sql(env->catalog, SQL_JOB_ROUTES_READ),
                           &param, 1, take_route, &reading, diag);
+    if (status == STATUS_PERMANENT)
+        return lose(env, diag);
     *now = reading.now;
     /* In SQL, an embedded database's clock has only milliseconds. */
     if (status == STATUS_OK && (db_abilities(env->db) & DB_CAN_MANY_HOSTS) == 0)

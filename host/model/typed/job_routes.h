@@ -23,7 +23,8 @@ struct job_routes {
 };
 
 /** Reads the routes of these scripts' typed events to listeners that the
- * scripts lack. The same round trip reads the database's clock. */
+ * scripts lack. The same round trip reads the database's clock. CONFLICT once
+ * when the table can no longer be read; it is then tried again later. */
 enum status job_routes_read(const struct typed_env *env,
                             struct job_routes *routes, int64_t *now,
                             struct diag *diag) MUST_CHECK;

@@ -7,10 +7,17 @@
 #define HOST_MODEL_TYPED_TYPED_STORE_H
 
 #include "base/clock.h"
+#include "base/log.h"
 #include "model/typed/typed_codec.h"
 #include "schema/names.h"
 #include "topic/append.h"
 #include "topic/message.h"
+
+/** Whether the table of job_routes.h can be used. */
+struct job_routes_access {
+    bool usable;
+    int64_t retry_at; /* monotonic; 0 unless the table was lost */
+};
 
 /** The context of the typed store's functions. All fields are borrowed. */
 struct typed_env {
@@ -24,7 +31,8 @@ struct typed_env {
     bool strict; /* text has the limits of a column */
     /* Whether the tables of job_detail.h and job_unique.h can be used. */
     const bool *has_details;
-    const bool *has_routes;   /* see job_routes.h */
+    struct job_routes_access *routes; /* or NULL */
+    const struct log *log;
     const char *version;      /* of the scripts */
     const bool *keeps_traces; /* see consumer/store/failure_trace.h */
     struct arena *arena;

@@ -1,0 +1,162 @@
+#include "deploy/plan_database.h"
+
+#include "app/optional_tables.h"
+#include "app/tagging.h"
+#include "app/typed_events.h"
+#include "deploy/needed_rights.h"
+#include "model/tags/tag_trigger.h"
+#include "schedule/schedules.h"
+#include "schema/keys.h"
+#include "schema/rights.h"
+#include "schema/routines.h"
+
+/* The privileges of a user who only reads say nothing about the hosts. */
+static enum status require_host_user(const struct plan *plan, struct diag *diag)
+{
+    struct application *app = plan->app;
+    bool writes = true;
+    enum status status = STATUS_OK;
+
+    if (plan->occasion == PLAN_PREVIEW && plan->user == NULL)
+        status = rights_held(app->db,
+                             app->settings->names.table[TABLE_CHECKPOINTS],
+                             RIGHT_UPDATE, &writes, diag);
+    if (status != STATUS_OK || writes)
+        return status;
+    diag_set(diag, STATUS_PERMANENT,
+             "this user cannot run a host; name the hosts' user with --user");
+    diag->denied = true;
+    return STATUS_PERMANENT;
+}
+
+static void add_grants(struct plan *plan, const struct needed_rights *found,
+                       const char *missing)
+{
+    const char *optional = found->optional.len > 0 ? found->optional.data : "";
+    const char *create = plan->app->settings->schema_create
+                             ? ""
+                             : "create any missing tables, and ";
+
+    if (missing != NULL) {
+        plan_add(plan, CHANGE_ENVIRONMENT, NULL, "%s%s%s%s%s", missing,
+                 found->required.len > 0 ? "; then run: " : "",
+                 buffer_text(&found->required).data, *optional ? " " : "",
+                 optional);
+        plan->findings[plan->count - 1].status = STATUS_CONFIG;
+    } else if (found->required.len > 0) {
+        plan_add(plan, CHANGE_GRANTS, NULL,
+                 "the database user lacks privileges that a host needs; "
+                 "%srun: %s%s%s",
+                 create, found->required.data, *optional ? " " : "", optional);
+    } else if (*optional) {
+        plan_add(plan, CHANGE_OPTIONAL_GRANTS, NULL,
+                 "some features are off or will fail, because the database "
+                 "user lacks privileges; %srun: %s",
+                 create, optional);
+    }
+}
+
+enum status plan_database_tables(struct plan *plan, struct diag *diag)
+{
+    struct application *app = plan->app;
+    size_t count;
+    const struct declaration *list = script_declarations(plan->script, &count);
+    struct needed_rights found;
+    struct diag rights_diag;
+    enum status rights = needed_rights_survey(app, plan->script, plan->user,
+                                              &found, &rights_diag);
+    enum status status;
+    bool missing;
+
+    if (rights == STATUS_OK)
+        rights = require_host_user(plan, &rights_diag);
+    if (rights != STATUS_OK) {
+        buffer_clear(&found.required);
+        buffer_clear(&found.optional);
+    }
+    status = optional_tables_check(
+        app, found.tables & ~(app->settings->schema_create ? found.absent : 0),
+        diag);
+    missing = status == STATUS_CONFIG;
+    add_grants(plan, &found, missing ? diag->message : NULL);
+    buffer_free(&found.required);
+    buffer_free(&found.optional);
+    if (status == STATUS_OK)
+        status = keys_require(
+            app->db, &app->settings->names, needed_rights_keys(list, count),
+            plan->occasion == PLAN_PREVIEW ? NULL : &app->log, diag);
+    if (!missing)
+        status = plan_take(plan, CHANGE_ENVIRONMENT, NULL, status, diag);
+    if (rights == STATUS_OK || (!missing && status != STATUS_OK))
+        return missing ? STATUS_OK : status;
+    *diag = rights_diag;
+    return diag_wrap(diag, "the hosts' privileges");
+}
+
+enum status plan_database_routines(struct plan *plan, struct diag *diag)
+{
+    struct application *app = plan->app;
+
+    /* A start has repaired or reported them when it opened the database. */
+    if (plan->occasion == PLAN_START)
+        return STATUS_OK;
+    return plan_take(plan, CHANGE_ROUTINE, NULL,
+                     routines_check(app->db, &app->settings->names, diag),
+                     diag);
+}
+
+enum status plan_database_triggers(struct plan *plan, struct diag *diag)
+{
+    struct application *app = plan->app;
+    const struct tag_index index = tagging_index(app, plan->script);
+    struct tag_trigger_survey survey = {.state = TAG_TRIGGER_SOUND};
+    struct tag_rules rules = {.count = 0};
+    enum status status;
+
+    if (!tagging_is_used(plan->script) ||
+        !optional_tables_can_read(app, TABLE_TAG_RULES))
+        return STATUS_OK;
+    status = db_begin_read(app->db, diag);
+    if (status == STATUS_OK)
+        status = tag_rules_read(&index, &plan->arena, &rules, diag);
+    /* The first rule installs the trigger. */
+    if (status == STATUS_OK && rules.count > 0)
+        status = tag_trigger_survey(&index, TAG_TRIGGER_READ, &survey, diag);
+    db_rollback(app->db);
+    if (status == STATUS_OK && survey.state != TAG_TRIGGER_SOUND)
+        plan_add(plan, CHANGE_TRIGGER, NULL,
+                 "the trigger moontide_tags of table %s %s; decisions and "
+                 "erasures wait until a host has repaired it and the tag index",
+                 survey.table, tag_trigger_problem(&survey));
+    return status;
+}
+
+enum status plan_database_zones(struct plan *plan, struct diag *diag)
+{
+    const struct schedule_declarations *list = script_schedules(plan->script);
+    const struct typed_env env = typed_events_env(plan->app, plan->script,
+                                                  &plan->arena);
+    struct schedule_rows rows = {.count = 0};
+    enum status status = STATUS_OK;
+
+    if (list->count > 0 && optional_tables_can_read(plan->app, TABLE_SCHEDULES))
+        status = schedule_store_list(&env, &rows, diag);
+    for (size_t i = 0; status == STATUS_OK && i < list->count; i++) {
+        const struct schedule_declaration *s = &list->items[i];
+        const struct schedule_row *row = schedule_store_find(&rows, s->name);
+        int64_t next;
+
+        if (row == NULL || row->next_at == CLOCK_MAX ||
+            strcmp(row->definition, s->digest) != 0)
+            continue;
+        status = script_schedule_next(plan->script, s, row->next_at - 1, &next,
+                                      diag);
+        if (status == STATUS_OK && next != row->next_at)
+            plan_add(plan, CHANGE_TIME_ZONE, s->name,
+                     "%s:%d: schedule '%s' gets another due time, because the "
+                     "rules of its time zone differ from those of the last "
+                     "host; keep tzdata the same on all hosts",
+                     s->file, s->line, s->name);
+    }
+    return status;
+}
