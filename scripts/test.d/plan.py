@@ -76,6 +76,11 @@ def succeeds(command: str, log: Log) -> Outcome:
     return log.succeeds(command)
 
 
+def rolling_upgrade(log: Log) -> Outcome:
+    return log.succeeds("scripts/rolling-upgrade",
+                        env={**log.servers(), "MOONTIDE_DIALECTS": "sqlite,postgres,mysql"})
+
+
 def script(command: str, log: Log) -> Outcome:
     """Runs a script that prints `pass` and `FAIL` lines, then their counts."""
     return count_summary(*log.run(command.split()))
@@ -177,6 +182,7 @@ def jobs(full: bool) -> Iterator[Job]:
         yield Job("console-postgres", path.name, partial(console, path.name, "postgres"))
     yield Job("bank-dialects", "", partial(on_servers, steps.bank_dialects), any_build=True)
     yield Job("orders-dialects", "", partial(on_servers, steps.orders_dialects), any_build=True)
+    yield Job("rolling-upgrade", "", rolling_upgrade)
     yield Job("tour", "", steps.tour)
     yield Job("demo", "", steps.demo)
     yield Job("demo", "orders", partial(script, "scripts/demo orders 80"))

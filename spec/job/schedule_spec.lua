@@ -202,6 +202,21 @@ dialect.each(function(database)
     assert.equal("x y", rig.noted "c")
   end)
 
+  it("keeps the order of a new ordered listener's jobs that an older host creates", function()
+    start(with(schedule("s", 'every = "5m"')))
+    local older = rig.host
+    finally(function() older:close() end)
+    rig:script(jobs.HEAD .. 'return { typed "Said", listen("c", { ordered = true, retry = { attempts = 2 } }) }')
+    rig:open()
+    for _, n in ipairs { "x", "y", "z" } do older:emit("Said", { n = n }, { key = n == "z" and "other" or "same" }) end
+    rig.host:fail("c", "Said")
+    rig.host:run { failures = true }
+    assert.equal("z", rig.noted "c")
+    rig.host:advance "1h"
+    rig:run()
+    assert.equal("z x y", rig.noted "c")
+  end)
+
   it("fires and delivers without MOONTIDE_STATE", function()
     start(with(schedule("s", 'every = "5m"')))
     rig:query "DROP TABLE MOONTIDE_STATE"
