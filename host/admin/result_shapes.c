@@ -256,7 +256,9 @@ const struct admin_shape admin_result_shapes[] = {
     SHAPE("scripts.source", {"source": "string"}),
     SHAPE("scripts.reload", [{
         "status": "string", "changed": "boolean", "version": "string|null",
-        "changes": "string|null", "message": "string|null"}]),
+        "changes": "string|null", "message": "string|null",
+        "plan": [{"change": "string", "name": "string|null", "start": "string",
+            "reload": "string", "message": "string"}]}]),
 
     SHAPE("topics.list", [{
         "topic": "string", "on_since": "time|null", "filled": "boolean",

@@ -8,7 +8,6 @@
 #include "base/path.h"
 #include "db/db.h"
 #include "db/url.h"
-#include "deploy/undeclared.h"
 #include "run/host/host.h"
 #include "run/host/start.h"
 #include "run/supervisor/monitor.h"
@@ -113,7 +112,7 @@ static enum status run_application(struct cli *cli, struct application *app,
                                    struct diag *diag)
 {
     const struct host_options options = {.slot = monitor_slot(monitor)};
-    struct diag close_diag = {.status = STATUS_OK}, ignored;
+    struct diag close_diag = {.status = STATUS_OK};
     struct host *host;
     size_t consumers = 0;
     enum status status = start_host(start, app, &options, &host, diag);
@@ -121,8 +120,6 @@ static enum status run_application(struct cli *cli, struct application *app,
 
     if (status != STATUS_OK)
         return status;
-    /* only a warning, so a failure does not prevent the run */
-    (void)!undeclared_log_scripts(app, &ignored);
     (void)script_declarations(app->script, &consumers);
     consumers += script_event_types(app->script)->nlisteners;
     monitor_ready(monitor, consumers);

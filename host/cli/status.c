@@ -5,6 +5,7 @@
 #include "ops/status/status_json.h"
 
 #include "base/backoff.h"
+#include "ops/status/status_plan.h"
 #include "ops/status/status_rate.h"
 
 #define WATCH_DEFAULT (2 * CLOCK_SECOND)
@@ -64,6 +65,8 @@ static enum status show_once(struct poll_state *poll_state, struct diag *diag)
     }
     if (status != STATUS_OK)
         return status;
+    if (request.script != NULL && request.consumer == NULL)
+        status_plan_add(poll_state->app, &report);
     status = print_report(poll_state->cli, &report, request.consumer != NULL,
                           diag);
     status_report_free(&report);

@@ -18,6 +18,7 @@ struct deployment {
     size_t ninstances;
     bool accept;     /* `reload --accept` */
     bool has_tables; /* the testing kit has called deploy_tables_prepare */
+    struct buffer *findings; /* if set, plan_apply stores them as JSON */
 };
 
 /** Takes over all registered consumers of the scripts in one transaction, and

@@ -5,10 +5,13 @@
 #include "app/publishing.h"
 #include "app/typed_events.h"
 #include "deploy/closing.h"
+#include "base/json_member.h"
 #include "deploy/plan_consumer.h"
 #include "deploy/plan_database.h"
 #include "deploy/undeclared.h"
 #include "schedule/schedules.h"
+
+#include <stdio.h>
 
 #define SHOWN_MAX (DIAG_MESSAGE_SIZE - 256)
 
@@ -28,17 +31,91 @@ enum verdict plan_verdict(enum change change, enum plan_occasion occasion)
                                    : CHANGES[change].start;
 }
 
-const char *plan_change_word(enum change change)
+bool plan_is_deployable(const struct plan *plan)
 {
-    return CHANGES[change].word;
+    for (size_t i = 0; i < plan->count; i++)
+        if (CHANGES[plan->findings[i].change].start >= VERDICT_HALT ||
+            CHANGES[plan->findings[i].change].reload >= VERDICT_HALT)
+            return false;
+    return true;
 }
 
-const char *plan_verdict_word(enum verdict verdict)
+static void write_finding(const struct finding *f, struct buffer *json)
 {
     static const char *const words[] = {"allow", "warn",   "rebuild",
                                         "halt",  "accept", "refuse"};
+    bool first = true;
 
-    return words[verdict];
+    buffer_append_char(json, '{');
+    json_member_string(json, &first, "change", CHANGES[f->change].word);
+    json_member_string(json, &first, "name", f->name);
+    json_member_string(json, &first, "start", words[CHANGES[f->change].start]);
+    json_member_string(json, &first, "reload",
+                       words[CHANGES[f->change].reload]);
+    json_member_string(json, &first, "message", f->message);
+    buffer_append_char(json, '}');
+}
+
+void plan_write(const struct plan *plan, size_t limit, struct buffer *json)
+{
+    struct buffer item = BUFFER_EMPTY;
+    char rest[64];
+
+    buffer_append_char(json, '[');
+    for (size_t i = 0; i < plan->count; i++) {
+        buffer_append_string(json, i > 0 ? "," : "");
+        buffer_clear(&item);
+        write_finding(&plan->findings[i], &item);
+        if (json->len + item.len > limit) {
+            snprintf(rest, sizeof(rest), "%zu more; see `moontide plan`",
+                     plan->count - i);
+            write_finding(&(struct finding){.change = CHANGE_NOT_CHECKED,
+                                            .message = rest},
+                          json);
+            break;
+        }
+        buffer_append_text(json, buffer_text(&item));
+    }
+    buffer_append_char(json, ']');
+    buffer_free(&item);
+}
+
+static void write_member(struct json_value item, const char *name,
+                         struct buffer *out)
+{
+    struct json_members members = json_members_of(item);
+    struct buffer scratch = BUFFER_EMPTY;
+    struct json_value value;
+    struct text key;
+
+    while (json_members_next(&members, &scratch, &key, &value))
+        if (value.kind == JSON_STRING && text_equal(key, text_of(name)))
+            json_decode_string(value, out);
+    buffer_free(&scratch);
+}
+
+void plan_write_lines(struct text json, struct buffer *lines)
+{
+    struct json_members items = json_members_of(json_first(json));
+    struct buffer start = BUFFER_EMPTY, reload = BUFFER_EMPTY;
+    struct json_value item;
+
+    while (json_items_next(&items, &item) && item.kind == JSON_OBJECT) {
+        buffer_clear(&start);
+        buffer_clear(&reload);
+        write_member(item, "start", &start);
+        write_member(item, "reload", &reload);
+        write_member(item, "change", lines);
+        if (text_equal(buffer_text(&start), buffer_text(&reload)))
+            buffer_printf(lines, " (%s): ", buffer_text(&start).data);
+        else
+            buffer_printf(lines, " (start: %s, reload: %s): ",
+                          buffer_text(&start).data, buffer_text(&reload).data);
+        write_member(item, "message", lines);
+        buffer_append_char(lines, '\n');
+    }
+    buffer_free(&start);
+    buffer_free(&reload);
 }
 
 void plan_add(struct plan *plan, enum change change, const char *name,
@@ -125,8 +202,11 @@ enum status plan_refusal(const struct plan *plan, struct diag *diag)
 static enum status inspect_settings(struct plan *plan, struct diag *diag)
 {
     struct application *app = plan->app;
-    enum status status = publishing_check(app, plan->script, diag);
+    enum status status;
 
+    if (plan->for_status)
+        return schedules_check(app, plan->script, diag);
+    status = publishing_check(app, plan->script, diag);
     if (status == STATUS_OK)
         status = inboxes_check(app, plan->script, diag);
     return status == STATUS_OK ? schedules_check(app, plan->script, diag)

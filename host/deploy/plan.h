@@ -30,6 +30,7 @@ struct plan {
     enum plan_occasion occasion;
     bool accept;      /* `reload --accept` */
     const char *user; /* in a preview: the hosts' database user, or NULL */
+    bool for_status;  /* skips what depends on the hosts' own environment */
     struct arena arena;
     struct state_table state;
     /* The stored manifest. Without one, it describes the running scripts. */
@@ -60,7 +61,15 @@ bool plan_has(const struct plan *plan, enum change change, const char *name);
 enum status plan_refusal(const struct plan *plan, struct diag *diag) MUST_CHECK;
 
 enum verdict plan_verdict(enum change change, enum plan_occasion occasion);
-const char *plan_change_word(enum change change);
-const char *plan_verdict_word(enum verdict verdict);
+
+/** Whether neither a start nor a reload halts, refuses or needs --accept. */
+bool plan_is_deployable(const struct plan *plan);
+
+/** Appends the findings as a JSON array. Once it would exceed `limit` bytes, a
+ * last item counts the remaining ones. */
+void plan_write(const struct plan *plan, size_t limit, struct buffer *json);
+
+/** Appends the items of such an array as lines of text. */
+void plan_write_lines(struct text json, struct buffer *lines);
 
 #endif

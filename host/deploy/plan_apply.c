@@ -8,6 +8,9 @@
 #include "rebuild/projection_rename.h"
 #include "rebuild/side_by_side.h"
 
+/* They must fit into one message of a worker to its supervisor. */
+#define FINDINGS_MAX (48 * 1024)
+
 static void log_warnings(const struct plan *plan)
 {
     /* A consumer reports its own halt. */
@@ -168,6 +171,10 @@ static enum status run(void *arg, struct diag *diag)
     if (status == STATUS_UNAVAILABLE)
         status = give_up(&plan, status, diag);
 
+    if (deployment->findings != NULL) {
+        buffer_clear(deployment->findings);
+        plan_write(&plan, FINDINGS_MAX, deployment->findings);
+    }
     if (status == STATUS_OK)
         status = plan_refusal(&plan, diag);
     if (status == STATUS_OK)

@@ -78,6 +78,9 @@ enum status plan_database_tables(struct plan *plan, struct diag *diag)
         app, found.tables & ~(app->settings->schema_create ? found.absent : 0),
         diag);
     missing = status == STATUS_CONFIG;
+    if (missing && (found.absent & TABLE_BIT(TABLE_INBOX)) != 0)
+        diag_wrap(diag, "inbox \"%s\"",
+                  script_inboxes(plan->script)->items[0].name);
     add_grants(plan, &found, missing ? diag->message : NULL);
     buffer_free(&found.required);
     buffer_free(&found.optional);

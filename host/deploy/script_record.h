@@ -16,8 +16,6 @@
 struct script_record {
     bool live;                    /* false: the version was refused */
     char version[DIGEST_LEN + 1]; /* empty if the scripts could not be loaded */
-    struct buffer
-        declared; /* consumers of a live version (deploy/undeclared.h) */
     struct buffer changes;
     struct buffer error;
 };

@@ -51,132 +51,69 @@ void undeclared_remedy(const char *type, const char *name, int64_t sagas,
             ", and `moontide sagas delete %s ID --force` deletes a saga", name);
 }
 
-void undeclared_add(struct buffer *declared, const char *name)
+static bool is_declared(const struct plan *plan, const char *name)
 {
-    buffer_append_string(declared, name);
-    buffer_append_char(declared, '\0');
+    size_t count;
+    const struct declaration *list = script_declarations(plan->script, &count);
+
+    for (const struct declaration *d = list; d < list + count; d++) {
+        if (strcmp(d->name, name) == 0)
+            return true;
+        for (size_t i = 0; i < d->nrenamed_from; i++)
+            if (text_equal(d->renamed_from[i], text_of(name)) &&
+                plan_has(plan, CHANGE_RENAMED, d->name))
+                return true;
+    }
+    return shadow_name_stem(name) > 0;
 }
 
-static bool is_declared(struct text declared, const char *name)
-{
-    const char *at = declared.data;
-    const char *end = at + declared.len;
-
-    while (at < end && strcmp(at, name) != 0)
-        at += strlen(at) + 1;
-    return at < end;
-}
-
-/* An undeclared consumer. Its strings live in the list's arena. */
 struct undeclared {
-    const char *type;
-    const char *name;
-    int64_t sagas;
-};
-
-struct undeclared_list {
-    struct text declared;
-    struct arena arena;
-    struct undeclared *items;
+    struct plan *plan;
+    struct consumer_name *items;
     size_t count;
 };
 
 static enum status take_consumer(void *arg, struct db_rows *row,
                                  struct diag *diag)
 {
-    struct undeclared_list *list = arg;
-    const char *name = arena_string(&list->arena, db_get_text(row, 2));
+    struct undeclared *list = arg;
+    struct arena *arena = &list->plan->arena;
+    const char *name = arena_string(arena, db_get_text(row, 2));
 
     (void)diag;
-    if (is_declared(list->declared, name) || shadow_name_stem(name) > 0)
+    if (is_declared(list->plan, name))
         return STATUS_OK;
-    list->items = arena_grow(&list->arena, list->items, list->count,
+    list->items = arena_grow(arena, list->items, list->count,
                              sizeof(*list->items));
-    list->items[list->count++] = (struct undeclared){
-        .type = arena_string(&list->arena, db_get_text(row, 1)),
-        .name = name,
-    };
+    list->items[list->count++] = (struct consumer_name){
+        arena_string(arena, db_get_text(row, 1)), name};
     return STATUS_OK;
 }
 
-static enum status find(struct application *app, struct undeclared_list *list,
-                        struct diag *diag)
+enum status undeclared_inspect(struct plan *plan, struct diag *diag)
 {
+    struct application *app = plan->app;
+    struct undeclared list = {.plan = plan};
+    struct buffer remedy = BUFFER_EMPTY;
     enum status status = db_begin_read(app->db, diag);
 
     if (status == STATUS_OK)
         status = db_rows_each(app->db,
                               catalog_sql(app->catalog, SQL_STATUS_CONSUMERS),
-                              NULL, 0, take_consumer, list, diag);
-    for (size_t i = 0; status == STATUS_OK && i < list->count; i++)
-        status = undeclared_sagas(app, list->items[i].type, list->items[i].name,
-                                  &list->items[i].sagas, diag);
-    db_rollback(app->db);
-    return status;
-}
-
-/* Adds the findings to `plan`, or logs them if it is NULL. */
-static enum status report(struct application *app, struct text declared,
-                          struct plan *plan, struct diag *diag)
-{
-    struct undeclared_list list = {.declared = declared, .arena = ARENA_EMPTY};
-    struct buffer remedy = BUFFER_EMPTY;
-    enum status status = find(app, &list, diag);
-
+                              NULL, 0, take_consumer, &list, diag);
     for (size_t i = 0; status == STATUS_OK && i < list.count; i++) {
-        const struct undeclared *one = &list.items[i];
+        const struct consumer_name *one = &list.items[i];
+        int64_t sagas;
 
+        status = undeclared_sagas(app, one->type, one->name, &sagas, diag);
         buffer_clear(&remedy);
-        undeclared_remedy(one->type, one->name, one->sagas, &remedy);
-        if (plan != NULL)
-            plan_add(plan, CHANGE_REMOVED, one->name,
-                     "%s '%s' is not declared: it does not run here%s",
-                     one->type, one->name, remedy.data);
-        else
-            log_write(
-                &app->log, LOG_WARN, &(struct log_about){.consumer = one->name},
-                "the %s is registered in the database, but no script of this "
-                "host declares it: it does not run here%s",
-                one->type, remedy.data);
+        undeclared_remedy(one->type, one->name, sagas, &remedy);
+        plan_add(plan, CHANGE_REMOVED, one->name,
+                 "%s '%s' is registered in the database, but no script of this "
+                 "host declares it: it does not run here%s",
+                 one->type, one->name, remedy.data);
     }
+    db_rollback(app->db);
     buffer_free(&remedy);
-    arena_free(&list.arena);
     return status;
-}
-
-enum status undeclared_log(struct application *app, struct text declared,
-                           struct diag *diag)
-{
-    return report(app, declared, NULL, diag);
-}
-
-static enum status report_scripts(struct application *app, struct plan *plan,
-                                  struct diag *diag)
-{
-    struct buffer declared = BUFFER_EMPTY;
-    size_t count = 0;
-    const struct declaration *list = script_declarations(app->script, &count);
-    enum status status;
-
-    for (const struct declaration *d = list; d < list + count; d++) {
-        undeclared_add(&declared, d->name);
-        for (size_t i = 0; plan != NULL && i < d->nrenamed_from; i++)
-            if (plan_has(plan, CHANGE_RENAMED, d->name))
-                undeclared_add(&declared, d->renamed_from[i].data);
-    }
-    status = report(app, buffer_text(&declared), plan, diag);
-    buffer_free(&declared);
-    return status;
-}
-
-enum status undeclared_log_scripts(struct application *app, struct diag *diag)
-{
-    return report_scripts(app, NULL, diag);
-}
-
-enum status undeclared_inspect(struct plan *plan, struct diag *diag)
-{
-    return plan->occasion == PLAN_PREVIEW
-               ? report_scripts(plan->app, plan, diag)
-               : STATUS_OK;
 }

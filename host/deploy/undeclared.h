@@ -23,19 +23,7 @@ enum status undeclared_sagas(struct application *app, const char *type,
 void undeclared_remedy(const char *type, const char *name, int64_t sagas,
                        struct buffer *sentence);
 
-/** Adds a name to a list of declared consumers. */
-void undeclared_add(struct buffer *declared, const char *name);
-
-/** Logs a warning for each consumer that is not in the list. */
-enum status undeclared_log(struct application *app, struct text declared,
-                           struct diag *diag) MUST_CHECK;
-/** Like undeclared_log, with the list of consumers that the application's
- * scripts declare. */
-enum status undeclared_log_scripts(struct application *app,
-                                   struct diag *diag) MUST_CHECK;
-
-/** Adds the same warnings to a preview. A host logs them once for all its
- * workers instead. */
+/** Adds a finding for each of them. */
 enum status undeclared_inspect(struct plan *plan, struct diag *diag) MUST_CHECK;
 
 #endif

@@ -26,10 +26,10 @@ enum channel_type {
     CHANNEL_FAILED = 2,  /* exiting; enum status, reason */
     CHANNEL_STOPPED = 3, /* released everything and is exiting */
     /* The worker runs the ordered scripts. The number is 1 if unchanged scripts
-     * took consumers back from a later deployment. The text is the version,
-     * followed by a note for the operator. */
+     * took consumers back from a later deployment. The text is a line with
+     * the plan as JSON, the version, and a note for the operator. */
     CHANNEL_SWITCHED = 4,
-    CHANNEL_KEPT = 5,   /* kept the old scripts; enum status, reason */
+    CHANNEL_KEPT = 5,   /* kept the old scripts; enum status, plan, reason */
     CHANNEL_LOADED = 6, /* a script check succeeded */
     CHANNEL_ERROR = 7,  /* database unavailable; enum status, reason */
     CHANNEL_WELL = 8,   /* database available again */

@@ -13,7 +13,7 @@
 /* The table as a prepared host sees it. */
 static struct state_table host_state(const struct typed_env *env)
 {
-    const bool usable = env->has_routes != NULL && *env->has_routes;
+    const bool usable = env->routes != NULL && env->routes->usable;
 
     return (struct state_table){env->db, env->catalog, env->names, usable,
                                 usable};

@@ -2,11 +2,13 @@
 
 #include "base/json.h"
 #include "base/json_member.h"
+#include "deploy/plan.h"
 #include "ipc/control.h"
 
 /* One host's answer. */
 struct said {
     struct buffer status, version, changes, message;
+    struct text plan; /* a JSON array in the answer, or empty */
     bool changed;
 };
 
@@ -39,6 +41,8 @@ static void take_member(struct said *said, struct text key,
 
     if (text_equal(key, TEXT_LITERAL("changed")))
         said->changed = value.kind == JSON_TRUE;
+    if (text_equal(key, TEXT_LITERAL("plan")) && value.kind == JSON_ARRAY)
+        said->plan = value.raw;
     for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++)
         if (value.kind == JSON_STRING &&
             text_equal(key, text_of(texts[i].name)))
@@ -106,6 +110,8 @@ static enum status hear(void *arg, struct text line, struct diag *diag)
         buffer_printf(&hearing->lines,
                       "version %.8s is already running: nothing has changed\n",
                       buffer_text(&said.version).data);
+    if (said.plan.len > 0)
+        plan_write_lines(said.plan, &hearing->lines);
     said_free(&said);
     return status;
 }

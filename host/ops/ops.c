@@ -90,12 +90,14 @@ static void add_declarations(struct op_call *call, const struct script *script)
     const char *const **sources = arena_alloc_zero(&call->arena, size);
     const struct fingerprint **prints = arena_alloc_zero(&call->arena, size);
     bool *applies_all = arena_alloc_zero(&call->arena, count + 1);
+    bool *rebuilds = arena_alloc_zero(&call->arena, count + 1);
 
     for (size_t i = 0; i < count; i++) {
         names[i] = list[i].name;
         types[i] = declaration_consumer_type(&list[i]);
         sources[i] = list[i].sources;
         applies_all[i] = list[i].applies_all;
+        rebuilds[i] = list[i].rebuild_on_change;
         if (declaration_is_projection(&list[i]))
             prints[i] = &list[i].fingerprint;
     }
@@ -104,6 +106,7 @@ static void add_declarations(struct op_call *call, const struct script *script)
     call->env.sources = sources;
     call->env.fingerprints = prints;
     call->env.applies_all = applies_all;
+    call->env.rebuilds = rebuilds;
 }
 
 enum status op_run(struct op_call *call, const struct op_context *context,

@@ -70,9 +70,9 @@ dialect.each(function(database)
       assert.is_nil(app:moontide("run", "--until-idle").err:find("no script", 1, true))
       rename()
       local err = app:moontide("run", "--until-idle").err
-      local known = "the %s is registered in the database, but no script of this host declares it: it does not run here"
-      assert.matches(known:format "saga" .. SAGA_REST, err, 1, true)
-      assert.matches(known:format "projection" .. COUNTS_REST, err, 1, true)
+      local known = "%s is registered in the database, but no script of this host declares it: it does not run here"
+      assert.matches(known:format "saga 'order'" .. SAGA_REST, err, 1, true)
+      assert.matches(known:format "projection 'counts'" .. COUNTS_REST, err, 1, true)
       assert.equal(2, select(2, err:gsub("no script of this host", "")))
     end)
 

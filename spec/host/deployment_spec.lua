@@ -89,7 +89,7 @@ describe("a deployed host", function()
     for number, line in ipairs { "cd current && $MOONTIDE", "cd r3 && $MOONTIDE",
       "rm -r r1 && $MOONTIDE --config current/moontide.conf.lua" } do
       release(number + 1, config)
-      assert.matches("^version %S+ is live[^\n]*\n$", shell(line .. " reload"))
+      assert.matches("^version %S+ is live[^\n]*\ncode %(allow%)[^\n]*\n$", shell(line .. " reload"))
       assert.equal(number + 1, live_version())
     end
     assert.matches("no host of this application", app:fails(69, "--config", "r2/moontide.conf.lua", "reload"))

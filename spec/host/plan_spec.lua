@@ -81,14 +81,15 @@ local CASES = {
   { "code", PLAIN, 'totals("c", { revision = 2 })' },
   { "declaration", PLAIN, 'totals("c", { ' .. WIDER .. " })", says = "moontide rebuild c" },
   { "totals", summing "a", summing "b", says = "moontide rebuild c" },
-  { "stopped", PLAIN, 'totals("c", { ' .. WIDER .. " })", function(app) app:ok("pause", "c") end },
+  { "stopped", PLAIN, 'totals("c", { ' .. WIDER .. " })", function(app) app:ok("pause", "c") end,
+    status = "projection 'c' is paused" },
   { "rebuild", PLAIN, 'totals("c", { on_change = "rebuild", ' .. WIDER .. " })" },
   { "side-by-side", PLAIN, 'totals("c", { on_change = "side-by-side", ' .. WIDER .. " })" },
   { "cannot-rebuild", PLAIN .. ', totals("e", {})',
     'totals("d", { renamed_from = "c" }), totals("e", { on_change = "side-by-side", revision = 2 })', watch },
   { "cannot-rename", PLAIN, 'totals("d", { renamed_from = "c", ' .. WIDER .. " })" },
   { "table", PLAIN, 'totals("c", { fields = { n = m.types.integer(), x = m.types.integer() } })', code = 78,
-    unaccepted = { message = "projection 'c' would be halted" } },
+    status = "projection 'c' will be halted", unaccepted = { message = "projection 'c' would be halted" } },
   { "old-rows", PLAIN, 'totals("d", { table = "c" })', code = 78 },
   { "unsubscribed", PLAIN .. ', totals("d", {})', PLAIN .. ', totals("d", { revision = 2 })',
     function(app) app:ok("unsubscribe", "d", "--force") end },
@@ -170,7 +171,9 @@ dialect.each(function(database)
 
     local function check_refusal(case, found, ...)
       local before = stored()
-      assert.matches(found.message, app:fails(case.code or 3, ...), 1, true)
+      local result = app:expect(case.code or 3, ...)
+      assert.matches(found.message, result.err, 1, true)
+      if ... == "reload" and not case.by_trial then assert.matches(found.message, result.out, 1, true) end
       assert.same(before, stored())
     end
 
@@ -180,6 +183,11 @@ dialect.each(function(database)
       it("follows the plan at a start: " .. name .. (database.name == "sqlite" and "" or " #slow"), function()
         prepare(case)
         local found = plan(case)
+        if found.change ~= "removed" and (found.start == "refuse" or found.start == "warn") then
+          local status = application.json.decode(app:moontide("status", "--json").out)
+          local sentences = table.concat(status.problems, "\n") .. table.concat(status.notes, "\n")
+          assert.matches(case.status or found.message, sentences, 1, true)
+        end
         if found.start == "refuse" then return check_refusal(case, found, "run", "--until-idle") end
         local result = app:moontide("run", "--until-idle")
         assert.equal(found.start == "halt", result.code ~= 0, result.err)
@@ -201,7 +209,9 @@ dialect.each(function(database)
           check_refusal(case, found, "reload")
         end
         if found.reload == "refuse" then return check_refusal(case, found, "reload", "--accept") end
-        app:ok("reload", found.reload == "accept" and "--accept" or "--quiet")
+        local lines = app:moontide("plan").out
+        local out = found.reload == "accept" and app:ok("reload", "--accept") or app:ok "reload"
+        assert.equal(lines, out:match "^version [^\n]*\n(.*)")
         if found.reload == "warn" then await.logged(host, case.says or found.message) end
         if found.reload == "rebuild" then
           await.state(host, "the rebuild", function() return app:count "CONSUMERS WHERE epoch > 0" > 0 end)
@@ -228,6 +238,22 @@ dialect.each(function(database)
         assert.same({}, app:json "plan".changes)
       end)
     end
+
+    it("can pause a projection before on_change has begun its rebuild", function()
+      prepare(CASES[1])
+      write('totals("c", { on_change = "rebuild", ' .. WIDER .. " })")
+      local host = require "moontide.testing".host { app = app:file ".", database = app.db.url }
+      app:on_close(function() host:close() end)
+      host:restart()
+      assert.is_true(app:json("pause", "c").changed)
+      host:run()
+      assert.equal(0, app:count "CONSUMERS WHERE epoch > 0")
+      app:ok("resume", "c")
+      require "spec.support.process".wait_until(function()
+        host:run()
+        return app:count "CONSUMERS WHERE epoch > 0" == 1
+      end, 10)
+    end)
 
     it("refuses to accept a projection's new key while its partitions differ", function()
       local function by(key) return ('totals("c", { key = function() return %q end })'):format(key) end
@@ -265,7 +291,7 @@ dialect.each(function(database)
       app:ok("run", "--until-idle")
       await.running(app, "run", "--workers", "1")
       write('totals("d", { renamed_from = "c" }), ' .. sql:format(2))
-      check_refusal({}, { message = "does not run `DELETE FROM kept_rows`" }, "reload")
+      check_refusal({ by_trial = true }, { message = "does not run `DELETE FROM kept_rows`" }, "reload")
     end)
 
     it("refuses to accept another source for totals with retractions", function()

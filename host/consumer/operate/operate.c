@@ -72,12 +72,28 @@ static enum status set_state(struct operation *op,
 
 /* --- pause ---------------------------------------------------------------- */
 
+/* Such a halt lasts only until a host begins the rebuild. */
+static bool awaits_rebuild(const struct operation *op)
+{
+    const struct operate_env *env = op->env;
+
+    for (size_t i = 0; env->rebuilds != NULL && env->declared[i] != NULL; i++)
+        if (env->rebuilds[i] && strcmp(env->declared[i], op->name) == 0)
+            return op->row.halt_reason == HALT_DECLARATION_CHANGED;
+    return false;
+}
+
 static enum status pause_it(struct operation *op, void *arg, struct diag *diag)
 {
     struct operate_result *result = arg;
     bool go;
     enum status status = decide(op, OPERATOR_PAUSE, result, &go, diag);
 
+    if (status == STATUS_OK && awaits_rebuild(op)) {
+        go = result->changed = true;
+        result->after = CONSUMER_PAUSED;
+        result->reason_after = HALT_NONE;
+    }
     return status == STATUS_OK && go ? set_state(op, result, diag) : status;
 }
 

@@ -40,6 +40,8 @@ struct operate_env {
     const struct fingerprint *const *fingerprints;
     /** Whether each consumer undoes states, and so must skip no message. */
     const bool *applies_all;
+    /** Whether each consumer has on_change = "rebuild". */
+    const bool *rebuilds;
     /** Applies to actions on dead letters, deadlines, sagas and the outbox. */
     struct row_selection selection;
 };

@@ -83,7 +83,8 @@ enum status host_switch(struct host *host, struct script *script,
 {
     struct application *app = host->app;
     struct deployment deployment = {
-        app, script, terms->instances, terms->ninstances, terms->accept, false};
+        app,           script, terms->instances, terms->ninstances,
+        terms->accept, false,  terms->findings};
     enum status status = host_save(host, diag);
 
     if (status == STATUS_OK)

@@ -42,6 +42,7 @@ struct reload_terms {
     bool again;   /* the scripts are unchanged; see host_contest */
     const struct text *instances; /* all workers of this host */
     size_t ninstances;
+    struct buffer *findings; /* see struct deployment */
 };
 
 /** The second half of host_reload: checks the declarations, creates the tables

@@ -31,7 +31,6 @@ static void answer_all(struct reload_request *request,
     }
 }
 
-/* {"status":"ok","version":...,"changed":...,"changes":...,"message":...} */
 void reload_request_answer(struct reload_request *request,
                            const struct reload_answer *answer)
 {
@@ -44,6 +43,9 @@ void reload_request_answer(struct reload_request *request,
     json_member_bool(&line, &first, "changed", answer->changed);
     json_member_string(&line, &first, "changes", answer->changes);
     json_member_string(&line, &first, "message", answer->message);
+    buffer_append_string(&line, ",\"plan\":");
+    buffer_append_text(&line, answer->plan.len > 0 ? answer->plan
+                                                   : TEXT_LITERAL("[]"));
     buffer_append_char(&line, '}');
     answer_all(request, &line);
     buffer_free(&line);

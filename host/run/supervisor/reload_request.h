@@ -6,6 +6,7 @@
 #ifndef HOST_RUN_SUPERVISOR_RELOAD_REQUEST_H
 #define HOST_RUN_SUPERVISOR_RELOAD_REQUEST_H
 
+#include "base/text.h"
 #include "base/status.h"
 
 #include <stdbool.h>
@@ -28,6 +29,7 @@ struct reload_answer {
     bool changed;
     const char *changes;
     const char *message; /* reason for a refusal, a warning, or empty */
+    struct text plan;    /* a JSON array, or empty */
 };
 
 /** Adds a client that waits for the result. It always gets an answer. */

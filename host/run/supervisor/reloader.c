@@ -1,11 +1,11 @@
 #include "run/supervisor/reloader.h"
 
 #include "config/config_change.h"
-#include "deploy/undeclared.h"
 #include "run/supervisor/reload_trigger.h"
 #include "run/supervisor/script_child.h"
 #include "run/supervisor/supervisor_parts.h"
 
+#include "base/json.h"
 #include "base/memory.h"
 #include "telemetry/metrics.h"
 
@@ -36,6 +36,7 @@ struct reloader {
     struct script_place old_place; /* kept while a worker may read it */
     struct worker_process *first;  /* ordered to switch first, or NULL */
     char note[DIAG_MESSAGE_SIZE];  /* note from `first`, for the operator */
+    struct buffer findings;        /* its plan, as JSON */
     int tries;
     int64_t began; /* monotonic start of the current round */
     struct config_change config;
@@ -74,6 +75,7 @@ static void answer(struct reloader *reloader, struct reload_request *request,
                                        .changed = changed,
                                        .changes = changes,
                                        .message = message,
+                                       .plan = buffer_text(&reloader->findings),
                                    });
 }
 
@@ -91,8 +93,6 @@ static void record(struct reloader *reloader, const char *changes,
     memcpy(record.version,
            error == NULL ? reloader->live.hash : reloader->next.hash,
            sizeof(record.version));
-    for (size_t i = 0; record.live && i < reloader->live.nconsumers; i++)
-        undeclared_add(&record.declared, reloader->live.consumers[i].name);
     buffer_append_string(&record.changes, changes);
     buffer_append_string(&record.error, error != NULL ? error : "");
     maintenance_set_consumers(supervisor->maintenance,
@@ -324,15 +324,35 @@ static void take_kept(struct reloader *reloader, struct worker_process *worker,
     worker_process_send(worker, CHANNEL_STOP);
 }
 
+/* Removes the first line of an answer. Only the first worker has a plan. */
+static void take_findings(struct reloader *reloader, struct text *text)
+{
+    const char *end = text->len > 0 ? memchr(text->data, '\n', text->len)
+                                    : NULL;
+    const struct text line = {text->data,
+                              end != NULL ? (size_t)(end - text->data) : 0};
+
+    if (end == NULL)
+        return;
+    if (line.len > 0 && json_check(line, NULL, NULL) == STATUS_OK) {
+        buffer_clear(&reloader->findings);
+        buffer_append_text(&reloader->findings, line);
+    }
+    *text = (struct text){end + 1, text->len - line.len - 1};
+}
+
 void reloader_worker_answer(struct reloader *reloader,
                             struct worker_process *worker,
                             const struct channel_message *message)
 {
     const struct script_place *place = ordered_place(reloader);
+    struct channel_message rest = *message;
 
     if (!worker->switching || reloader->stopped)
         return;
     worker->switching = false;
+    take_findings(reloader, &rest.text);
+    message = &rest;
     if (message->type == CHANNEL_KEPT) {
         take_kept(reloader, worker, message);
         return;
@@ -473,6 +493,7 @@ static void begin_round(struct reloader *reloader)
     reloader->trigger.pending = (struct reload_request){.wanted = false};
     reloader->phase = RELOADER_CHECKING;
     reloader->note[0] = '\0';
+    buffer_clear(&reloader->findings);
     reloader->began = clock_monotonic();
     if (reloader->supervisor->started)
         notify_systemd_send(&reloader->supervisor->notify,
@@ -560,6 +581,7 @@ void reloader_free(struct reloader *reloader)
     script_version_free(&reloader->next);
     script_store_close(&reloader->store);
     reload_trigger_free(&reloader->trigger);
+    buffer_free(&reloader->findings);
     mem_free(reloader);
 }
 

@@ -2,7 +2,6 @@
 
 #include "base/backoff.h"
 #include "base/memory.h"
-#include "deploy/undeclared.h"
 
 void script_queue_open(struct script_queue *queue)
 {
@@ -71,11 +70,7 @@ enum status script_queue_step(struct script_queue *queue,
     enum status status = STATUS_OK;
 
     while (status == STATUS_OK && first(queue, &record)) {
-        if (record.live && !queue->logged)
-            status = undeclared_log(app, buffer_text(&record.declared), diag);
-        queue->logged = status == STATUS_OK;
-        if (status == STATUS_OK)
-            status = script_record_write(app, &queue->host, &record, diag);
+        status = script_record_write(app, &queue->host, &record, diag);
         if (backoff_helps(status))
             return status;
         if (status != STATUS_OK)
@@ -85,7 +80,6 @@ enum status script_queue_step(struct script_queue *queue,
         queue->live |= record.live && status == STATUS_OK;
         queue->seen_at = now;
         status = STATUS_OK;
-        queue->logged = false;
         drop_first(queue);
     }
     if (queue->live && now - queue->seen_at >= running_hosts_interval(app)) {

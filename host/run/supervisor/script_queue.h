@@ -17,7 +17,6 @@ struct script_queue {
     size_t count;
     /* used only by the maintenance thread */
     struct uuid host; /* id of this run of the host */
-    bool logged;      /* the first record's undeclared consumers were logged */
     bool live;        /* a live version has been recorded */
     int64_t seen_at;  /* monotonic time at which the live version's row was last
                          refreshed */

@@ -47,7 +47,9 @@ enum status worker_scripts_order(struct worker_scripts *scripts,
         .again = (message->number & CHANNEL_SWITCH_AGAIN) != 0,
         .instances = instances,
         .ninstances = count,
+        .findings = &scripts->findings,
     };
+    buffer_clear(&scripts->findings);
     return status;
 }
 
@@ -76,23 +78,23 @@ static enum status answer(const struct worker_scripts *scripts,
                           enum status status, const struct diag *why,
                           struct diag *diag)
 {
-    char text[DIGEST_LEN + DIAG_MESSAGE_SIZE];
-    struct channel_message message = {
-        .type = CHANNEL_SWITCHED,
-        .number = scripts->terms.again &&
-                  scripts->contest.verdict == DEPLOYMENT_TAKE,
-    };
+    struct buffer text = BUFFER_EMPTY;
+    struct channel_message message = {.type = CHANNEL_KEPT, .number = status};
 
-    (void)snprintf(text, sizeof(text), "%s%s", scripts->place.hash,
-                   scripts->contest.note);
-    message.text = text_of(text);
-    if (status != STATUS_OK)
-        message = (struct channel_message){
-            .type = CHANNEL_KEPT,
-            .number = status,
-            .text = text_of(why->message),
-        };
-    return channel_send(WORKER_CHANNEL_FD, &message, diag);
+    buffer_printf(&text, "%s\n", buffer_text(&scripts->findings).data);
+    if (status == STATUS_OK) {
+        message.type = CHANNEL_SWITCHED;
+        message.number = scripts->terms.again &&
+                         scripts->contest.verdict == DEPLOYMENT_TAKE;
+        buffer_printf(&text, "%s%s", scripts->place.hash,
+                      scripts->contest.note);
+    } else {
+        buffer_append_string(&text, why->message);
+    }
+    message.text = buffer_text(&text);
+    status = channel_send(WORKER_CHANNEL_FD, &message, diag);
+    buffer_free(&text);
+    return status;
 }
 
 enum status worker_scripts_follow(struct worker_scripts *scripts,
@@ -134,5 +136,6 @@ enum status worker_scripts_follow(struct worker_scripts *scripts,
 
 void worker_scripts_free(struct worker_scripts *scripts)
 {
+    buffer_free(&scripts->findings);
     arena_free(&scripts->arena);
 }

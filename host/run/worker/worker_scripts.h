@@ -15,7 +15,8 @@ struct worker_scripts {
     struct script_place place;
     struct reload_terms terms;
     struct deployment_contest contest;
-    struct arena arena; /* holds the strings of `terms` */
+    struct buffer findings; /* of the plan, as JSON */
+    struct arena arena;     /* holds the strings of `terms` */
 };
 
 /** Appends the bundle at `place` to `bundle`. */
