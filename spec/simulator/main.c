@@ -120,7 +120,9 @@ static void direct(void *arg)
               plan->nodes, plan->workers[0], plan->workers[1], plan->workers[2],
               plan->batch, plan->partitions, plan->pooled ? ", a pooler" : "",
               plan->parts & PLAN_SAGAS ? ", sagas" : "",
-              plan->parts & PLAN_EXTRAS ? ", extras" : "");
+              plan->parts & PLAN_EXTRAS ? ", extras"
+              : plan->parts & PLAN_KEYS ? ", keys"
+                                        : "");
     client_start(&run->client, plan, run->nodes);
     observer_open(plan);
     for (int i = 0; i < plan->nodes; i++)

@@ -57,7 +57,9 @@ static enum status switch_scripts(struct life *life, int release, bool checked,
 {
     const struct node *node = life->worker->node;
     struct text instances[PLAN_WORKERS];
-    struct reload_terms terms = {.checked = checked, .instances = instances};
+    struct reload_terms terms = {.accept = (node->plan->parts & PLAN_KEYS) != 0,
+                                 .checked = checked,
+                                 .instances = instances};
     struct script *script;
     enum status status = application_script(
         &life->app, bundle_of(node->plan, release), &script, diag);
@@ -92,6 +94,7 @@ static enum status reload(void *arg, struct host *host, struct diag *diag)
     if (backoff_helps(status))
         return status;
     if (status != STATUS_OK) {
+        trace_count("refused reload");
         trace_log("the reload was refused: %s", diag->message);
         worker->reload_at = task_now() + CLOCK_SECOND;
         return STATUS_OK;
@@ -116,6 +119,7 @@ static void run_host(struct life *life, struct host *host)
     worker->process->starting = false;
     memcpy(worker->process->instance, host->env.instance, UUID_TEXT_LEN);
     worker->host = host;
+    node->fallback = 0;
     if (node->deployed == 0)
         node->deployed = worker->release;
     status = host_run(host, &node->stop, &diag);
@@ -162,7 +166,9 @@ static void run_worker(void *arg)
     struct diag diag;
     enum status status;
 
-    worker->release = deployed ? node->deployed : node->release;
+    worker->release = deployed              ? node->deployed
+                      : node->fallback != 0 ? node->fallback
+                                            : node->release;
     status = start_application(
         &start, plan_settings(node->plan, worker->release),
         APPLICATION_DATABASE | APPLICATION_SCRIPTS |
@@ -176,8 +182,13 @@ static void run_worker(void *arg)
     }
     if (status == STATUS_OK || status == STATUS_STOPPED)
         return;
-    if (!backoff_helps(status) && !refusal_explains(&diag) &&
-        !is_outdated(worker, &diag))
+    /* The remedy is to start the previous scripts, and to reload them. */
+    if (strstr(diag.message, "has a new key function") != NULL) {
+        trace_count("refused start");
+        node->fallback = worker->release > 1 ? worker->release - 1
+                                             : PLAN_RELEASES;
+    } else if (!backoff_helps(status) && !refusal_explains(&diag) &&
+               !is_outdated(worker, &diag))
         trace_fail("a host did not start: %s", diag.message);
     trace_log("the start failed: %s", diag.message);
     task_sleep(CLOCK_SECOND); /* stands in for the backoff before a restart */

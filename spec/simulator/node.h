@@ -34,6 +34,7 @@ struct node {
     struct task *listener; /* receives the database's notifications */
     int release;           /* of the scripts on its disk */
     int deployed;          /* the release that the host accepted; 0: none yet */
+    int fallback;          /* the release to start after a refusal; 0: none */
     volatile sig_atomic_t stop; /* the host stops, and is then started again */
 };
 

@@ -57,6 +57,9 @@ void observer_open(const struct plan *plan)
     load(plan, "rules.sql");
     if ((plan->parts & PLAN_EXTRAS) != 0)
         load(plan, "extras.sql");
+    if ((plan->parts & PLAN_KEYS) == 0)
+        observer_record(
+            "INSERT INTO undeclared VALUES ('rekeyed'), ('accepted')");
     if ((plan->parts & PLAN_SAGAS) == 0)
         observer_record("INSERT INTO undeclared VALUES ('timer')");
     require(sqlite3_exec(observer.db,

@@ -91,11 +91,27 @@ static enum status call(struct operator_state *state, const char *op,
     return status;
 }
 
-static void insist(struct operator_state *state, const char *op,
-                   const char *const *args)
+static enum status insist(struct operator_state *state, const char *op,
+                          const char *const *args)
 {
-    while (backoff_helps(call(state, op, args)))
+    enum status status;
+
+    while (backoff_helps(status = call(state, op, args)))
         task_sleep(200 * MILLISECOND);
+    return status;
+}
+
+/* Follows the remedies for a projection that a start has halted. */
+static void accept_key(struct operator_state *state)
+{
+    static const char *const accept[] = {"consumer", "accepted", "accept",
+                                         "true", NULL};
+    static const char *const rebuild[] = {"consumer", "accepted", NULL};
+
+    if (insist(state, "consumers.resume", accept) != STATUS_REFUSED)
+        return;
+    observer_require("always: no event");
+    insist(state, "consumers.rebuild", rebuild);
 }
 
 /* A host without a supervisor never reloads. */
@@ -127,6 +143,8 @@ static void finish_deployment(struct operator_state *state)
     await_hosts(state);
     for (int i = 0; i < COUNT(repairs); i++)
         insist(state, repairs[i].op, repairs[i].args);
+    if ((state->plan->parts & PLAN_KEYS) != 0)
+        accept_key(state);
 }
 
 /* No host continues a side-by-side rebuild that has earlier scripts. */

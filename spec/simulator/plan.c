@@ -58,6 +58,20 @@ static void take_aim(struct plan *plan, enum aim aim)
     }
 }
 
+/* Deployments change key functions while the partitions of several workers are
+ * at different positions. */
+static void change_keys(struct plan *plan)
+{
+    plan->nodes = 2;
+    plan->workers[0] = PLAN_WORKERS;
+    plan->partitions = 4;
+    plan->batch = 1 + chance_below(3);
+    plan->requests *= 3;
+    plan->actions = plan->failovers = 0;
+    plan->deploys = true;
+    plan->parts = PLAN_KEYS;
+}
+
 void plan_draw(struct plan *plan, uint64_t seed)
 {
     static const int batches[] = {1, 3, 8, 500};
@@ -81,7 +95,9 @@ void plan_draw(struct plan *plan, uint64_t seed)
     if (chance_one_in(4))
         plan->parts |= PLAN_EXTRAS;
     plan->faults.thaws = chance_one_in(2);
-    if (seed <= AIMED_SEEDS || chance_one_in(10))
+    if (seed > AIMED_SEEDS && (seed <= AIMED_SEEDS + 5 || seed % 20 == 0))
+        change_keys(plan);
+    else if (seed <= AIMED_SEEDS || chance_one_in(10))
         take_aim(plan, (enum aim)(seed % AIMS));
 }
 

@@ -36,7 +36,7 @@ SELECT value, added.key, n, place
 UNION ALL SELECT * FROM extras_expected
 UNION ALL SELECT 'teams', 'all', n, place FROM added
 UNION ALL SELECT 'teams', 'team' || (n % 3), n, place FROM added
-UNION ALL SELECT value, '' || n, n, place FROM added, json_each('["tally", "timer"]')
+UNION ALL SELECT value, '' || n, n, place FROM added, json_each('["tally", "timer", "rekeyed", "accepted"]')
   WHERE value NOT IN undeclared
 UNION ALL SELECT 'credit', key, n, place FROM added WHERE n % 2 = 0
 UNION ALL SELECT 'chore', '' || n, n, place FROM added WHERE n % 4 = 0
