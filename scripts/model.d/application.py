@@ -64,7 +64,9 @@ class Tick:
     """Something that happens to the host. `advance` moves the clock by one hour."""
 
     time: int
-    name: Literal["run", "redeliver", "advance", "restart", "deploy"]
+    name: Literal["run", "redeliver", "advance", "restart", "deploy", "refused reload",
+                  "refused start"]
+    restarts: bool = False  # a deployment starts a new host instead of reloading
 
 
 @dataclasses.dataclass(frozen=True)

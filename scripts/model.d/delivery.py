@@ -31,16 +31,20 @@ class Reader(Consumer):
     on_error: Policy
     filters: bool
     decides: bool  # on_error is a function
+    next_rule: KeyRule | None = dataclasses.field(default=None, kw_only=True)
 
-    def reader_options(self, key_option: str = "key") -> list[str]:
+    def rule_in(self, version: int) -> KeyRule:
+        return self.next_rule if self.next_rule and version > 0 else self.key_rule
+
+    def reader_options(self, key_option: str = "key", version: int = 0) -> list[str]:
         policy = f'support.policy "{self.on_error}"' if self.decides else f'"{self.on_error}"'
         options = [*self.common_options(), f"on_error = {policy},"]
         if self.source != case_of(self.name):
             options.append('source = "event-capture",')
         elif self.filters:
             options.append(f'aggregates = {{ "{self.source}" }},')
-        if self.key_rule != "stream" or key_option != "key":
-            options.append(f"{key_option} = {KEY_FUNCTIONS[self.key_rule]},")
+        if self.rule_in(version) != "stream" or key_option != "key":
+            options.append(f"{key_option} = {KEY_FUNCTIONS[self.rule_in(version)]},")
         return options
 
     def on(self, parameters: str, last: str, key: str = "ctx.key") -> str:
@@ -86,7 +90,7 @@ class ReaderModel(Model):
             "both": sorted({event.first, event.second}),
             "some": [event.first] if event.message.value > 0 else [],
             "by_first": [opening.first], "one": ["k0"]}
-        return keys[self.reader.key_rule]
+        return keys[self.reader.rule_in(self.world.version)]
 
     def is_halted(self) -> bool:
         return any(entry.status == "HALTED" for entry in self.entries)

@@ -15,11 +15,18 @@ end
 
 local plan = moontide.json.decode(assert(io.open(folder .. "/plan.json")):read "*a")
 local database = existing or testing.database()
+for _, step in ipairs(plan) do
+  -- A database in memory ends with its host.
+  if database == "sqlite::memory:" and (step[1] == "deploy" or step[1] == "refuse") and step[3] then
+    database = "sqlite:" .. folder .. "/model.db"
+    os.remove(folder .. "/model.db")
+  end
+end
 write("database.txt", database)
 local host = testing.host { app = folder, database = database }
 local errors = moontide.array()
 local steps = {}
-local live = false
+local live, seconds = false, 0
 local counts = host.core.counts and { shared = 0, pipelined = 0, cached = 0 } or {}
 local counted = { shared = 0, pipelined = 0 } -- before the last restart
 
@@ -55,6 +62,7 @@ function steps.run() host:run { failures = true } end
 
 --- A deadline fires within five seconds after the message that blocked it is resolved.
 function steps.settle()
+  seconds = seconds + 5
   host:advance(5)
   steps.run()
 end
@@ -78,14 +86,44 @@ function steps.redeliver() host:redeliver() end
 ---@param minutes integer
 ---@param backdate string?
 function steps.advance(minutes, backdate)
+  seconds = seconds + minutes * 60
   host:advance(minutes * 60)
   if backdate then host:query(backdate) end
 end
 
+--- Replaces the host with one that loads the scripts again.
+local function start_again()
+  counted = { shared = counts.shared, pipelined = counts.pipelined }
+  host.core:close() -- host:close() would drop the database
+  host = testing.host { app = folder, database = database }
+  host:advance(seconds)
+  host:mock_http("https://service.test", service)
+  if live then steps.live() end
+end
+
 ---@param files table<string, string>
-function steps.deploy(files)
+---@param restarts boolean
+---@param accepted string[] projections that keep their data with another key
+function steps.deploy(files, restarts, accepted)
   for path, text in pairs(files) do write(path, text) end
-  host:reload()
+  if not restarts then return host:reload { accept = #accepted > 0 } end
+  start_again()
+  for _, name in ipairs(accepted) do steps.call(name, false, "resume", name, { accept = true }) end
+end
+
+--- Tries to deploy scripts that are refused, and returns to the former ones.
+---@param files table<string, string>
+---@param restarts boolean
+function steps.refuse(files, restarts)
+  local former = {}
+  for path, text in pairs(files) do
+    former[path] = assert(io.open(folder .. "/" .. path)):read "*a"
+    write(path, text)
+  end
+  local deployed, reason = pcall(restarts and start_again or host.reload, host, { accept = true })
+  assert(not deployed and tostring(reason):find "rename", reason or "the scripts were not refused")
+  for path, text in pairs(former) do write(path, text) end
+  if restarts then start_again() end
 end
 
 --- Calls a method of the host for a consumer. An error is a result, unless the model allows it.

@@ -9,6 +9,7 @@ import random
 from collections.abc import Callable
 from typing import Any, TypeVar
 
+import deployments
 import effects
 import generate_sagas
 import statements
@@ -256,10 +257,13 @@ def application(seed: int, number: int, areas: list[str]) -> Application:
               if chooser.random() < 0.4]
     ticks = [Tick(chooser.randrange(END), name) for name in names]
     ticks += [Tick(END, "run"), Tick(END, "advance"), Tick(END, "run"), Tick(END, "advance")]
+    deployer = random.Random(f"{seed}/{number}/deployments")
+    ticks = deployments.timeline(ticks, deployer, END)
     timeline = tuple(sorted(ticks, key=lambda tick: tick.time))
     strict = number % 2 == 1
     cases = (Generator(f"{seed}/{number}/{case}", f"c{case}", areas, strict).case()
              for case in range(CASES))
     return Application(chooser.choice([1, 2, 3, 7, 5000, 5000, 5000]),
                        chooser.choice([1, 2, 5, 16]), number % 3 != 2, strict, timeline,
-                       tuple(without_races(case, timeline) for case in cases))
+                       tuple(without_races(deployments.with_new_keys(case, deployer), timeline)
+                             for case in cases))

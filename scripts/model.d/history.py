@@ -3,6 +3,7 @@
 import dataclasses
 import sys
 
+import deployments
 import jobs
 import observation
 import sagas
@@ -10,6 +11,7 @@ import tools
 from application import Action, Append, Application, Case, EmitJob, Operate, Tick
 from consumers import Event, Step
 from facts import Facts, Undefined
+from projections import Projection
 from state import Message, World
 
 HOUR = 60
@@ -63,11 +65,11 @@ class CaseModel:
         self.world.now += HOUR * (name == "advance")
         self.world.version += name == "deploy"
         for model in self.models.values():
-            if name == "restart":
+            if name in ("restart", "refused start"):
                 model.restart()
             elif name == "deploy":
                 model.deploy()
-            elif name != "advance":
+            elif name not in ("advance", "refused reload"):
                 # A consumer reads only from those that are declared before it.
                 for event in model.run():
                     self.publish(event)
@@ -80,7 +82,9 @@ class CaseModel:
 
 
 def scripts(application: Application, version: int) -> dict[str, str]:
-    return {f"handlers/{item.name}.lua": item.script(version) for item in application.consumers()}
+    refuses = any(tick.name.startswith("refused") for tick in application.ticks)
+    files = {f"handlers/{item.name}.lua": item.script(version) for item in application.consumers()}
+    return files | deployments.ACCEPTED if refuses else files
 
 
 def predict(application: Application, dialect: str) -> Prediction:
@@ -101,7 +105,12 @@ def predict(application: Application, dialect: str) -> Prediction:
             steps.append(["advance", HOUR, has_jobs and jobs.backdate(dialect, HOUR)])
         elif tick.name == "deploy":
             version += 1
-            steps.append(["deploy", scripts(application, version)])
+            accepted = [item.name for item in application.consumers()
+                        if isinstance(item, Projection) and item.next_rule]
+            steps.append(["deploy", scripts(application, version), tick.restarts, accepted])
+        elif tick.name.startswith("refused"):
+            steps.append(["refuse", scripts(application, version + 1) | deployments.REFUSED,
+                          tick.name == "refused start"])
         elif tick.name == "restart":
             steps.append(["restart"])
         else:

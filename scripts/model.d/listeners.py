@@ -15,7 +15,7 @@ class Listener(Reader):
         return ListenerModel(self, world)
 
     def declarations(self, version: int) -> list[str]:
-        options = ['start = "beginning",', *self.reader_options(),
+        options = ['start = "beginning",', *self.reader_options(version=version),
                    self.on("event, ctx", self.store_notes())]
         return [block("moontide.listener(NAME) {", options, "}")]
 

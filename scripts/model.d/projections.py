@@ -54,7 +54,7 @@ class Projection(Reader):
         if self.change in ("rebuild", "side-by-side"):
             options.append(f'on_change = "{self.change}", revision = {min(version, 1) + 1},')
         return [block(f'moontide.{function} "{self.name_in(version)}" {{',
-                      self.reader_options() + options, "}")]
+                      self.reader_options(version=version) + options, "}")]
 
 
 class ProjectionModel(ReaderModel):
@@ -72,6 +72,8 @@ class ProjectionModel(ReaderModel):
 
     def deploy(self) -> None:
         super().deploy()
+        if self.projection.next_rule and self.paused:
+            raise Undefined  # it is halted once it is resumed
         if self.projection.change == "rebuild" and self.world.version == 1:
             if self.paused:
                 raise Undefined
