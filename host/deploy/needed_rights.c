@@ -38,6 +38,7 @@ enum feature {
     FIELDS = 1 << 21,
     CALLS = 1 << 22,
     SIDE_BY_SIDE = 1 << 23,
+    CLOSING = 1 << 24,
 };
 
 /* Every host also reads all core tables. */
@@ -97,6 +98,7 @@ static const struct {
     {TABLE_EVENT_TAGS, ALL, TAGS, 0},
     {TABLE_TAG_RULES, ALL, TAGS, 0},
     {TABLE_TAG_HEADS, ALL, TAGS, 0},
+    {TABLE_CLOSED_STREAMS, ALL, 0, CLOSING},
     {TABLE_REBUILDS, ALL, 0, SIDE_BY_SIDE},
     {TABLE_EVENT_CONTRACTS, ALL, 0, FIELDS},
     {TABLE_CALL_KEYS, ALL, 0, CALLS},
@@ -138,7 +140,9 @@ static unsigned event_features(const struct script *script)
     const struct declaration *aggregates = script_aggregates(script, &count);
 
     for (size_t i = 0; i < count; i++)
-        features |= APPENDS | when(aggregates[i].snapshot_every > 0, SNAPSHOTS);
+        features |= APPENDS |
+                    when(aggregates[i].snapshot_every > 0, SNAPSHOTS) |
+                    when(aggregates[i].closes, CLOSING);
     for (size_t i = 0; i < types->count; i++) {
         const struct event_type *type = &types->items[i];
 

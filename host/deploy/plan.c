@@ -4,8 +4,8 @@
 #include "app/optional_tables.h"
 #include "app/publishing.h"
 #include "app/typed_events.h"
-#include "deploy/closing.h"
 #include "base/json_member.h"
+#include "deploy/closing.h"
 #include "deploy/plan_consumer.h"
 #include "deploy/plan_database.h"
 #include "deploy/undeclared.h"
@@ -240,16 +240,11 @@ static enum status read_former(struct plan *plan, struct diag *diag)
 /* Each runs outside a transaction, and only reads. It adds its findings, or
  * returns REFUSED or CONFIG for a CHANGE_ENVIRONMENT. */
 static enum status (*const INSPECTIONS[])(struct plan *, struct diag *) = {
-    read_former,
-    inspect_settings,
-    plan_database_tables,
-    plan_database_routines,
-    plan_database_triggers,
-    plan_database_zones,
-    plan_consumers,
-    undeclared_inspect,
-    closing_inspect,
-    inspect_typed_events,
+    read_former,          inspect_settings,
+    plan_database_tables, plan_database_routines,
+    plan_database_tags,   plan_database_schedules,
+    plan_consumers,       undeclared_inspect,
+    closing_inspect,      inspect_typed_events,
 };
 
 enum status plan_make(struct plan *plan, struct diag *diag)

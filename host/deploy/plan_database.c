@@ -9,6 +9,7 @@
 #include "schema/keys.h"
 #include "schema/rights.h"
 #include "schema/routines.h"
+#include "schema/schema.h"
 
 /* The privileges of a user who only reads say nothing about the hosts. */
 static enum status require_host_user(const struct plan *plan, struct diag *diag)
@@ -108,24 +109,69 @@ enum status plan_database_routines(struct plan *plan, struct diag *diag)
                      diag);
 }
 
-enum status plan_database_triggers(struct plan *plan, struct diag *diag)
+static void judge_tag(struct plan *plan, const struct event_type *type,
+                      const struct event_tag *tag,
+                      const struct tag_rule *stored)
+{
+    if (stored == NULL ||
+        (!stored->agrees && stored->revision <= type->revision))
+        plan_add(plan, CHANGE_TAG, type->name,
+                 "%s:%d: tag '" TEXT_FORMAT
+                 "' of \"%s\" %s; the stored events are indexed",
+                 type->file, type->line, TEXT_ARGS(tag->name), type->name,
+                 stored == NULL ? "is new" : "has another definition");
+    else if (!stored->agrees)
+        plan_add(plan, CHANGE_OLDER_TAG, type->name,
+                 "%s:%d: a later revision defines tag '" TEXT_FORMAT
+                 "' of \"%s\" "
+                 "differently; decisions are refused until `moontide tags "
+                 "index --again`",
+                 type->file, type->line, TEXT_ARGS(tag->name), type->name);
+}
+
+static void judge_tags(struct plan *plan, const struct tag_rules *rules)
+{
+    const struct event_types *types = script_event_types(plan->script);
+
+    for (size_t i = 0; i < types->count; i++) {
+        const struct event_type *type = &types->items[i];
+
+        for (size_t k = 0; k < type->ntags; k++)
+            judge_tag(plan, type, &type->tags[k],
+                      tag_rules_find(rules, type, &type->tags[k]));
+    }
+    for (size_t i = 0; i < rules->count; i++)
+        if (rules->items[i].declared == NULL)
+            plan_add(plan, CHANGE_REMOVED_TAG, NULL,
+                     "tag '" TEXT_FORMAT "' of \"" TEXT_FORMAT "\" is not "
+                     "declared; run `moontide tags prune` when no host uses it",
+                     TEXT_ARGS(rules->items[i].name),
+                     TEXT_ARGS(rules->items[i].type));
+}
+
+enum status plan_database_tags(struct plan *plan, struct diag *diag)
 {
     struct application *app = plan->app;
     const struct tag_index index = tagging_index(app, plan->script);
     struct tag_trigger_survey survey = {.state = TAG_TRIGGER_SOUND};
     struct tag_rules rules = {.count = 0};
+    bool exists = false;
     enum status status;
 
-    if (!tagging_is_used(plan->script) ||
-        !optional_tables_can_read(app, TABLE_TAG_RULES))
+    if (!tagging_is_used(plan->script))
         return STATUS_OK;
     status = db_begin_read(app->db, diag);
     if (status == STATUS_OK)
+        status = schema_has_table(app->db, index.names, TABLE_TAG_RULES,
+                                  &exists, diag);
+    if (status == STATUS_OK && exists)
         status = tag_rules_read(&index, &plan->arena, &rules, diag);
     /* The first rule installs the trigger. */
     if (status == STATUS_OK && rules.count > 0)
         status = tag_trigger_survey(&index, TAG_TRIGGER_READ, &survey, diag);
     db_rollback(app->db);
+    if (status == STATUS_OK)
+        judge_tags(plan, &rules);
     if (status == STATUS_OK && survey.state != TAG_TRIGGER_SOUND)
         plan_add(plan, CHANGE_TRIGGER, NULL,
                  "the trigger moontide_tags of table %s %s; decisions and "
@@ -134,7 +180,7 @@ enum status plan_database_triggers(struct plan *plan, struct diag *diag)
     return status;
 }
 
-enum status plan_database_zones(struct plan *plan, struct diag *diag)
+enum status plan_database_schedules(struct plan *plan, struct diag *diag)
 {
     const struct schedule_declarations *list = script_schedules(plan->script);
     const struct typed_env env = typed_events_env(plan->app, plan->script,
@@ -149,8 +195,15 @@ enum status plan_database_zones(struct plan *plan, struct diag *diag)
         const struct schedule_row *row = schedule_store_find(&rows, s->name);
         int64_t next;
 
-        if (row == NULL || row->next_at == CLOCK_MAX ||
-            strcmp(row->definition, s->digest) != 0)
+        if (row == NULL || strcmp(row->definition, s->digest) != 0) {
+            plan_add(plan, CHANGE_SCHEDULE, s->name, "%s:%d: schedule '%s' %s",
+                     s->file, s->line, s->name,
+                     row != NULL               ? "has changed"
+                     : s->renamed_from != NULL ? "is renamed or new"
+                                               : "is new");
+            continue;
+        }
+        if (row->next_at == CLOCK_MAX)
             continue;
         status = script_schedule_next(plan->script, s, row->next_at - 1, &next,
                                       diag);

@@ -1,6 +1,7 @@
 /*
  * Plan of the database -- checks what a host needs outside its scripts: tables,
- * their keys and collations, privileges, routines, triggers and time zones.
+ * their keys and collations, privileges, routines, the tag index and the
+ * stored schedules.
  */
 #ifndef HOST_DEPLOY_PLAN_DATABASE_H
 #define HOST_DEPLOY_PLAN_DATABASE_H
@@ -11,9 +12,8 @@ enum status plan_database_tables(struct plan *plan,
                                  struct diag *diag) MUST_CHECK;
 enum status plan_database_routines(struct plan *plan,
                                    struct diag *diag) MUST_CHECK;
-enum status plan_database_triggers(struct plan *plan,
-                                   struct diag *diag) MUST_CHECK;
-enum status plan_database_zones(struct plan *plan,
-                                struct diag *diag) MUST_CHECK;
+enum status plan_database_tags(struct plan *plan, struct diag *diag) MUST_CHECK;
+enum status plan_database_schedules(struct plan *plan,
+                                    struct diag *diag) MUST_CHECK;
 
 #endif

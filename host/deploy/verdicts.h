@@ -36,6 +36,10 @@ enum verdict {
     X(STEP, "step", HALT, ACCEPT)                                              \
     X(ASSOCIATION, "association", HALT, ACCEPT)                                \
     X(DEADLINE, "deadline", WARN, ACCEPT)                                      \
+    X(TAG, "tag", REBUILD, REBUILD)                                            \
+    X(OLDER_TAG, "older-tag", WARN, WARN)                                      \
+    X(REMOVED_TAG, "removed-tag", ALLOW, ALLOW)                                \
+    X(SCHEDULE, "schedule", ALLOW, ALLOW)                                      \
     X(ENVIRONMENT, "environment", REFUSE, REFUSE)                              \
     X(GRANTS, "grants", REFUSE, REFUSE)                                        \
     X(OPTIONAL_GRANTS, "optional-grants", WARN, WARN)                          \

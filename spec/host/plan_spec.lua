@@ -69,6 +69,8 @@ local function shift(app)
     :format(app.db:value "SELECT next_at FROM MOONTIDE_SCHEDULES WHERE schedule_name = 'b'"))
 end
 
+local function tagged(tags, rest) return ('m.event_type "Paid" { tags = { %s }, %s }'):format(tags, rest or "") end
+
 local function typed(field)
   return ('m.event_type "Due" { store = "typed", recorded = true, fields = { %s = m.types.integer() } }'):format(field)
 end
@@ -104,6 +106,12 @@ local CASES = {
   { "environment", PLAIN,
     PLAIN .. ', m.schedule "daily" { cron = "0 3 * * *", emit = "Due", overlap = "skip" }', code = 78 },
   { "environment", typed "n", typed "other", code = 78, name = "a typed event's table" },
+  { "schedule", DAILY, (DAILY:gsub("0 3", "0 5")) },
+  { "tag", tagged '"who"', tagged '"who", "other"', keeps_epochs = true, name = "a new one" },
+  { "tag", tagged '"who"', tagged 'who = "other"', keeps_epochs = true, name = "another member" },
+  { "older-tag", tagged('who = "other"', "revision = 1, upcast = { [0] = {} }"), tagged '"who"',
+    says = "decisions are refused until" },
+  { "removed-tag", tagged '"who", "other"', tagged '"who"' },
   { "time-zone", DAILY, DAILY .. PLAIN, shift, again = true, says = "gets another due time" },
 }
 
@@ -194,7 +202,7 @@ dialect.each(function(database)
         if found.start == "halt" or found.start == "warn" then
           assert.matches(case.says or found.message:gsub('".*', ""), result.err, 1, true)
         end
-        assert.equal(found.start == "rebuild", app:count "CONSUMERS WHERE epoch > 0" > 0)
+        assert.equal(found.start == "rebuild" and not case.keeps_epochs, app:count "CONSUMERS WHERE epoch > 0" > 0)
       end)
 
       it("follows the plan at a reload: " .. name, function()
@@ -213,7 +221,7 @@ dialect.each(function(database)
         local out = found.reload == "accept" and app:ok("reload", "--accept") or app:ok "reload"
         assert.equal(lines, out:match "^version [^\n]*\n(.*)")
         if found.reload == "warn" then await.logged(host, case.says or found.message) end
-        if found.reload == "rebuild" then
+        if found.reload == "rebuild" and not case.keeps_epochs then
           await.state(host, "the rebuild", function() return app:count "CONSUMERS WHERE epoch > 0" > 0 end)
         end
       end)

@@ -16,7 +16,7 @@ local JOBS = [[m.event_type "Due" { store = "typed", fields = { n = t.integer() 
 local EVERYTHING = JOBS .. [[
   m.event_type "Opened" { fields = { who = t.text() }, tags = { "who" } },
   m.aggregate "account" { snapshot = { every = 1, version = 1 }, apply = { Opened = function(s) s.open = true end },
-    commands = { open = function() return { m.event("Opened", { who = "Ann" }) } end } },
+    closes = true, commands = { open = function() return { m.event("Opened", { who = "Ann" }) } end } },
   m.projection "sums" { on_change = "side-by-side", on = { ["thing.Happened"] = function(s) s.n = 1 end } },
   m.projection "copies" { source = "read-model:sums", on = { ["read-model.Changed"] = function(s) s.n = 1 end } },
   m.publisher "mail" { to = "stdout:" },

@@ -13,8 +13,6 @@ static bool is_reported(const struct finding *f,
     case CHANGE_TABLE:
     case CHANGE_STEP:
     case CHANGE_REMOVED:
-    case CHANGE_REBUILD:
-    case CHANGE_SIDE_BY_SIDE:
     case CHANGE_NOT_CHECKED:
         return true;
     default:
@@ -45,7 +43,8 @@ void status_plan_add(struct application *app, struct status_report *report)
         const struct finding *f = &plan.findings[i];
         const enum verdict start = plan_verdict(f->change, PLAN_START);
 
-        if (start == VERDICT_ALLOW || is_reported(f, report))
+        if (start == VERDICT_ALLOW || start == VERDICT_REBUILD ||
+            is_reported(f, report))
             continue;
         buffer_printf(&sentence, "the next start %s: %s",
                       start == VERDICT_REFUSE ? "will be refused"

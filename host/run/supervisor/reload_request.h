@@ -6,8 +6,8 @@
 #ifndef HOST_RUN_SUPERVISOR_RELOAD_REQUEST_H
 #define HOST_RUN_SUPERVISOR_RELOAD_REQUEST_H
 
-#include "base/text.h"
 #include "base/status.h"
+#include "base/text.h"
 
 #include <stdbool.h>
 
