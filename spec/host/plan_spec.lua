@@ -109,7 +109,7 @@ local CASES = {
   { "schedule", DAILY, (DAILY:gsub("0 3", "0 5")) },
   { "tag", tagged '"who"', tagged '"who", "other"', keeps_epochs = true, name = "a new one" },
   { "tag", tagged '"who"', tagged 'who = "other"', keeps_epochs = true, name = "another member" },
-  { "older-tag", tagged('who = "other"', "revision = 1, upcast = { [0] = {} }"), tagged '"who"',
+  { "older-tag", tagged('who = "other"', "revision = 1, upcast = { [0] = { remove = { 'x' } } }"), tagged '"who"',
     says = "decisions are refused until" },
   { "removed-tag", tagged '"who", "other"', tagged '"who"' },
   { "time-zone", DAILY, DAILY .. PLAIN, shift, again = true, says = "gets another due time" },
