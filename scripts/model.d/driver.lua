@@ -97,7 +97,7 @@ local function start_again()
   host.core:close() -- host:close() would drop the database
   host = testing.host { app = folder, database = database }
   host:advance(seconds)
-  host:mock_http("https://service.test", service)
+  mock_service(host)
   if live then steps.live() end
 end
 
