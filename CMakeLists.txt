@@ -85,7 +85,7 @@ add_custom_command(
   OUTPUT ${GENERATED}/sql_statements.h ${GENERATED}/sql_files.c
   COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/sql/embed.py --out ${GENERATED}
   DEPENDS ${SQL_FILES} ${GENERATED}/sql_files.txt
-    ${CMAKE_SOURCE_DIR}/sql/embed.py
+    ${CMAKE_SOURCE_DIR}/sql/embed.py ${CMAKE_SOURCE_DIR}/sql/standard.py
   VERBATIM)
 add_custom_command(
   OUTPUT ${GENERATED}/lua_files.c
@@ -144,6 +144,7 @@ foreach(LAYER ${MOONTIDE_LAYERS})
   set(BELOW moontide_${LAYER})
 endforeach()
 include(host/connector/modules.cmake)
+include(bridge/bridge.cmake)
 target_link_libraries(moontide_telemetry PUBLIC PkgConfig::CURL Threads::Threads)
 include(host/admin/page/embed.cmake)
 

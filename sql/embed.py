@@ -6,12 +6,16 @@ import re
 import sys
 from pathlib import Path
 
+sys.dont_write_bytecode = True
+import standard  # noqa: E402
+
 COMMON = "common"
+STANDARD = "standard"  # no database has this dialect; it translates what it inherits
 # Comments and quoted text match first, so nothing inside them is rewritten.
 LITERAL = r"""--[^\n]*|/\*[\s\S]*?\*/|'[^']*'|"[^"]*"|@@"""
 FRAGMENT = re.compile(LITERAL + r"|@(\w+)(?:\(([^()]*)\))?")
 CAST = re.compile(LITERAL + r"|(::\w+(?:\[\])?)")
-DEFINITION = re.compile(r"(parent|casts|inherit_schema|@\w+)(?:\((.*?)\))? *= *(.*)")
+DEFINITION = re.compile(r"(parent|casts|inherit_schema|from_mysql|@\w+)(?:\((.*?)\))? *= *(.*)")
 FILE_NAMES = {"statement": r"(?!(count|none)$)[a-z][a-z0-9_]*", "schema": r"\d\d-[a-z][a-z0-9-]*"}
 FILE_NAMES["touch"] = FILE_NAMES["statement"]
 
@@ -86,7 +90,7 @@ class Sources:
             raise SqlError(f"touch/{min(orphans)}.sql: there is no statement of this name")
         folders = {path.parent.name for path in root.glob("*/dialect.txt")}
         folders = folders.union(*self.statements.values(), *self.scripts.values())
-        self.dialects = [Dialect(root, name) for name in sorted(folders - {COMMON})]
+        self.dialects = [Dialect(root, name) for name in sorted(folders - {COMMON, STANDARD})]
 
     @staticmethod
     def read(root: Path, kind: str) -> dict[str, dict[str, str]]:
@@ -110,10 +114,20 @@ class Sources:
                 return None
             if folder in texts:
                 try:
+                    if STANDARD in dialect.folders:
+                        return self.translate(dialect, name, folder)
                     return dialect.expand(texts[folder]) + self.touch(dialect, name)
                 except SqlError as error:
                     raise SqlError(f"{path}: {error}") from error
         raise SqlError(f"sql/{dialect.name}/statement/{name}.sql: missing, and not in sql/common")
+
+    def translate(self, dialect: Dialect, name: str, folder: str) -> str:
+        text = self.statements[name][folder]
+        if name in dialect.definitions["from_mysql"][1].split():
+            text = self.statements[name].get("mysql", text)
+        if folder not in (dialect.name, STANDARD):
+            text = standard.statement(text)
+        return standard.finish(name, dialect.expand(text))
 
     def touch(self, dialect: Dialect, name: str) -> str:
         """Returns the comment from which host/db/mysql/mysql_galera.c reads a touch."""
@@ -124,6 +138,8 @@ class Sources:
         texts = self.scripts[name]
         if dialect.name in texts:
             return texts[dialect.name]
+        if STANDARD in dialect.folders:
+            return texts.get(STANDARD) or standard.script(texts["postgres"])
         old, new = dialect.definitions.get("inherit_schema", ([], ""))
         if not old or dialect.folders[1] not in texts:
             raise SqlError(f"sql/{dialect.name}/schema/{name}.sql: missing")

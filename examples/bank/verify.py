@@ -123,6 +123,19 @@ def query_mariadb(url, sql):
     return [tuple(field_of(text) for text in line.split("\t")) for line in lines]
 
 
+def query_jdbc(url, sql):
+    """Runs Query.java with the vendor's driver."""
+    engine = url.split(":")[1]
+    jar = os.environ.get(f"MOONTIDE_{engine.upper()}_JAR") or f"/usr/share/java/{engine}.jar"
+    program = os.path.join(os.path.dirname(__file__), "Query.java")
+    done = subprocess.run(["java", "-XX:TieredStopAtLevel=1", "-cp", jar, program, sql],
+                          stdout=subprocess.PIPE, check=False, env={**os.environ, "DATABASE_URL": url})
+    if done.returncode != 0:
+        sys.exit(f"java: exit code {done.returncode}")
+    lines = done.stdout.decode("utf-8").split("\n")[:-1]
+    return [tuple(field_of(text) for text in line.split("\t")) for line in lines]
+
+
 def field_of(text):
     if text == "NULL":
         return None
@@ -146,6 +159,7 @@ QUERIES = {
     "sqlite": query_sqlite,
     "postgres": query_postgres, "postgresql": query_postgres,
     "mysql": query_mariadb, "mariadb": query_mariadb,
+    "jdbc": query_jdbc,
 }
 
 
@@ -193,7 +207,7 @@ def main():
     parser = argparse.ArgumentParser(description="Compares the bank's read models with a computation of its own.")
     parser.add_argument("events", help="the NDJSON file that was appended")
     parser.add_argument("--database", required=True,
-                        help="sqlite:PATH, postgresql://... or mysql://...")
+                        help="sqlite:PATH, postgresql://..., mysql://... or jdbc:...")
     parser.add_argument("--moontide", default="moontide", help="the program")
     parser.add_argument("--config", help="moontide.conf.lua of the example")
     parser.add_argument("--event-table", default="EVENT_STORE")

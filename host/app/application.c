@@ -95,6 +95,8 @@ int64_t application_lock_timeout(const struct settings *settings)
     return share < BUSY_TIMEOUT ? share : BUSY_TIMEOUT;
 }
 
+#define SECOND_CONNECTION (1U << 30) /* among the APPLICATION_ flags */
+
 static enum status connect_to(const struct settings *settings, bool create,
                               unsigned needs, struct db **db, struct diag *diag)
 {
@@ -105,6 +107,7 @@ static enum status connect_to(const struct settings *settings, bool create,
         .busy_timeout = host ? application_lock_timeout(settings)
                              : BUSY_TIMEOUT,
         .create = create,
+        .unlocked = (needs & SECOND_CONNECTION) != 0,
         .read_only = (needs & APPLICATION_READ_ONLY) != 0,
         .host_tables = names_guarded(&settings->names),
         .no_prepare = !settings->prepare,
@@ -122,6 +125,12 @@ enum status application_connect(const struct settings *settings, bool read_only,
 {
     return connect_to(settings, !read_only,
                       read_only ? APPLICATION_READ_ONLY : 0, db, diag);
+}
+
+enum status application_connect_second(const struct settings *settings,
+                                       struct db **db, struct diag *diag)
+{
+    return connect_to(settings, true, SECOND_CONNECTION, db, diag);
 }
 
 static enum status open_database(struct application *app, unsigned needs,

@@ -71,6 +71,10 @@ enum status application_open(const struct settings *settings, unsigned needs,
  */
 enum status application_connect(const struct settings *settings, bool read_only,
                                 struct db **db, struct diag *diag) MUST_CHECK;
+/** Opens a connection that can write while the first one has a transaction. */
+enum status application_connect_second(const struct settings *settings,
+                                       struct db **db,
+                                       struct diag *diag) MUST_CHECK;
 /**
  * The first half of application_open, which needs no database: opens the log
  * and loads the scripts, from a bundle (script/vm/source_bundle.h) or with

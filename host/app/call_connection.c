@@ -11,7 +11,7 @@ static enum status open_server(const void *arg, bool create, struct db **db,
     const struct application *app = arg;
 
     (void)create;
-    return application_connect(app->settings, false, db, diag);
+    return application_connect_second(app->settings, db, diag);
 }
 
 static enum status open_file(const void *arg, bool create, struct db **db,
@@ -51,7 +51,7 @@ struct effects_connection call_connection_of(const struct application *app)
     const bool is_file = db_url_file_exists(url);
 
     return (struct effects_connection){.open = is_file ? open_file
-                                               : db_url_single_process(url)
+                                               : db_url_is_embedded(url)
                                                    ? NULL
                                                    : open_server,
                                        .arg = app,

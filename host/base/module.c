@@ -1,7 +1,5 @@
 #include "base/module.h"
 
-#include "base/buffer.h"
-
 #include <dlfcn.h>
 #include <link.h>
 #include <stdlib.h>
@@ -17,7 +15,7 @@ static const char *const FOLDERS[] = {
     "../lib/lua/5.1/moontide/connectors", /* the program in a LuaRocks tree */
 };
 
-static bool find(const char *name, struct buffer *path)
+bool module_find(const char *name, const char *ending, struct buffer *path)
 {
     char self[4096] = "";
     const char *file = self, *slash;
@@ -33,8 +31,8 @@ static bool find(const char *name, struct buffer *path)
     for (size_t i = 0; slash != NULL && i < sizeof(FOLDERS) / sizeof(*FOLDERS);
          i++) {
         buffer_clear(path);
-        buffer_printf(path, "%.*s/%s/%s.so", (int)(slash - file), file,
-                      FOLDERS[i], name);
+        buffer_printf(path, "%.*s/%s/%s%s", (int)(slash - file), file,
+                      FOLDERS[i], name, ending);
         if (access(path->data, F_OK) == 0)
             return true;
     }
@@ -50,7 +48,7 @@ const void *module_load(const char *name, const char *package,
     void *handle;
 
     buffer_printf(&symbol, "moontide_module_%s", name);
-    if (!find(name, &path))
+    if (!module_find(name, ".so", &path))
         diag_set(diag, STATUS_CONFIG,
                  "the %s connector is not installed: there is no %s/%s.so "
                  "relative to the program; install the package moontide-%s, or "

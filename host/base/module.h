@@ -6,6 +6,7 @@
 #ifndef HOST_BASE_MODULE_H
 #define HOST_BASE_MODULE_H
 
+#include "base/buffer.h"
 #include "base/status.h"
 
 struct module {
@@ -17,6 +18,10 @@ struct module {
 #define MODULE_EXPORT(table)                                                   \
     __attribute__((visibility("default")))                                     \
     const struct module MODULE_SYMBOL = {MOONTIDE_VERSION, &(table)}
+
+/** Replaces `path` with that of a file in the connectors' folder. False if it
+ * is not installed. */
+bool module_find(const char *name, const char *ending, struct buffer *path);
 
 /** Returns the exported table. NULL, with CONFIG in `diag`: the module or its
  * library, the Debian package `package`, is missing. */

@@ -187,6 +187,7 @@ static enum status supervise(struct supervisor_options *options,
     options->folder = path_resolve(logical.data, &real, NULL, NULL)
                           ? logical.data
                           : ".";
+    db_url_share_bridge();
     status = supervisor_run(options, diag);
     buffer_free(&real);
     buffer_free(&logical);

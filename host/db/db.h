@@ -49,6 +49,9 @@ struct db_options {
     /** Microseconds after which the server ends a session that is idle in a
      * transaction, releasing its locks. 0 selects the driver's default. */
     int64_t silence;
+    /** Where a lock row allows one writer, writes without it. Only for a table
+     * that nothing else depends on. */
+    bool unlocked;
 };
 
 /** The source of a statement. Scripts may not change the session or the schema:
@@ -94,6 +97,8 @@ enum db_can {
     DB_CAN_UNDO_DDL = 1 << 7,
     /* Even DB_WAIT_NONE waits long enough to complete a deadlock. */
     DB_ALWAYS_WAITS = 1 << 8,
+    DB_READS_NO_JSON = 1 << 12,   /* statements need lists instead */
+    DB_SWAPS_NO_TABLES = 1 << 13, /* two tables cannot be renamed atomically */
 };
 
 /** Opens a connection. UNAVAILABLE if the database cannot be reached, BUSY if

@@ -250,5 +250,6 @@ static inline int64_t driver_probe_patience(int64_t timeout, int64_t deadline,
 extern const struct db_driver db_sqlite_driver;
 extern const struct db_driver db_postgres_driver;
 extern const struct db_driver db_mysql_driver;
+extern const struct db_driver db_jdbc_driver;
 
 #endif

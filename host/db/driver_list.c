@@ -4,6 +4,7 @@ static const struct db_driver *const drivers[] = {
     &db_sqlite_driver,
     &db_postgres_driver,
     &db_mysql_driver,
+    &db_jdbc_driver,
 };
 
 const struct db_driver *driver_list_find(const char *url)

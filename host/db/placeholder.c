@@ -50,6 +50,8 @@ static const struct syntax syntaxes[] = {
      .backtick = true,
      .hash_comment = true,
      .dashes_need_space = true},
+    {.dialect = "h2", .style = STYLE_QUESTION_NUMBER},
+    {.dialect = "hsqldb", .style = STYLE_QUESTION_NUMBER},
 };
 
 struct scanner {

@@ -2,7 +2,9 @@
 
 #include "base/clock.h"
 #include "base/memory.h"
+#include "db/catalog.h"
 #include "db/db_core.h"
+#include "sql_statements.h"
 
 #include <strings.h>
 
@@ -53,7 +55,10 @@ static enum status load(struct db *db, struct traits_entry *entry,
                         struct diag *diag)
 {
     const struct traits_source *source = db->driver->traits;
-    const struct db_sql sql = db_sql_make(text_of(source->query), DB_HOST);
+    const struct db_sql sql = db_sql_make(
+        source->query != NULL ? text_of(source->query)
+                              : catalog_raw(db_dialect(db), SQL_TABLE_TRAITS),
+        DB_HOST);
     const struct db_value table = db_string(entry->table);
     struct db_rows *rows;
     bool more = false;

@@ -55,7 +55,7 @@ struct traits {
  * the members of traits_column (the kind as a lower-case word), then `checked`
  * and `reach`. Flags are integers. */
 struct traits_source {
-    const char *query;
+    const char *query; /* NULL: the dialect's table_traits.sql */
     bool sequential;
 };
 

@@ -1,7 +1,10 @@
 #include "db/url.h"
 
 #include "base/path.h"
+#include "base/system.h"
 
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <unistd.h>
@@ -17,7 +20,8 @@ static const struct {
 } forms[] = {
     {FILE_PREFIX, "sqlite", true},      {"postgresql://", "postgres", false},
     {"postgres://", "postgres", false}, {"mysql://", "mysql", false},
-    {"mariadb://", "mysql", false},
+    {"mariadb://", "mysql", false},     {"jdbc:h2:", "h2", true},
+    {"jdbc:hsqldb:", "hsqldb", true},
 };
 
 static int form_of(const char *url)
@@ -48,6 +52,19 @@ bool db_url_single_process(const char *url)
     int form = form_of(url);
 
     return form >= 0 && forms[form].single_process;
+}
+
+bool db_url_is_embedded(const char *url)
+{
+    return strncmp(url, FILE_PREFIX, strlen(FILE_PREFIX)) == 0;
+}
+
+void db_url_share_bridge(void)
+{
+    char id[16];
+
+    (void)snprintf(id, sizeof(id), "%d", system_process_id());
+    (void)setenv(DB_URL_BRIDGE_OWNER, id, 0);
 }
 
 bool db_url_is_memory(const char *url)
@@ -188,8 +205,9 @@ void db_url_mask(const char *url, struct buffer *out)
         buffer_append_string(out, url);
         return;
     }
-    /* An ODBC password may contain any separator, so hide all that follows. */
-    if (strncmp(url, "odbc:", 5) == 0 && option.data != NULL)
+    /* These passwords may contain any separator, so hide all that follows. */
+    if ((strncmp(url, "odbc:", 5) == 0 || strncmp(url, "jdbc:", 5) == 0) &&
+        option.data != NULL)
         option.len = strlen(option.data);
     for (const char *at = url; *at != '\0'; at++) {
         bool secret;

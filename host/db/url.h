@@ -18,8 +18,12 @@
 #define DB_URL_TEMPORARY "sqlite::temporary:"
 /** For messages and help: the forms a URL may take. */
 #define DB_URL_FORMS                                                           \
-    "sqlite:PATH, sqlite::memory:, postgresql://..., mysql://... or "          \
-    "mariadb://..."
+    "sqlite:PATH, sqlite::memory:, postgresql://..., mysql://..., "            \
+    "mariadb://..., jdbc:h2:... or jdbc:hsqldb:..."
+
+/** The environment variable with the id of the process whose JDBC bridge this
+ * process shares. */
+#define DB_URL_BRIDGE_OWNER "MOONTIDE_JDBC_OWNER"
 
 /** Folder under sql/ of the URL's dialect, or NULL when the form is unknown. */
 const char *db_url_dialect(const char *url);
@@ -28,8 +32,15 @@ const char *db_url_dialect(const char *url);
  */
 bool db_url_is_ambiguous(const char *url);
 
-/** Whether this kind of database allows only one host with one process. */
+/** Whether this kind of database allows only one writer at a time. */
 bool db_url_single_process(const char *url);
+
+/** Whether the database runs inside this process. */
+bool db_url_is_embedded(const char *url);
+
+/** Lets the processes that this one starts share its JDBC bridge. Call it
+ * before there are threads. */
+void db_url_share_bridge(void);
 
 /** Whether the database disappears with its connection. */
 bool db_url_is_memory(const char *url);

@@ -124,7 +124,7 @@ static enum status connect_keyed(struct scratch_projection *s,
     for (size_t i = 0; i < d->nfields; i++)
         wide |= d->fields[i].type == FIELD_DECIMAL &&
                 d->fields[i].precision > TEMPORARY_DIGITS;
-    if (wide && !db_url_single_process(url) &&
+    if (wide && !db_url_is_embedded(url) &&
         db_scratch(url, &s->url, diag) != STATUS_OK)
         return diag_wrap(
             diag,
@@ -189,7 +189,7 @@ static enum status open_sql(struct scratch_projection *s, struct diag *diag)
     const struct application *app = s->app;
     enum status status = STATUS_OK;
 
-    if (!db_url_single_process(app->settings->database)) {
+    if (!db_url_is_embedded(app->settings->database)) {
         if (db_scratch(app->settings->database, &s->url, diag) != STATUS_OK)
             return diag_wrap(diag, "a SQL projection is replayed in a scratch "
                                    "schema or database; use --database with a "

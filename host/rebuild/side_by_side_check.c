@@ -168,6 +168,11 @@ enum status side_by_side_check_start(const struct side_by_side_check *check,
 
     if (status != STATUS_OK)
         return status;
+    if ((db_abilities(s->db) & DB_SWAPS_NO_TABLES) != 0)
+        return refuse(check,
+                      "this database cannot exchange two tables atomically; "
+                      "rebuild it in place",
+                      diag);
     if (!s->live.exists)
         return refuse(check, "no host has run it yet", diag);
     if (!exists)

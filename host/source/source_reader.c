@@ -161,7 +161,7 @@ enum status source_reader_open(const struct source_place *place,
         .ops = &driver_ops,
         .self = self,
         .limit = SOURCE_LIMIT,
-        .one_writer = (db_abilities(db) & DB_CAN_MANY_HOSTS) == 0,
+        .one_writer = db_url_is_embedded(db_url_shown(db)),
     };
     return STATUS_OK;
 }

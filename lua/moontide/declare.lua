@@ -231,7 +231,7 @@ local function take_tables(d, tables)
   return copy
 end
 
-local DIALECTS = { "sqlite", "postgres", "mysql" }
+local DIALECTS = { "sqlite", "postgres", "mysql", "h2", "hsqldb" }
 
 function declare.check_dialect(dialect, raise)
   if not contains(DIALECTS, dialect) then

@@ -9,12 +9,15 @@ local GENERATED = {
   postgres = "SELECT attname::text AS name FROM pg_attribute WHERE attrelid = to_regclass(?) AND attgenerated <> ''",
   mysql = [[SELECT column_name AS name FROM information_schema.columns
     WHERE table_schema = DATABASE() AND table_name = ? AND length(generation_expression) > 0]],
+  jdbc = [[SELECT lower(column_name) AS name FROM information_schema.columns
+    WHERE table_schema = CURRENT_SCHEMA AND table_name = upper(?) AND is_generated <> 'NEVER']],
 }
 
 ---@param host table
 ---@param rows table
 local function restore(host, rows)
-  local dialect = host.database:match "^sqlite" or host.database:match "^postgres" or "mysql"
+  local dialect = host.database:match "^sqlite" or host.database:match "^postgres" or host.database:match "^jdbc"
+    or "mysql"
   local serials = dialect == "postgres" and host:query(SERIALS, rows.name) or {}
   local generated = {}
   for _, column in ipairs(host:query(GENERATED[dialect], rows.name)) do generated[#generated + 1] = column.name end

@@ -41,11 +41,12 @@ SHADOW_ACTIONS = ["side by side", "rollback", "rollback", "end", "shadow retry",
 class Generator:
     """Generates one case."""
 
-    def __init__(self, seed: str, name: str, areas: list[str], strict: bool) -> None:
+    def __init__(self, seed: str, name: str, areas: list[str], strict: bool, swaps: bool) -> None:
         self.strict = strict
         self.random = random.Random(seed)
         self.name = name
         self.areas = areas
+        self.swaps = swaps  # whether the database has side-by-side rebuilds
         self.consumers: list[Consumer] = []
         self.actions: list[Action] = []
         self.keys = [f"k{number}" for number in range(self.pick(1, 2, 2, 3))]
@@ -53,6 +54,10 @@ class Generator:
 
     def pick(self, *choices: T) -> T:
         return self.random.choice(choices)
+
+    def change(self, *choices: Any) -> Any:
+        chosen = self.pick(*choices)
+        return chosen if self.swaps or chosen != "side-by-side" else "code"
 
     def chance(self, probability: float) -> bool:
         return self.random.random() < probability
@@ -154,7 +159,7 @@ class Generator:
         self.consumers.append(consumer)
         for _ in range(self.pick(0, 1, 3, 6)):
             self.operate(self.random.randrange(END), actions)
-        if isinstance(consumer, Projection) and self.chance(0.2):
+        if isinstance(consumer, Projection) and self.chance(0.2) and self.swaps:
             start = self.random.randrange(END)
             self.operate(start, ["side by side"])
             for _ in range(self.pick(0, 2, 4)):
@@ -181,7 +186,7 @@ class Generator:
         handlers = self.handlers(3, self.sql() or [statements.Tally])
         self.add(SqlProjection(**self.reader(), handlers=handlers, table=self.table(),
                                keeps_notes=self.chance(0.6),
-                               change=self.pick("code", "code", "rename", "side-by-side")),
+                               change=self.change("code", "code", "rename", "side-by-side")),
                  READER_ACTIONS + ["rebuild"] * 2)
 
     def keyed_projection(self) -> None:
@@ -189,14 +194,15 @@ class Generator:
         makers += self.some([lambda: When(self.pick(*self.values), (Remove(),))])
         projection = KeyedProjection(
             **self.reader(), handlers=self.handlers(3, makers, nests=False), table=None,
-            change=self.pick("code", "code", "rename", "rebuild", "side-by-side"),
+            change=self.change("code", "code", "rename", "rebuild", "side-by-side"),
             keeps_notes=False, returns_state=self.chance(0.3), every_change=self.chance(0.3))
         self.add(projection, READER_ACTIONS + ["rebuild", "rebuild key", "rebuild keys"] * 2)
         renamed = projection.change == "rename"
         for _ in range(self.pick(0, 0, 1, 2)):
             self.add(Chain(**self.common(), handlers=(), table=None, keeps_notes=False,
                            source=self.consumers[-1].name, source_is_renamed=renamed,
-                           retracts=self.chance(0.6)), ["rebuild"] * 5 + ["side by side"])
+                           retracts=self.chance(0.6)),
+                     ["rebuild"] * 5 + ["side by side"] * self.swaps)
             renamed = False
 
     def saga(self) -> None:
@@ -248,7 +254,7 @@ class Generator:
                     tuple(sorted(self.actions, key=lambda action: action.time)))
 
 
-def application(seed: int, number: int, areas: list[str]) -> Application:
+def application(seed: int, number: int, areas: list[str], swaps: bool = True) -> Application:
     """Few runs leave the consumers catching up, and many runs keep them live."""
     chooser = random.Random(f"{seed}/{number}")
     names: list[Any] = ["run"] * chooser.choice([1, 3, 6, 12])
@@ -261,7 +267,7 @@ def application(seed: int, number: int, areas: list[str]) -> Application:
     ticks = deployments.timeline(ticks, deployer, END)
     timeline = tuple(sorted(ticks, key=lambda tick: tick.time))
     strict = number % 2 == 1
-    cases = (Generator(f"{seed}/{number}/{case}", f"c{case}", areas, strict).case()
+    cases = (Generator(f"{seed}/{number}/{case}", f"c{case}", areas, strict, swaps).case()
              for case in range(CASES))
     return Application(chooser.choice([1, 2, 3, 7, 5000, 5000, 5000]),
                        chooser.choice([1, 2, 5, 16]), number % 3 != 2, strict, timeline,

@@ -14,10 +14,14 @@ REQUESTS = {
     "postgres": "SELECT moontide_enqueue(?::text, ?::text::json, ?::text::json)::text",
     "mysql": "CALL moontide_enqueue(?, ?, ?)",
 }
+REQUESTS["h2"] = REQUESTS["hsqldb"] = (
+    "INSERT INTO MOONTIDE_JOB_REQUESTS (id, event_type, payload, options) VALUES (UUID(), ?, ?, ?)")
 BACKDATED = {
     "sqlite": "strftime('%Y-%m-%dT%H:%M:%f000Z', requested_at, '-{} minutes')",
     "postgres": "requested_at - interval '{} minutes'",
     "mysql": "requested_at - INTERVAL {} MINUTE",
+    "h2": "DATEADD('minute', -{}, requested_at)",
+    "hsqldb": "DATEADD('minute', -{}, requested_at)",
 }
 WAITING = ("pending", "delayed", "held", "scheduled")
 # Requests are made this many minutes older, because the order of a request and an emit of the same

@@ -20,7 +20,8 @@ from application import Application
 PROGRAM = pathlib.Path(__file__).resolve().parents[2] / "build/release/moontide"
 CONSUMERS = 600
 STREAMS = 6
-SERVERS = {"sqlite": "", "postgres": "POSTGRES_URL", "mysql": "MARIADB_URL"}
+SERVERS = {"sqlite": "", "postgres": "POSTGRES_URL", "mysql": "MARIADB_URL", "h2": "H2_URL",
+           "hsqldb": "HSQLDB_URL"}
 
 
 def parse(description: str | None) -> argparse.Namespace:
@@ -30,7 +31,7 @@ def parse(description: str | None) -> argparse.Namespace:
     option("--consumers", type=int, default=CONSUMERS,
            help=f"check at least this many; default {CONSUMERS}")
     option("--database", choices=SERVERS, default="sqlite",
-           help="the servers need POSTGRES_URL or MARIADB_URL")
+           help="the servers need POSTGRES_URL, MARIADB_URL, H2_URL or HSQLDB_URL")
     option("--areas", nargs="+", choices=generate.AREAS, default=generate.AREAS,
            help="the kinds of consumers; default all")
     option("--streams", type=int, nargs="+", metavar="N",
@@ -108,7 +109,8 @@ class Session:
         print("  repeat:", self.command(number, *options), flush=True)
 
     def application(self, number: int) -> Application:
-        application = generate.application(self.arguments.seed, number, self.arguments.areas)
+        application = generate.application(self.arguments.seed, number, self.arguments.areas,
+                                           swaps=not self.target.server.startswith("jdbc:"))
         if self.arguments.cases:
             application = only(application, self.arguments.cases.split(","))
         if self.arguments.parts:

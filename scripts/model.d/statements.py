@@ -10,7 +10,9 @@ from operations import Operation, literal
 from state import Call, Failure, Table
 
 NOTE_IDS = {"sqlite": "INTEGER PRIMARY KEY", "postgres": "BIGSERIAL PRIMARY KEY",
-            "mysql": "BIGINT AUTO_INCREMENT PRIMARY KEY"}
+            "mysql": "BIGINT AUTO_INCREMENT PRIMARY KEY",
+            "h2": "BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY",
+            "hsqldb": "BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY"}
 TALLY_KEY = "all keys"
 
 

@@ -3,6 +3,7 @@
 Every broker listens on loopback only. NAME_URL is not encrypted. NAME_TLS_URL uses TLS, with
 a certificate that is valid for `localhost` only, and the user `asked` with the password `secret`.
 """
+import os
 import socket
 import subprocess
 import sys
@@ -150,4 +151,29 @@ def mongodb(folder: Path) -> Setup:
         finish=[sys.executable, str(Path(__file__).with_name("mongodb_initiate.py")), str(port)])
 
 
-SETUPS = {setup.__name__: setup for setup in (kafka, rabbitmq, nats, redis, mongodb)}
+def java_server(name: str) -> list[str]:
+    """The start of the command. The server uses the same jar as the host."""
+    jar = os.environ.get(f"MOONTIDE_{name.upper()}_JAR") or f"/usr/share/java/{name}.jar"
+    return ["java", "-Xms32m", "-Xmx1g", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
+            "-XX:-UsePerfData", "-cp", jar]
+
+
+def h2(folder: Path) -> Setup:
+    port, = free_ports(1)
+    # The first client creates the database. H2 forgets the write delay when it closes one.
+    return Setup([*java_server("h2"), "-Dh2.bindAddress=127.0.0.1", "org.h2.tools.Server", "-tcp",
+                  "-tcpPort", str(port), "-ifNotExists", "-baseDir", str(folder)], "server running",
+                 f"jdbc:h2:tcp://127.0.0.1:{port}/app;WRITE_DELAY=0;DB_CLOSE_DELAY=-1;user=sa", "")
+
+
+def hsqldb(folder: Path) -> Setup:
+    port, = free_ports(1)
+    settings = ("hsqldb.tx=mvcc;sql.pad_space=false;hsqldb.write_delay=false;"
+                "hsqldb.default_table_type=cached;hsqldb.lock_file=false")
+    return Setup([*java_server("hsqldb"), "org.hsqldb.server.Server", "--address", "127.0.0.1",
+                  "--port", str(port), "--dbname.0", "app",
+                  "--database.0", f"file:{folder}/app;{settings}"], "is online",
+                 f"jdbc:hsqldb:hsql://127.0.0.1:{port}/app;user=SA", "")
+
+
+SETUPS = {setup.__name__: setup for setup in (kafka, rabbitmq, nats, redis, mongodb, h2, hsqldb)}

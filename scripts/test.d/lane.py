@@ -18,7 +18,8 @@ LOGS = ROOT / "build/log"
 STATEMENTS = ROOT / "build/coverage/statements"
 TIME_LIMIT = 1200  # seconds per command
 NOT_INHERITED = ("DATABASE_URL", "MOONTIDE", "LUA_PATH", "LUA_CPATH", "POSTGRES_URL",
-                 "MARIADB_URL", "MOONTIDE_DIALECTS", "SERVER_SET", "SPEC_REUSES_SCHEMA")
+                 "MARIADB_URL", "MOONTIDE_DIALECTS", "SERVER_SET", "SPEC_REUSES_SCHEMA",
+                 "MOONTIDE_H2_JAR", "MOONTIDE_HSQLDB_JAR", "MOONTIDE_JDBC_OWNER")
 
 
 def kill_session(leader: int) -> None:

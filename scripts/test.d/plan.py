@@ -6,6 +6,7 @@ import shutil
 from collections.abc import Callable, Iterator
 from functools import partial
 
+import jdbc_jobs
 import specs
 import steps
 from job import WITHOUT_CONDA, Job
@@ -172,6 +173,7 @@ def jobs(full: bool) -> Iterator[Job]:
     if not WITHOUT_CONDA:
         yield Job("compilers", "", partial(succeeds, "scripts/compilers"), alone=True)
     yield from conda_server_jobs()
+    yield from jdbc_jobs.jobs()
     yield Job("pooler", "", steps.pooler)
     yield Job("client-check", "", partial(succeeds, "scripts/client-check"))
     yield Job("api-check", "", partial(succeeds, "scripts/api-check"))

@@ -92,7 +92,7 @@ def files_with_tests(jobs: list[Job], log: Log) -> set[str]:
 def every_file_runs(log: Log) -> Outcome:
     """Checks that .ci/run runs a spec of each file."""
     jobs = [job for job in candidates(reuse=False) if job.tier <= Tier.WIDE and not job.server_set]
-    missing = set(files())
+    missing = {file for file in files() if "/jdbc_" not in file}  # see jdbc_jobs.py
     for step in sorted({job.step for job in jobs if job.preset == "release"}, reverse=True):
         own = [job for job in jobs if job.step == step and job.subject in missing]
         missing -= files_with_tests(own, log) if own else set()

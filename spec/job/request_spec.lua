@@ -7,12 +7,14 @@ local ENQUEUE = {
   postgres = "SELECT moontide_enqueue('%s', '%s', %s);",
   mysql = "CALL moontide_enqueue('%s', '%s', %s);",
   sqlite = "INSERT INTO MOONTIDE_JOB_REQUESTS (event_type, payload, options) VALUES ('%s', '%s', %s);",
+  h2 = "INSERT INTO MOONTIDE_JOB_REQUESTS (id, event_type, payload, options) VALUES (UUID(), '%s', '%s', %s);",
 }
+ENQUEUE.hsqldb = ENQUEUE.h2
 
 dialect.each(function(database)
   local rig
   local function call(n, options, event_type)
-    local statement = ENQUEUE[database.sql_dialect:match "%a+"]
+    local statement = ENQUEUE[database.sql_dialect:gsub("8$", "")]
     return statement:format(event_type or "Said", n:find "^{" and n or ('{"n": "%s"}'):format(n),
       options and "'" .. options .. "'" or "NULL")
   end

@@ -82,7 +82,7 @@ dialect.each(function(database)
     it("with --raw has a placeholder for every table, and no name", function()
       local raw = app:ok("schema", "print", "--raw")
       assert.matches("CREATE TABLE IF NOT EXISTS ${event_store_table}", raw, 1, true)
-      assert.is_nil(raw:find("CREATE TABLE IF NOT EXISTS %u"))
+      assert.is_nil(raw:gsub("MOONTIDE_WRITE_LOCK", ""):find("CREATE TABLE IF NOT EXISTS %u"))
     end)
 
     it("is the default action of schema", function()

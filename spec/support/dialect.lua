@@ -5,6 +5,8 @@
 --       local app = application.new { database = database }
 --
 -- A database that cannot be started fails the run; none is skipped silently.
+local jdbc = require "spec.support.dialect_jdbc"
+local jdbc_words = require "spec.support.words_jdbc"
 local mysql = require "spec.support.dialect_mysql"
 local own_words = require "spec.support.words"
 local postgres = require "spec.support.dialect_postgres"
@@ -12,10 +14,10 @@ local sqlite = require "spec.support.dialect_sqlite"
 
 local dialect = {}
 
-local KNOWN = { sqlite = sqlite, postgres = postgres.postgres, mysql = mysql }
+local KNOWN = { sqlite = sqlite, postgres = postgres.postgres, mysql = mysql, h2 = jdbc.h2, hsqldb = jdbc.hsqldb }
 for name, database in pairs(KNOWN) do
   database.sql_dialect = name -- its folder in sql/, and its name for --dialect
-  for word, value in pairs(own_words[name]) do database[word] = value end
+  for word, value in pairs(own_words[name] or jdbc_words[name]) do database[word] = value end
 end
 KNOWN.pooled = postgres.pooled -- inherits PostgreSQL's syntax helpers
 local DEFAULT = "sqlite"
@@ -36,9 +38,10 @@ end
 
 local function run_on(fn, wanted)
   local describe = getfenv(fn).describe -- busted defines its globals only in spec files
+  local function skip(reason) getfenv(fn).pending(reason) end -- only for features that a database lacks
   for _, database in ipairs(dialect.list()) do
     if wanted(database.name) then
-      describe("on " .. database.name, function() fn(setmetatable({}, database)) end)
+      describe("on " .. database.name, function() fn(setmetatable({ skip = skip }, database)) end)
     end
   end
 end
@@ -48,9 +51,14 @@ function dialect.each(fn)
   run_on(fn, function() return true end)
 end
 
---- servers(fn): the same without SQLite, for rules about row locks.
+--- servers(fn): the same without the databases that have one writer, for rules about row locks.
 function dialect.servers(fn)
-  run_on(fn, function(name) return name ~= "sqlite" end)
+  run_on(fn, function(name) return name ~= "sqlite" and not jdbc[name] end)
+end
+
+--- jdbc(fn): the same for H2 and HSQLDB.
+function dialect.jdbc(fn)
+  run_on(fn, function(name) return jdbc[name] end)
 end
 
 --- only(name, fn): the same for one kind of database.

@@ -19,7 +19,8 @@ local BACKGROUND_LIMIT = 900 -- seconds; a spec should stop its background progr
 local LEAST_WAIT = 120 -- seconds; a busy machine may delay a process for long
 
 -- The variables that every program inherits. All others must be passed explicitly.
-local KEPT = { "PATH", "HOME", "TMPDIR", "ASAN_OPTIONS", "UBSAN_OPTIONS", "LSAN_OPTIONS", "SPEC_STATEMENTS" }
+local KEPT = { "PATH", "HOME", "TMPDIR", "ASAN_OPTIONS", "UBSAN_OPTIONS", "LSAN_OPTIONS", "SPEC_STATEMENTS",
+  "MOONTIDE_JDBC_OWNER", "MOONTIDE_H2_JAR", "MOONTIDE_HSQLDB_JAR" }
 
 --- quote(word): the word as the shell reads it back, unchanged.
 function process.quote(word)

@@ -19,6 +19,7 @@ local OPTIONS = { "cut", "at", "like", "nth", "delay", "stall", "version-suffix"
 --- start(app, options): in front of the server of the app's database; `cut`,
 -- `at`, `like`, `nth`, `delay`, `stall` and `version-suffix` are the options of the program.
 function proxy.start(app, options)
+  if app.db.jdbc then app.db.skip "needs a proxy that knows the protocol" end
   local front, host, rest = app.db.url:match "^(%w+://[^/?]-)([^@/?]*)([/?].*)$"
   if not host:find ":%d+$" then host = host .. ":" .. PORTS[app.db.name] end
   local self = setmetatable({ trace_file = ("%s/trace-%d"):format(app.root, app.runs) }, Proxy)

@@ -75,19 +75,19 @@ tagged.INVOICES = [[return {
 
 tagged.HEAD = 'local moontide = require "moontide"\nlocal t = moontide.types\n'
 
---- The SQL that appends one event through moontide_append, or on SQLite as a program without tags would.
+--- The SQL that appends one event through moontide_append, or without routines as a program without tags would.
 function tagged.append_sql(database, stream, event_type, payload)
   if database.sql_dialect == "postgres" then
     return ("SELECT repeated FROM moontide_append(NULL::event_store, 'other', '%s', 'any', ARRAY['%s'], "
       .. "ARRAY['%s']::json[]);"):format(stream, event_type, payload)
-  elseif database.sql_dialect ~= "sqlite" then
+  elseif database.sql_dialect ~= "sqlite" and not database.jdbc then
     return ([[CALL moontide_append('other', '%s', 'any', '[{"type": "%s", "payload": %s}]');]])
       :format(stream, event_type, payload)
   end
   return ([[UPDATE EVENT_STORE_GLOBAL_POSITION SET val = val + 1;
     INSERT INTO EVENT_STORE (id, aggregate_id, aggregate_type, sequence_no, event_type, payload, partition_key,
       global_position)
-    SELECT printf('00000000-0000-7000-8000-%%012d', val), '%s', 'other', 0, '%s', '%s', 0, val
+    SELECT '00000000-0000-7000-8000-' || (100000000000 + val), '%s', 'other', 0, '%s', '%s', 0, val
       FROM EVENT_STORE_GLOBAL_POSITION;]]):format(stream, event_type, payload)
 end
 

@@ -52,7 +52,7 @@ function Log.error(text, fields) end
 ---@field attempt integer from 1
 ---@field replaying boolean
 ---@field delivery_id string? listeners and sagas only
----@field dialect "sqlite" | "postgres" | "mysql"
+---@field dialect "sqlite" | "postgres" | "mysql" | "h2" | "hsqldb"
 ---@field log moontide.Log
 local Ctx = {} -- luacheck: ignore 241
 

@@ -18,13 +18,13 @@ SELECT m.high_water_mark, m.topic_start,
   FROM ${high_water_mark_store_table} AS m
  WHERE m.topic_name = ?1
  UNION ALL
-SELECT r.val, 0, r.val, 0
+SELECT r.val, 0, r.val, false
   FROM (SELECT coalesce(max(val), 0) AS val
           FROM ${read_model_capture_positions_table}
          WHERE topic = substr(?1, 12)) AS r
  WHERE substr(?1, 1, 11) = 'read-model:'
  UNION ALL
-SELECT r.val, 0, r.val, 0
+SELECT r.val, 0, r.val, false
   FROM (SELECT coalesce(sum(val), 0) AS val
           FROM ${read_model_capture_positions_table}) AS r
  WHERE ?1 = 'read-model-topics'

@@ -7,7 +7,7 @@
 -- partition; instance; generation; whether that instance lives; microseconds
 -- until a member expires.
 SELECT 0 AS kind, m.consumer_type, m.consumer_name, 0 AS partition_no,
-       m.instance_id, 0 AS generation, 1 AS live,
+       m.instance_id, 0 AS generation, true AS live,
        CAST((julianday(l.expires_at) - julianday('now')) * 86400000000.0
             AS INTEGER) AS left_us
   FROM ${partition_members_table} AS mine
@@ -29,7 +29,7 @@ SELECT 1, o.consumer_type, o.consumer_name, o.partition_no, o.instance_id,
  WHERE mine.instance_id = ?1 AND ?2
  UNION ALL
 SELECT 1, o.consumer_type, o.consumer_name, o.partition_no, o.instance_id,
-       o.generation, 1, 0
+       o.generation, true, 0
   FROM ${partition_members_table} AS mine
   JOIN ${partition_ownership_table} AS o
  USING (consumer_type, consumer_name)
@@ -40,7 +40,7 @@ SELECT 1, o.consumer_type, o.consumer_name, o.partition_no, o.instance_id,
                             AND f.consumer_name = mine.consumer_name
                             AND +f.instance_id = ?1)
  UNION ALL
-SELECT 2, '', '', 0, instance_id, 0, 0, 0
+SELECT 2, '', '', 0, instance_id, 0, false, 0
   FROM ${partition_instances_table}
  WHERE expires_at <= @now
     OR 2 * julianday(last_heartbeat) - julianday(expires_at) > julianday('now')

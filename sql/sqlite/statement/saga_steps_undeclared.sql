@@ -8,9 +8,10 @@ SELECT s.saga_id, s.step_name, s.state
  CROSS JOIN ${saga_steps_table} AS s
  WHERE d.saga_type = ?1 AND d.name = 'moontide:step'
    AND s.instance_id = d.instance_id
-   AND CASE WHEN s.state IN ('COMPENSATING', 'STUCK')
-            THEN s.step_name NOT IN (SELECT value FROM json_each(?3))
-            ELSE s.step_name NOT IN (SELECT value FROM json_each(?2)) END
+   AND (s.state IN ('COMPENSATING', 'STUCK')
+            AND s.step_name NOT IN (SELECT value FROM json_each(?3))
+        OR s.state NOT IN ('COMPENSATING', 'STUCK')
+            AND s.step_name NOT IN (SELECT value FROM json_each(?2)))
    AND (s.state IN ('SENT', 'OVERDUE', 'COMPENSATING', 'STUCK')
         OR (s.state IN ('SUCCEEDED', 'TIMED_OUT')
             AND EXISTS (SELECT 1

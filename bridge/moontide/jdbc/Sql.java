@@ -1,0 +1,205 @@
+package moontide.jdbc;
+
+import java.math.BigDecimal;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** One statement as tokens. The engine gets only these tokens, so it runs what Guard has checked. */
+final class Sql {
+    /** The host's statements use this word for the server's time: see Clock. */
+    private static final String NOW = "MOONTIDE_NOW";
+    static final String LONG_TEXT = "VARCHAR(1000000000)";
+    static final Set<String> WRITES = Set.of("INSERT", "UPDATE", "DELETE", "MERGE");
+    private static final Set<String> QUERIES = Set.of("SELECT", "WITH", "VALUES", "(", "CALL", "EXPLAIN");
+    /** After these tokens, the engine knows the type of a parameter. */
+    private static final Set<String> TYPING = Set.of("=", "<", ">", "<=", ">=", "<>", "!=", "LIKE", "LIMIT", "OFFSET");
+    private static final Set<String> AFTER_COLUMNS = Set.of("FROM", ")", "WHERE", "UNION", "EXCEPT", "INTERSECT",
+        "ORDER", "LIMIT");
+    private static final Set<String> ARITHMETIC = Set.of("+", "-", "*", "/", "||");
+
+    private record Token(String text, String word, boolean spaced) {}
+
+    /** JDBC text, and for each `?` the number of its parameter. 0 is the time; a LIMIT is negated. */
+    record Translation(String text, int[] order) {}
+
+    private final List<Token> tokens = new ArrayList<>();
+
+    /**
+     * Splits at semicolons. A quoted name in lower case means the unquoted name, as on other databases. With `exact`,
+     * a qualified name is left alone, because it comes from the catalog.
+     */
+    static List<Sql> parse(String text, boolean exact) throws Failure {
+        List<Sql> statements = new ArrayList<>(List.of(new Sql()));
+        boolean spaced = false;
+
+        for (int at = 0, end; at < text.length(); at = end) {
+            end = endOfToken(text, at);
+            String token = text.substring(at, end), word = token.toUpperCase(Locale.ROOT);
+            boolean blank = token.isBlank() || token.startsWith("--") || token.startsWith("/*");
+            boolean qualified = text.startsWith(".", at - 1) || text.startsWith(".", end);
+
+            if (!(exact && qualified) && token.matches("\"[a-z0-9_]+\""))
+                token = word;
+            if (token.equals(";"))
+                statements.add(new Sql());
+            else if (!blank)
+                statements.get(statements.size() - 1).tokens.add(new Token(token, word, spaced));
+            spaced = blank;
+        }
+        statements.removeIf(statement -> statement.tokens.isEmpty());
+        statements.forEach(Sql::addMissingFrom);
+        return statements;
+    }
+
+    /** HSQLDB has no SELECT without FROM. */
+    private void addMissingFrom() {
+        for (int i = 0; i < size(); i++) {
+            if (!word(i).equals("SELECT") || !QUERIES.contains(word(0)) && !WRITES.contains(word(0)))
+                continue;
+            int at = i + 1;
+
+            for (int depth = 0; at < size() && (depth > 0 || !AFTER_COLUMNS.contains(word(at))
+                                                || word(at - 1).equals("DISTINCT")); at++)
+                depth += word(at).equals("(") ? 1 : word(at).equals(")") ? -1 : 0;
+            if (!word(at).equals("FROM"))
+                tokens.add(at, new Token("FROM (VALUES (0)) AS moontide_row (moontide_zero) ", "FROM", true));
+        }
+    }
+
+    private static boolean isName(char c) {
+        return Character.isLetterOrDigit(c) || c == '_';
+    }
+
+    private static int after(String text, String closing, int from) throws Failure {
+        int at = text.indexOf(closing, from);
+
+        if (at < 0)
+            throw new Failure(Failure.Kind.MALFORMED, "the SQL lacks a closing " + closing);
+        return at + closing.length();
+    }
+
+    private static int endOfToken(String text, int at) throws Failure {
+        char c = text.charAt(at);
+        int end = at + 1;
+
+        if (c == '\'' || c == '"') {
+            for (end = at; end < text.length() && text.charAt(end) == c;)
+                end = after(text, String.valueOf(c), end + 1);
+        } else if (text.startsWith("--", at)) {
+            end = after(text + "\n", "\n", at) - 1;
+        } else if (text.startsWith("/*", at)) {
+            end = after(text, "*/", at + 2);
+        } else if (isName(c) || c == '?') {
+            while (end < text.length() && (c == '?' ? Character.isDigit(text.charAt(end)) : isName(text.charAt(end))))
+                end++;
+        } else {
+            for (String pair : List.of("<=", ">=", "<>", "!=", "||", "//"))
+                if (text.startsWith(pair, at))
+                    end++;
+        }
+        return end;
+    }
+
+    int size() {
+        return tokens.size();
+    }
+
+    /** The token in upper case, or "" outside the statement. */
+    String word(int i) {
+        return i >= 0 && i < size() ? tokens.get(i).word : "";
+    }
+
+    /** Whether the token starts a change of rows. H2 allows that inside a query. */
+    boolean writesAt(int i) {
+        return WRITES.contains(word(i)) && !word(i + 1).equals("(") && !Set.of("FOR", "ON").contains(word(i - 1));
+    }
+
+    boolean writes() {
+        for (int i = 0; i < size(); i++)
+            if (writesAt(i))
+                return true;
+        return false;
+    }
+
+    /** Whether it is DDL or another command that can commit. */
+    boolean isCommand() {
+        return !QUERIES.contains(word(0)) && !WRITES.contains(word(0));
+    }
+
+    /** The text of a command. HSQLDB lacks the type TEXT, which portable tables files use. */
+    String command() {
+        StringBuilder out = new StringBuilder();
+
+        for (int i = 0; i < size(); i++) {
+            boolean type = word(i).equals("TEXT") && word(1).equals("TABLE") && i > 3
+                && !Set.of("(", ",", "COLUMN", "ADD").contains(word(i - 1));
+
+            out.append(tokens.get(i).spaced ? " " : "").append(type ? LONG_TEXT : tokens.get(i).text);
+        }
+        return out.toString();
+    }
+
+    static String typeOf(Object value) {
+        if (value instanceof BigDecimal number)
+            return "DECIMAL(200, " + Math.max(0, number.scale()) + ")";
+        return value == null ? "NULL" : value instanceof String ? LONG_TEXT : value instanceof Long ? "BIGINT"
+            : value instanceof LocalDateTime ? "TIMESTAMP(6)" : value instanceof Boolean ? "BOOLEAN"
+            : value instanceof Double ? "DOUBLE" : value instanceof byte[] ? "VARBINARY(1000000000)"
+            : value instanceof Long[] ? "BIGINT ARRAY[65536]" : LONG_TEXT + " ARRAY[65536]";
+    }
+
+    /** Whether the parameter is a whole item of the VALUES of an INSERT, or of an IN list. */
+    private boolean isListed(int i) {
+        int depth = 0, at = i - 1;
+
+        if (!Set.of("(", ",").contains(word(i - 1)) || !Set.of(")", ",").contains(word(i + 1)))
+            return false;
+        for (; at > 0 && (depth > 0 || !word(at).equals("(")); at--)
+            depth += word(at).equals(")") ? 1 : word(at).equals("(") ? -1 : 0;
+        return word(at - 1).equals("IN") || word(at - 1).equals("ANY")
+            || word(at - 1).equals("UNNEST") && word(at - 3).equals("IN")
+            || word(0).equals("INSERT")
+                && (word(at - 1).equals("VALUES") || word(at - 1).equals(",") && word(at - 2).equals(")"));
+    }
+
+    /**
+     * HSQLDB needs the type of each parameter when it prepares. A parameter that gets none from a column is cast to
+     * the type of its value, so the result depends on `types`. `nothing` stands for such a NULL.
+     */
+    Translation translate(String[] types, String nothing) throws Failure {
+        StringBuilder out = new StringBuilder();
+        List<Integer> order = new ArrayList<>();
+
+        for (int i = 0; i < size(); i++) {
+            String text = tokens.get(i).text;
+
+            out.append(tokens.get(i).spaced ? " " : "");
+            if (text.charAt(0) != '?' && !text.equals(NOW)) {
+                out.append(text);
+                continue;
+            }
+            int number = text.equals(NOW) ? 0 : text.matches("\\?\\d{1,6}") ? Integer.parseInt(text.substring(1)) : -1;
+            if (number < 0 || number > types.length)
+                throw new Failure(Failure.Kind.MALFORMED, "the parameter " + text + " has no value");
+            String type = number == 0 ? "TIMESTAMP(6)" : types[number - 1];
+            boolean negated = word(i + 2).equals("NOT"), operand = ARITHMETIC.contains(word(i - 1));
+
+            if (!operand && word(i + 1).equals("IS") && word(i + (negated ? 3 : 2)).equals("NULL")) {
+                out.append(type.equals("NULL") != negated ? "(1 = 1)" : "(1 = 0)");
+                i += negated ? 3 : 2;
+            } else if (TYPING.contains(word(i - 1)) && !ARITHMETIC.contains(word(i + 1)) || isListed(i)) {
+                out.append('?');
+                order.add(word(i - 1).equals("LIMIT") ? -number : number);
+            } else if (type.equals("NULL")) {
+                out.append(nothing);
+            } else {
+                out.append("CAST(? AS ").append(type).append(')');
+                order.add(number);
+            }
+        }
+        return new Translation(out.toString(), order.stream().mapToInt(Integer::intValue).toArray());
+    }
+}

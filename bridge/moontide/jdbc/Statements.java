@@ -1,0 +1,205 @@
+package moontide.jdbc;
+
+import java.sql.Connection;
+import java.sql.ParameterMetaData;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.sql.Types;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The prepared statements of one connection. */
+final class Statements {
+    private static final int KEPT = 400;
+    /** HSQLDB's state for a statement that DDL has invalidated. */
+    private static final String INVALID = "07502";
+
+    private record Key(Sql sql, List<String> types) {}
+
+    private record Plan(PreparedStatement statement, int[] order, int[] targets) {}
+
+    private final Connection db;
+    private final Clock clock;
+    private final Map<Key, Plan> plans = new LinkedHashMap<>(16, 0.75f, true);
+    private volatile Statement running;
+
+    Statements(Connection db, Clock clock) {
+        this.db = db;
+        this.clock = clock;
+    }
+
+    /** Interrupts the running statement. Another thread calls it. */
+    void cancel() {
+        Statement statement = running;
+
+        try {
+            if (statement != null)
+                statement.cancel();
+        } catch (SQLException | RuntimeException failure) {
+            // The statement has ended, or the connection is lost and its thread reports that.
+        }
+    }
+
+    private void clear() throws SQLException {
+        for (Plan plan : plans.values())
+            plan.statement.close();
+        plans.clear();
+    }
+
+    void command(String text) throws SQLException {
+        clear();
+        try (Statement statement = db.createStatement()) {
+            running = statement;
+            statement.execute(text);
+        }
+    }
+
+    private Plan prepare(Sql.Translation translation) throws SQLException {
+        PreparedStatement statement = db.prepareStatement(translation.text());
+        int[] targets = new int[translation.order().length];
+        ParameterMetaData parameters = statement.getParameterMetaData();
+
+        for (int i = 0; i < targets.length; i++)
+            targets[i] = parameters.getParameterType(i + 1);
+        return new Plan(statement, translation.order(), targets);
+    }
+
+    private Plan plan(Sql sql, String[] types) throws SQLException, Failure {
+        Key key = new Key(sql, Arrays.asList(types));
+        Plan plan = plans.get(key);
+        if (plan != null)
+            return plan;
+        try {
+            plan = prepare(sql.translate(types, "NULL"));
+        } catch (SQLException failure) {
+            if (!key.types.contains("NULL") || !String.valueOf(failure.getSQLState()).startsWith("42"))
+                throw failure;
+            plan = prepare(sql.translate(types, "CAST(NULL AS VARCHAR(1))"));
+        }
+        if (plans.size() >= KEPT)
+            plans.remove(plans.keySet().iterator().next()).statement.close();
+        plans.put(key, plan);
+        return plan;
+    }
+
+    /** Scripts give times as RFC 3339 text, which HSQLDB does not read. */
+    private static Object asTime(String text) {
+        try {
+            return OffsetDateTime.parse(text);
+        } catch (DateTimeParseException other) {
+            return text;
+        }
+    }
+
+    private void bind(Plan plan, Object[] row) throws SQLException {
+        for (int i = 0; i < plan.order.length; i++) {
+            int number = plan.order[i], target = plan.targets[i];
+            Object value = number == 0 ? Wire.time(clock.nowUs()) : row[Math.abs(number) - 1];
+
+            if (number < 0 && value instanceof Long limit)
+                value = (int) Math.min(limit, Integer.MAX_VALUE);
+            if (value instanceof String text && (target == Types.TIMESTAMP || target == Types.TIMESTAMP_WITH_TIMEZONE))
+                value = asTime(text);
+            if (value instanceof OffsetDateTime time && target == Types.TIMESTAMP)
+                value = time.withOffsetSameInstant(ZoneOffset.UTC).toLocalDateTime();
+            if (value instanceof LocalDateTime time && target == Types.TIMESTAMP_WITH_TIMEZONE)
+                value = time.atOffset(ZoneOffset.UTC);
+            if (value instanceof Object[] items)
+                value = db.createArrayOf(items instanceof Long[] ? "BIGINT" : "VARCHAR", items);
+            plan.statement.setObject(i + 1, value);
+        }
+    }
+
+    private interface Action<T> {
+        T run(Plan plan) throws SQLException;
+    }
+
+    private <T> T attempt(Sql sql, String[] types, Action<T> action) throws SQLException, Failure {
+        for (boolean again = false;; again = true) {
+            try {
+                Plan plan = plan(sql, types);
+
+                running = plan.statement;
+                return action.run(plan);
+            } catch (SQLException failure) {
+                if (again || !INVALID.equals(failure.getSQLState()))
+                    throw failure;
+                clear(); // the server shares a statement by its text until every handle is closed
+            }
+        }
+    }
+
+    private static String[] typesOf(Object[] row) {
+        String[] types = new String[row.length];
+
+        for (int i = 0; i < types.length; i++)
+            types[i] = Sql.typeOf(row[i]);
+        return types;
+    }
+
+    /** Adds a row's types to those of a batch. False if they differ, because a cast would then round its values. */
+    private static boolean unite(String[] types, Object[] row) {
+        String[] own = typesOf(row);
+
+        for (int i = 0; i < types.length; i++)
+            if (row[i] == null)
+                own[i] = types[i];
+            else if (!types[i].equals("NULL") && !types[i].equals(own[i]))
+                return false;
+        System.arraycopy(own, 0, types, 0, types.length);
+        return true;
+    }
+
+    /** Returns the statement, which holds the result. */
+    Statement run(Sql sql, Object... row) throws SQLException, Failure {
+        return attempt(sql, typesOf(row), plan -> {
+            bind(plan, row);
+            plan.statement.execute();
+            return plan.statement;
+        });
+    }
+
+    /** Runs the statement for each row, and returns the rows that it did not find. */
+    List<Object[]> runEach(Sql sql, List<Object[]> rows) throws SQLException, Failure {
+        List<Object[]> missed = new ArrayList<>();
+
+        if (!sql.writes()) {
+            for (Object[] row : rows)
+                if (!run(sql, row).getResultSet().next())
+                    missed.add(row);
+            return missed;
+        }
+        for (int from = 0, to; from < rows.size(); from = to) {
+            String[] types = typesOf(rows.get(from));
+
+            for (to = from + 1; to < rows.size() && unite(types, rows.get(to));)
+                to++;
+            runBatch(sql, types, rows.subList(from, to), missed);
+        }
+        return missed;
+    }
+
+    private void runBatch(Sql sql, String[] types, List<Object[]> rows, List<Object[]> missed)
+        throws SQLException, Failure {
+        int[] counts = attempt(sql, types, plan -> {
+            plan.statement.clearBatch();
+            for (Object[] row : rows) {
+                bind(plan, row);
+                plan.statement.addBatch();
+            }
+            return plan.statement.executeBatch();
+        });
+
+        for (int i = 0; i < counts.length; i++)
+            if (counts[i] == 0)
+                missed.add(rows.get(i));
+    }
+}

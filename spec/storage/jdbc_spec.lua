@@ -1,0 +1,208 @@
+-- The rules of H2 and HSQLDB that the other databases do not have. Some specs change or kill the server.
+local application = require "spec.support.application"
+local dialect = require "spec.support.dialect"
+local folder = require "spec.support.folder"
+local jdbc_session = require "spec.support.jdbc_session"
+local lfs = require "lfs"
+local process = require "spec.support.process"
+
+local HANDLER = [[
+local moontide = require "moontide"
+return moontide.sql_projection "notes" {
+  tables = "sql/notes.sql",
+  reset = function(ctx) ctx:execute "DELETE FROM notes" end,
+  on = {
+    ["spec.Put"] = function(event, ctx) ctx:execute("INSERT INTO notes VALUES (?)", event.aggregate_id) end,
+    ["spec.Run"] = function(event, ctx) ctx:query(event.payload.sql) end,
+  },
+}]]
+
+-- Each setting: the statement that makes it unsafe, and its correction.
+local UNSAFE = {
+  h2 = {
+    { "SET WRITE_DELAY 500", "SET WRITE_DELAY 0" },
+    { "SET MODE MySQL", "SET MODE REGULAR" },
+    { "SET IGNORECASE TRUE", "SET IGNORECASE FALSE" },
+  },
+  hsqldb = {
+    { "SET FILES WRITE DELAY TRUE", "SET FILES WRITE DELAY FALSE" },
+    { "SET FILES LOG FALSE", "SET FILES LOG TRUE" },
+    { "SET DATABASE TRANSACTION CONTROL LOCKS", "SET DATABASE TRANSACTION CONTROL MVCC" },
+    { "SET DATABASE COLLATION SQL_TEXT PAD SPACE", "SET DATABASE COLLATION SQL_TEXT NO PAD" },
+  },
+}
+
+-- The program then starts a bridge of its own.
+local ALONE = { env = { MOONTIDE_JDBC_OWNER = "0" } }
+
+local function bridge_of(owner)
+  for pid in lfs.dir "/proc" do
+    local words = pid:find "^%d+$" and process.read_file(("/proc/%s/cmdline"):format(pid))
+    if words and words:find("jdbc%.Bridge%z[^%z]*%z" .. owner .. "%z$") then return tonumber(pid) end
+  end
+end
+
+dialect.jdbc(function(database)
+  local app
+
+  local function append(id, sql)
+    app:append { { aggregate_id = id, type = sql and "spec.Run" or "spec.Put",
+      payload = sql and application.json.encode { sql = sql } } }
+  end
+
+  local function await_notes(wanted)
+    process.wait_until(function()
+      return select(2, pcall(app.db.value, app.db, "SELECT id FROM notes ORDER BY id")) == wanted
+    end, 60, "the notes " .. wanted)
+  end
+
+  local function servers(action)
+    local done = app:exec(folder.source "scripts/servers", action, database.name,
+      { env = { MOONTIDE_SERVERS = os.getenv "MOONTIDE_SERVERS" } })
+    assert(done.code == 0, done.err)
+    return done.out
+  end
+
+  before_each(function()
+    app = application.new { database = database, handlers = { ["notes.lua"] = HANDLER } }
+    app:write("sql/notes.sql", "CREATE TABLE IF NOT EXISTS notes (id VARCHAR(20) NOT NULL)")
+  end)
+
+  after_each(function() app:close() end)
+
+  for _, setting in ipairs(UNSAFE[database.name]) do
+    it("refuses an unsafe setting, and says to run " .. setting[2], function()
+      local url = app.db.url:gsub(";WRITE_DELAY=0", "")
+      local session = jdbc_session.open(url)
+      session:run(setting[1])
+      local refused = app:moontide("schema", "upgrade", "--database", url)
+      session:run(setting[2])
+      session:close()
+      assert.equal(78, refused.code)
+      assert.matches(setting[2], refused.err, 1, true)
+      app:ok("schema", "upgrade", "--database", url)
+    end)
+  end
+
+  it("says in one line what to install", function()
+    local jar = ("MOONTIDE_%s_JAR"):format(database.name:upper())
+    for package, env in pairs {
+      ["default-jre-headless"] = { PATH = "/nowhere", JAVA_HOME = "", MOONTIDE_JDBC_OWNER = "0" },
+      [("lib%s-java"):format(database.name)] = { [jar] = "/nowhere.jar" },
+    } do
+      local refused = app:moontide("status", { env = env })
+      assert.equal(78, refused.code)
+      assert.matches("^[^\n]*install the package " .. package:gsub("%-", "%%-") .. "[^\n]*\n$", refused.err)
+    end
+  end)
+
+  it("refuses an embedded database, except in the testing kit", function()
+    local url = ("jdbc:%s:mem:spec"):format(database.name)
+    assert.matches("an embedded database works only in specs", app:moontide("status", "--database", url).err)
+    app:write("spec/notes_spec.lua", [[
+      it("projects", function()
+        local host = require("moontide.testing").host { app = "." }
+        host:append { { aggregate_type = "Spec", aggregate_id = "a", type = "spec.Put", payload = {} } }
+        host:run()
+        assert.same({ { id = "a" } }, host:query "SELECT id FROM notes")
+      end)]])
+    app:ok("test", { env = { DATABASE_URL = url } })
+  end)
+
+  it("delivers the events of the Java writer, which shares the streams and positions", function()
+    append "a"
+    local variable = ("MOONTIDE_%s_JAR"):format(database.name:upper())
+    local written = app:exec("java", "-XX:TieredStopAtLevel=1",
+      "-cp", os.getenv(variable) or ("/usr/share/java/%s.jar"):format(database.name),
+      folder.source "examples/writers/Append.java", "spec.thing", "a", "spec.Put", "{}",
+      { env = { DATABASE_URL = app.db.url } })
+    assert(written.code == 0, written.err)
+    append "a"
+    app:ok("run", "--until-idle")
+    assert.equal("3", app.db:value "SELECT count(*) FROM notes")
+    assert.equal("1|2|3", app.db:value
+      "SELECT count(DISTINCT partition_key), max(sequence_no), max(global_position) FROM EVENT_STORE")
+  end)
+
+  it("never prints the password", function()
+    local refused = app:moontide("status", "--database", app.db.url .. ";password=hun&ter=two")
+    assert.not_equal(0, refused.code)
+    assert.is_nil((refused.out .. refused.err):match "hun" or refused.err:match "two")
+  end)
+
+  it("refuses a side-by-side rebuild by name", function()
+    append "a"
+    app:ok("run", "--until-idle")
+    assert.matches("cannot exchange two tables atomically", app:moontide("rebuild", "notes", "--side-by-side").err)
+  end)
+
+  it("refuses a script's SQL that commits, or changes the session or a host table", function()
+    local statements = { "COMMIT", "SET SCHEMA PUBLIC", "DROP TABLE notes", "CREATE TABLE more (n INT)",
+      "DELETE FROM EVENT_STORE", 'UPDATE "moontide_write_lock" SET id = 2', "SELECT 1 FROM notes; COMMIT",
+      "SELECT * FROM OLD TABLE (DELETE FROM CONSUMERS)" }
+    app:write("handlers/notes.lua", (HANDLER:gsub("ctx:query%(event.payload.sql%)", [[
+      local _, problem = ctx:try(function() ctx:query(event.payload.sql) end)
+      if problem:find "a script may not" or problem:find "more than one" then
+        ctx:execute "INSERT INTO notes VALUES ('refused')"
+      end]])))
+    for _, sql in ipairs(statements) do append("a", sql) end
+    app:ok("run", "--until-idle")
+    assert.equal(tostring(#statements), app.db:value "SELECT count(*) FROM notes")
+  end)
+
+  it("lets one transaction write at a time, also through another bridge", function()
+    append "a"
+    app:ok("run", "--until-idle")
+    local held = app.db:lock_for_writers()
+    local refused = app:moontide("pause", "notes", ALONE)
+    app:ok "events" -- a reader does not wait
+    held.release()
+    assert.matches("locked by another writer", refused.err)
+  end)
+
+  it("ends the transaction of a suspended host", function()
+    append "a"
+    local session = jdbc_session.open(app.db.url, 0.3)
+    finally(function() session:close() end)
+    session:begin(true)
+    session:run "DELETE FROM EVENT_STORE"
+    append "b"
+    assert.error_matches(function() session:commit() end, "idle in a transaction")
+    assert.equal("2", app.db:value "SELECT count(*) FROM EVENT_STORE")
+  end)
+
+  it("shares one bridge among a host's processes, starts it again after a kill, and ends it with the host", function()
+    append "a"
+    local host = app:start("run", { env = { MOONTIDE_JDBC_OWNER = false } })
+    await_notes "a"
+    process.signal(assert(bridge_of(host.pid)), "KILL")
+    append "b"
+    await_notes "a\nb"
+    assert.is_number(bridge_of(host.pid))
+    host:stop()
+    process.wait_until(function() return not bridge_of(host.pid) end, 15, "the end of the bridge")
+  end)
+
+  it("keeps every acknowledged event when the server is killed, and continues", function()
+    append "a"
+    app:start "run"
+    await_notes "a"
+    append "b"
+    servers "crash"
+    append "c"
+    await_notes "a\nb\nc"
+  end)
+
+  it("reports a server that hangs as an outage #slow", function()
+    append "a"
+    local host = app:start "run"
+    await_notes "a"
+    local server = tonumber(servers "env":match "GROUP_PID=(%d+)")
+    process.signal(server, "STOP")
+    local noticed = pcall(process.wait_until, function() return host:err():find "does not answer" end, 60, "")
+    process.signal(server, "CONT")
+    assert.is_true(noticed)
+    append "b"
+    await_notes "a\nb"
+  end)
+end)

@@ -1,0 +1,130 @@
+"""Translates SQLite's statements and PostgreSQL's schema scripts for sql/standard."""
+
+import re
+from collections.abc import Callable
+
+Rule = tuple[str, str | Callable[[re.Match[str]], str]]
+
+# A statement that still has one of these after the translation needs an override.
+FOREIGN = re.compile(r"\b(json_\w+|pragma_\w+|sqlite_\w+|strftime|julianday|printf|instr|iif"
+                     r"|rowid|moontide_head|ON CONFLICT|RETURNING|MATERIALIZED|GLOB|OVER|COLLATE)\b"
+                     r"|->>|^UPDATE [^(;]* FROM (?!\?)")
+NOW = r"strftime\('[^']*', 'now', "
+LIST = r"json_each\((\?\d+)\)"
+VALUE = r"(?:[^(),]|\([^()]*\))+"
+
+STATEMENT_RULES: list[Rule] = [
+    (r"(?<=[(\s])\+(?=[a-z])", ""),  # SQLite's hint against an index
+    (rf"([\w.]+) NOT IN \(SELECT value FROM {LIST}\)", r"NOT (@in_list(\1, \2, text))"),
+    (rf"([\w.]+) IN \(SELECT value FROM {LIST}\)", r"@in_list(\1, \2, text)"),
+    # The engines use no index for a list of pairs.
+    (rf"\((\w+), \w+\) IN \( ?SELECT \w+\.value, \w+\.value FROM {LIST}",
+     r"@in_list(\1, \2, text) AND \g<0>"),
+    (NOW + r"\((\?\d+) / 1000000.0\) \|\| ' seconds'\)",
+     r"CAST(DATEADD('millisecond', \1 / 1000, @now) AS TIMESTAMP(6))"),
+    (NOW + r"'(\d+) seconds'\)", r"(@now + INTERVAL '\1' SECOND)"),
+    (r"2 \* julianday\((\w+)\) - julianday\((\w+)\) > julianday\('now'\)",
+     r"DATEDIFF('millisecond', @now, \1) > DATEDIFF('millisecond', \1, \2)"),
+    (r"CAST\(\(julianday\(([\w.]+)\) - julianday\('now'\)\) \* 86400000000.0 AS INTEGER\)",
+     r"DATEDIFF('millisecond', @now, \1) * 1000"),
+    (r"CROSS JOIN (\S+ AS \w+) ON", r"JOIN \1 ON"),
+    (rf"\bmax\(({VALUE},)", r"greatest(\1"),
+    (r"(\?\d+) % ([\w.]+)", r"MOD(\1, \2)"),
+    (r" IS NOT (\?\d+)", r" IS DISTINCT FROM \1"),
+    (r"(EXISTS \((?:[^()]|\([^()]*\))*\)) = ", r"(\1) = "),
+    (r"(VALUES |\), )\(('[^']*'),", r"\1(CAST(\2 AS VARCHAR(255)),"),  # see finish
+    (r"\bunresolved = 1", "unresolved"),
+    (r"(coalesce\([\w.]+ > @now), 0\)", r"\1, FALSE)"),
+    (r"\bNULL::text\b", "CAST(NULL AS VARCHAR(1))"),
+    (r"\bNULL::bigint\b", "CAST(NULL AS BIGINT)"),
+]
+
+LONG = "(1000000000)"
+SCRIPT_RULES: list[Rule] = [
+    (r"(?m)^ *--.*\n", ""),
+    (r"(?ms)^(?:CREATE OR REPLACE|DO )(?:[^$]|\$\{)*(\$\w*\$).*?\1;\n*", ""),  # routines
+    (r'\s+COLLATE "C"|\s+WITH \(.*?\)|\s+WHERE [^;]*|USING hash ', ""),
+    (r"\((\w+) \|\| ''\)", r"\1"),
+    # The engines count UTF-16 units, and a character can have two.
+    (r"VARCHAR\((\d+)\)", lambda match: f"VARCHAR({2 * int(match[1])})"),
+    (r" DEFAULT gen_random_uuid\(\)", ""),  # HSQLDB allows no such default
+    (r"\bUUID\b", "VARCHAR(36)"),
+    (r"\b(JSON|TEXT)\b", "VARCHAR" + LONG),
+    ("BYTEA", "VARBINARY" + LONG),
+    ("TIMESTAMPTZ", "TIMESTAMP(6)"),
+    (r"now\(\)|clock_timestamp\(\)", "LOCALTIMESTAMP(6)"),
+    ("AS IDENTITY", "AS IDENTITY (START WITH 1)"),
+    (r"NOT NULL +(DEFAULT [^,\s]+)", r"\1 NOT NULL"),
+    (r"(?<=\S) {2,}(?=NOT NULL|DEFAULT)", " "),
+    (r"CREATE SEQUENCE IF NOT EXISTS (\S+_positions_table})[^;]*",
+     r"CREATE TABLE IF NOT EXISTS \1 (\n    topic VARCHAR(510) NOT NULL PRIMARY KEY,\n"
+     r"    val   BIGINT NOT NULL\n)"),
+    (r"CREATE SEQUENCE IF NOT EXISTS (\S+)[^;]*",
+     r"CREATE TABLE IF NOT EXISTS \1 (\n    id  TINYINT NOT NULL PRIMARY KEY,\n"
+     r"    val BIGINT NOT NULL\n)"),
+]
+
+
+def apply(rules: list[Rule], text: str) -> str:
+    for pattern, replacement in rules:
+        text = re.sub(pattern, replacement, text)
+    return text
+
+
+def unnest(text: str) -> str:
+    """Replaces a json_each, and the lists that are read at the same index, with one UNNEST."""
+    while first := re.search(rf"{LIST} AS (\w+)", text):
+        name, lists = first[2], [first[1]]
+        joined = rf" JOIN {LIST} AS (\w+) ON \2\.key = {name}\.key"
+        for match in re.finditer(joined, text):
+            lists.append(match[1])
+            text = re.sub(rf"\b{match[2]}\.value\b", f"{name}.item{len(lists)}", text)
+        text = re.sub(joined, "", text)
+        indexed = rf"json_extract\((\?\d+), '\$\[' \|\| {name}\.key \|\| '\]'\)"
+        for match in re.finditer(indexed, text):
+            lists.append(match[1])
+            text = text.replace(match[0], f"{name}.item{len(lists)}")
+        items = ", ".join(f"item{number + 1}" for number in range(len(lists)))
+        text = text.replace(
+            first[0], f"UNNEST({', '.join(lists)}) WITH ORDINALITY AS {name} ({items}, place)", 1)
+        text = re.sub(rf"\b{name}\.key\b", f"({name}.place - 1)", text)
+        text = re.sub(rf"\b{name}\.value\b", f"{name}.item1", text)
+    return text
+
+
+def merge(text: str) -> str:
+    """Replaces an INSERT with ON CONFLICT by a MERGE."""
+    match = re.fullmatch(r"INSERT INTO (\S+)(?: AS (\w+))? \((.*?)\) (.*?)(?: WHERE true)? "
+                         r"ON CONFLICT \((.*?)\) DO (?:NOTHING|UPDATE SET (.*?)(?: WHERE (.*))?)",
+                         text)
+    if not match:
+        return text
+    table, alias, columns, rows, keys, changes, condition = match.groups()
+    alias = alias or "stored"
+    names = columns.split(", ")
+    same = " AND ".join(f"{alias}.{key} = excluded.{key}" for key in keys.split(", "))
+    text = f"MERGE INTO {table} AS {alias} USING ({rows}) AS excluded ({columns}) ON {same}"
+    if changes:
+        # Both tables have these columns, so a name that is read needs its table.
+        bare = rf"(?<![.\w])(?<!^)({'|'.join(names)})\b(?! = )"
+        text += f" WHEN MATCHED{f' AND {condition}' if condition else ''} THEN UPDATE SET "
+        text += re.sub(bare, rf"{alias}.\1", changes)
+    values = ", ".join(f"excluded.{name}" for name in names)
+    return f"{text} WHEN NOT MATCHED THEN INSERT ({columns}) VALUES ({values})"
+
+
+def statement(text: str) -> str:
+    text = " ".join(re.sub(r"--.*", "", text).split()).rstrip(";")
+    return merge(unnest(apply(STATEMENT_RULES, text))) + "\n"
+
+
+def finish(name: str, text: str) -> str:
+    """Takes an expanded statement. The bridge answers UNPORTED with an error that names it."""
+    if FOREIGN.search(re.sub(r"--.*", "", text)):
+        return f"UNPORTED {name}\n"
+    # HSQLDB pads the shorter of two literals.
+    return re.sub(r"\b(THEN|ELSE) ('[^']*')(?! \|\|)", r"\1 CAST(\2 AS VARCHAR(255))", text)
+
+
+def script(text: str) -> str:
+    return apply(SCRIPT_RULES, text).strip() + "\n"
