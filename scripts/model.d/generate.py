@@ -237,6 +237,8 @@ class Generator:
             keeps_notes=True, ordered=ordered, max_age=self.pick(None, None, 45, 105),
             batch=self.pick(None, None, 1, 3), has_hook=self.chance(0.3))
         self.add(listener, ["retry", "retry", "delete", "pause", "resume", "resume"])
+        for time in self.times(0, 3):
+            self.operate(time, ["replay missing"])
         for time in self.times(3, 12):
             self.actions.append(EmitJob(
                 time, listener.name, self.pick(0, 1, 2), self.pick(*self.values),

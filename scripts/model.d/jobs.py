@@ -49,11 +49,13 @@ class Options:
         return {name: value for name, value in options.items() if value}
 
     def enqueue(self, data: Data, message: Message, now: int) -> None:
+        event = len(data.recorded)
+        data.recorded.append(Job(message, now, now, 0, None, event=event))
         if self.replace:
             cancel(data, self.unique)
         if not any(waits_with(job, self.unique) for job in data.jobs):
             due = now + self.after
-            data.jobs.append(Job(message, due, due, self.priority, self.unique))
+            data.jobs.append(Job(message, due, due, self.priority, self.unique, event=event))
 
 
 def waits_with(job: Job, unique: int | None) -> bool:
@@ -139,7 +141,7 @@ class JobModel(Model):
         super().__init__(listener, world)
         self.listener = listener
         self.requests: list[tuple[str, Message | None, Options, int]] = []
-        self.paused = self.awaits_requests = False
+        self.paused = self.awaits_requests = self.has_requested = False
 
     def emit(self, key: str, message: Message, options: Options, dialect: str | None) -> list[Step]:
         """Emits a typed event, or requests it in SQL if there is a dialect."""
@@ -147,6 +149,7 @@ class JobModel(Model):
         payload = {"number": message.number, "value": message.value}
         table = options.table(self.name + key) | {"key": key}
         if dialect:
+            self.has_requested = True
             self.requests.append((key, message, options, self.world.now))
             return self.request("query", REQUESTS[dialect], event_type, json.dumps(payload),
                                 json.dumps(table))
@@ -251,7 +254,18 @@ class JobModel(Model):
                 jobs[index] = jobs[index]._replace(status="pending", attempts=0,
                                                    due=self.world.now, renewed=self.world.now)
             return self.request("call", "jobs.retry", filters)
+        if action == "replay missing" and key in self.data:
+            return self.replay_missing(self.data[key], filters)
         return []
+
+    def replay_missing(self, data: Data, filters: dict[str, str]) -> list[Step]:
+        """Only a key at rest: the time at which a request's event is stored is not defined."""
+        if self.has_requested or any(job.status != "done" for job in data.jobs):
+            return []
+        known, now = {job.event for job in data.jobs}, self.world.now
+        data.jobs += [job._replace(due=now, renewed=now) for job in data.recorded
+                      if job.event not in known]
+        return self.request("call", "jobs.replay", dict(filters, missing=True))
 
     def predict(self, facts: Facts) -> None:
         super().predict(facts)

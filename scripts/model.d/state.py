@@ -39,6 +39,7 @@ class Job(NamedTuple):
     status: str = "pending"
     attempts: int = 0
     renewed: int = 0  # when an operator retried it
+    event: int = 0  # its index in Data.recorded
 
 
 @dataclasses.dataclass(frozen=True)
@@ -67,6 +68,7 @@ class Data:
     rounds: list[Any] = dataclasses.field(default_factory=list)  # of steps.py
     claims: list[tuple[str, bool]] = dataclasses.field(default_factory=list)
     jobs: list[Job] = dataclasses.field(default_factory=list)
+    recorded: list[Job] = dataclasses.field(default_factory=list)  # a new job for each typed event
 
     def copy(self) -> "Data":
         """The members hold only values that are never changed in place."""

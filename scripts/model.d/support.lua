@@ -104,7 +104,7 @@ end
 function support.typed(name, kind)
   local fields = { number = moontide.types.integer(), value = moontide.types.integer() }
   return moontide.event_type(name .. ".T" .. kind) {
-    store = "typed", table = ("typed_%s_t%d"):format(name, kind), fields = fields,
+    store = "typed", recorded = true, table = ("typed_%s_t%d"):format(name, kind), fields = fields,
   }
 end
 
