@@ -34,6 +34,7 @@
     X(DEAD_LETTER, 409, REFUSAL_DEAD_LETTER)                                   \
     X(TAGS, 409, REFUSAL_TAGS) \
     X(CLOSED, 409, REFUSAL_CLOSED) \
+    X(ARCHIVED, 409, REFUSAL_ARCHIVED) \
     X(TOO_LARGE, 413, "too-large")                                             \
     X(MEDIA_TYPE, 415, "unsupported-media-type")                               \
     X(REJECTED, 422, "rejected")                                               \

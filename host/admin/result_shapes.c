@@ -131,7 +131,10 @@ const struct admin_shape admin_named_shapes[] = {
         "compaction": [{
             "topic": "string", "through": "integer|null", "mark": "integer",
             "behind_seconds": "number", "held_by": "CompactionHolder|null"}],
-        "streams?": [{"aggregate": "string", "closed": "integer"}],
+        "streams?": [{
+            "aggregate": "string", "closed": "integer", "archived": "integer"}],
+        "archives?": [{
+            "file": "string", "state": "string", "streams": "integer"}],
         "inboxes": [{
             "name": "string", "from": "string|null", "stored": "integer",
             "duplicate": "integer", "expired": "integer", "ignored": "integer",

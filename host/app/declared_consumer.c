@@ -182,6 +182,7 @@ void declared_consumer_init(struct declared_consumer *declared,
                          declaration->kind == DECLARATION_ROUTE,
         .retracts = declaration->retracts,
         .passes_gaps = declaration->passes_gaps,
+        .stream_table = declaration_stream_table(declaration),
         .renamed_from = declaration->renamed_from,
         .nrenamed_from = declaration->kind == DECLARATION_SQL_PROJECTION
                              ? declaration->nrenamed_from

@@ -1,5 +1,6 @@
 #include "app/tagging.h"
 
+#include "app/archived_reads.h"
 #include "app/optional_tables.h"
 #include "app/running_hosts.h"
 #include "app/tries.h"
@@ -108,6 +109,9 @@ enum status tagging_change(struct application *app, const struct script *script,
         status = optional_tables_try(app, TABLE_BIT(TABLE_STATE), &seals, diag);
     if (status == STATUS_OK)
         status = tries_run(app->db, change_once, &c, diag);
+    /* An archive that begins later sees the stored rules. */
+    if (status == STATUS_OK)
+        status = archived_reads_check_tags(app, script, diag);
     event_tags_expect(app->store);
     *changed = c.changed;
     return status;

@@ -229,6 +229,17 @@ static void show_progress(void *arg, int64_t done)
     progress_show(arg, done);
 }
 
+static void show_part(void *arg, int64_t done, int64_t total)
+{
+    struct progress *shown = arg;
+
+    shown->what = "events";
+    if (total > 0)
+        progress_part(shown, done, total);
+    else
+        progress_show(shown, done);
+}
+
 enum status operator_call(struct cli *cli, struct op_call *call,
                           operator_print_fn print, struct diag *diag)
 {
@@ -237,8 +248,10 @@ enum status operator_call(struct cli *cli, struct op_call *call,
                                               : APPLICATION_READ_ONLY;
     struct application app;
     struct progress shown;
-    struct op_context context = {
-        .app = &app, .progress = show_progress, .arg = &shown};
+    struct op_context context = {.app = &app,
+                                 .progress = show_progress,
+                                 .part = show_part,
+                                 .arg = &shown};
     struct diag broken;
     enum status status;
 

@@ -365,7 +365,8 @@ static void print_compactions(FILE *out, bool color,
 static void print_streams(FILE *out, bool color,
                           const struct status_report *report)
 {
-    static const char *const headings[] = {"streams", ">closed", NULL};
+    static const char *const headings[] = {"streams", ">closed", ">archived",
+                                           NULL};
     struct output_table table;
 
     if (report->nstreams == 0)
@@ -375,6 +376,26 @@ static void print_streams(FILE *out, bool color,
     for (size_t i = 0; i < report->nstreams; i++) {
         output_cell_string(&table, report->streams[i].aggregate);
         output_cell_int64(&table, report->streams[i].closed);
+        output_cell_int64(&table, report->streams[i].archived);
+    }
+    output_table_end(&table, out);
+}
+
+static void print_archives(FILE *out, bool color,
+                           const struct status_report *report)
+{
+    static const char *const headings[] = {"archive", "state", ">streams",
+                                           NULL};
+    struct output_table table;
+
+    if (report->narchives == 0)
+        return;
+    fputc('\n', out);
+    output_table_begin(&table, headings, color);
+    for (size_t i = 0; i < report->narchives; i++) {
+        output_cell_string(&table, report->archives[i].file);
+        output_cell_string(&table, report->archives[i].state);
+        output_cell_int64(&table, report->archives[i].streams);
     }
     output_table_end(&table, out);
 }
@@ -450,6 +471,7 @@ void status_print(const struct status_report *report, bool alone, bool color,
         schedules_print_status(out, color, report->intake);
         print_compactions(out, color, report);
         print_streams(out, color, report);
+        print_archives(out, color, report);
         print_scripts(out, report);
     }
     for (size_t i = 0; alone && i < report->nconsumers; i++) {

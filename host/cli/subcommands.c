@@ -351,6 +351,17 @@ const struct cli_subcommand cli_subcommands[] = {
      .max_args = 2,
      .ops = "read-models.list",
      .run = cli_read},
+    {.name = "archive",
+     .arguments = "",
+     .doc = "move closed streams to a file, or restore them",
+     .details =
+         "Writes the streams to a new file, verifies it, and then deletes "
+         "their events in small transactions, while hosts run. The file "
+         "is then their only copy. If interrupted, run the command again "
+         "to finish.",
+     .options = no_options,
+     .ops = "archive.run",
+     .run = cli_archive},
     {.name = "close",
      .arguments = "AGGREGATE ID",
      .doc = "close a stream for good",

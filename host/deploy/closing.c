@@ -1,9 +1,12 @@
 #include "deploy/closing.h"
 
+#include "app/archived_reads.h"
 #include "app/optional_tables.h"
 #include "app/running_hosts.h"
 #include "app/tries.h"
+#include "deploy/plan.h"
 #include "schema/routines.h"
+#include "topic/archived_events.h"
 #include "topic/closed_streams.h"
 
 #define TABLES (TABLE_BIT(TABLE_STATE) | TABLE_BIT(TABLE_CLOSED_STREAMS))
@@ -88,6 +91,30 @@ enum status closing_inspect(struct plan *plan, struct diag *diag)
     return explain(s.declaration, status, diag);
 }
 
+enum status closing_inspect_archives(struct plan *plan, struct diag *diag)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(plan->script, &count);
+    struct archived_streams archived = archived_reads_of(plan->app,
+                                                         &plan->arena);
+    enum status status = archived_streams_read(&archived, diag);
+
+    if (status != STATUS_OK || archived.through == 0)
+        return status;
+    for (const struct declaration *d = list;
+         status == STATUS_OK && d < list + count; d++)
+        if (!d->starts_now && !d->passes_gaps &&
+            plan_has(plan, CHANGE_ADDED, d->name))
+            status = plan_take(plan, CHANGE_ARCHIVED, d->name,
+                               archived_reads_check(plan->app, d, NULL, 0,
+                                                    "start at the beginning",
+                                                    diag),
+                               diag);
+    return status == STATUS_OK
+               ? archived_reads_check_tags(plan->app, plan->script, diag)
+               : status;
+}
+
 static enum status store_once(void *arg, struct diag *diag)
 {
     const struct storing *s = arg;
@@ -123,6 +150,7 @@ enum status closing_prepare(struct application *app,
 
     if (!is_used(script))
         return STATUS_OK;
+    archived_events_expect(app->store);
     status = state_table_open(&s.state, app->db, app->catalog,
                               &app->settings->names, diag);
     if (status == STATUS_OK)

@@ -5,11 +5,18 @@
 #ifndef HOST_DEPLOY_CLOSING_H
 #define HOST_DEPLOY_CLOSING_H
 
-#include "deploy/plan.h"
+#include "app/application.h"
+
+struct plan; /* deploy/plan.h */
 
 /** An inspection of the plan. REFUSED if a type is about to become closable
  * while an older host or append routine is present. */
 enum status closing_inspect(struct plan *plan, struct diag *diag) MUST_CHECK;
+
+/** An inspection of the plan, after that of the consumers: the new consumers
+ * and the tags that need archived events. */
+enum status closing_inspect_archives(struct plan *plan,
+                                     struct diag *diag) MUST_CHECK;
 
 /** Requires the tables, and stores the new types after the same check. It does
  * nothing if `script` is NULL or no aggregate declares `closes`. Call it

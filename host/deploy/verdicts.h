@@ -36,6 +36,7 @@ enum verdict {
     X(STEP, "step", HALT, ACCEPT)                                              \
     X(ASSOCIATION, "association", HALT, ACCEPT)                                \
     X(DEADLINE, "deadline", WARN, ACCEPT)                                      \
+    X(ARCHIVED, "archived", HALT, ACCEPT)                                      \
     X(TAG, "tag", REBUILD, REBUILD)                                            \
     X(OLDER_TAG, "older-tag", WARN, WARN)                                      \
     X(REMOVED_TAG, "removed-tag", ALLOW, ALLOW)                                \

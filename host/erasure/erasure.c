@@ -119,13 +119,26 @@ static void take_kind(struct erasure_subject *subject,
     }
 }
 
-static enum status take_subject(struct run *r, struct diag *diag)
+void erasure_complete_subject(struct erasure_subject *subject,
+                              const struct script *script, struct arena *arena)
 {
     static const struct uuid space = {{0x5b, 0x0d, 0x7a, 0x36, 0x92, 0xc4, 0x4e,
                                        0x1f, 0xa8, 0x53, 0x27, 0xe9, 0x6c, 0xb0,
                                        0x41, 0xd7}};
-    struct erasure_subject *subject = &r->subject;
     struct uuid of_tag;
+
+    list_spellings(subject, arena);
+    take_kind(subject, script_event_types(script), arena);
+    of_tag = uuid_v5(&space, subject->tag);
+    subject->id = uuid_v5(&of_tag, subject->value);
+    for (size_t i = 0; i < PERSONAL_TOKEN_LEN / 2; i++)
+        (void)snprintf(subject->token + 2 * i, 3, "%02x",
+                       subject->id.bytes[8 + i]);
+}
+
+static enum status take_subject(struct run *r, struct diag *diag)
+{
+    struct erasure_subject *subject = &r->subject;
     enum status status = split_subject(r, diag);
 
     if (status != STATUS_OK)
@@ -135,13 +148,7 @@ static enum status take_subject(struct run *r, struct diag *diag)
         return diag_set(diag, STATUS_USAGE,
                         "the subject must be UTF-8 text of 1 to %d characters",
                         MESSAGE_KEY_MAX);
-    list_spellings(subject, r->report->arena);
-    take_kind(subject, script_event_types(r->app->script), r->report->arena);
-    of_tag = uuid_v5(&space, subject->tag);
-    subject->id = uuid_v5(&of_tag, subject->value);
-    for (size_t i = 0; i < PERSONAL_TOKEN_LEN / 2; i++)
-        (void)snprintf(subject->token + 2 * i, 3, "%02x",
-                       subject->id.bytes[8 + i]);
+    erasure_complete_subject(subject, r->app->script, r->report->arena);
     return STATUS_OK;
 }
 

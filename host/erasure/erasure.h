@@ -34,4 +34,8 @@ enum status erasure_run(struct application *app,
                         struct erasure_report *report,
                         struct diag *diag) MUST_CHECK;
 
+/** Derives the other members of a subject from its tag and value. */
+void erasure_complete_subject(struct erasure_subject *subject,
+                              const struct script *script, struct arena *arena);
+
 #endif

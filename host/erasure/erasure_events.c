@@ -10,6 +10,7 @@
 #include "model/field_value.h"
 #include "model/typed/typed_store.h"
 #include "sql_statements.h"
+#include "topic/archived_streams.h"
 #include "topic/erased_events.h"
 
 #include <stdlib.h>
@@ -247,12 +248,16 @@ static enum status rewrite_store(struct erasure_work *work, struct diag *diag)
     struct candidates c = {.work = work};
     struct message *events = NULL;
     size_t count = 0;
-    enum status status = erasure_search_store(work, &events, &count, diag);
+    const bool all_due = work->takes_new || was_due(work, TEXT_NONE);
+    enum status status = archived_streams_hold(work->app->db,
+                                               work->app->catalog, diag);
 
+    if (status == STATUS_OK)
+        status = erasure_search_store(work, all_due, &events, &count, diag);
     if (status == STATUS_REFUSED) {
         erasure_work_obstacle(work, "events", TOPIC_EVENT_STORE, "%s",
                               diag->message);
-        if (work->takes_new || was_due(work, TEXT_NONE))
+        if (all_due)
             keep_due(work, DUE_ALL);
         status = STATUS_OK;
     }

@@ -1,5 +1,6 @@
 #include "erasure/erasure_fold.h"
 
+#include "app/archived_reads.h"
 #include "base/digest.h"
 #include "base/hash.h"
 #include "base/memory.h"
@@ -345,7 +346,9 @@ static enum status fold_source(struct folding *f, bool holds, struct diag *diag)
                                 .keys = f->keys,
                                 .nkeys = f->fold->count};
     bool more = true;
-    enum status status = STATUS_OK;
+    enum status status = archived_reads_check(f->app, f->declaration,
+                                              reader.keys, reader.nkeys,
+                                              "rebuild a key", diag);
 
     set_range(f, &reader);
     while (status == STATUS_OK && more) {

@@ -1,6 +1,7 @@
 #include "erasure/erasure_search.h"
 
 #include "app/tagging.h"
+#include "erasure/erasure_archives.h"
 #include "sql_statements.h"
 #include "topic/event_stream.h"
 
@@ -12,8 +13,9 @@ struct search {
     struct erasure_work *work;
     struct message *events;
     size_t count;
-    struct map streams; /* those that were read */
-    struct text type;   /* the latest aggregate type of a table */
+    struct map streams;            /* those that were read */
+    struct erasure_stream *listed; /* the same streams */
+    struct text type;              /* the latest aggregate type of a table */
 };
 
 static void add(struct search *s, const struct message *event)
@@ -66,6 +68,11 @@ static enum status read_stream(struct search *s, struct text type,
     (void)map_put(&s->streams, arena_copy(&work->arena, buffer_text(&name)), 0,
                   &added);
     buffer_free(&name);
+    if (added) {
+        s->listed = arena_grow(&work->arena, s->listed, s->streams.count - 1,
+                               sizeof(*s->listed));
+        s->listed[s->streams.count - 1] = (struct erasure_stream){type, id};
+    }
     while (status == STATUS_OK && added && count == PAGE_EVENTS) {
         struct message *page = NULL;
 
@@ -132,7 +139,7 @@ static int by_position(const void *a, const void *b)
     return left < right ? -1 : left > right;
 }
 
-enum status erasure_search_store(struct erasure_work *work,
+enum status erasure_search_store(struct erasure_work *work, bool with_archives,
                                  struct message **events, size_t *count,
                                  struct diag *diag)
 {
@@ -163,6 +170,9 @@ enum status erasure_search_store(struct erasure_work *work,
         if (table != NULL && like == TABLE_EVENT_STORE)
             status = read_own_streams(&s, table, diag);
     }
+    if (status == STATUS_OK && complete == STATUS_OK && with_archives)
+        status = erasure_archives_check(work, s.listed, s.streams.count, tagged,
+                                        diag);
     map_free(&s.streams);
     if (s.count > 0)
         qsort(s.events, s.count, sizeof(*s.events), by_position);

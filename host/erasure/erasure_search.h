@@ -9,7 +9,7 @@
 
 /** Lists distinct events in position order, in the work's arena. REFUSED if the
  * index of tags is incomplete; the list is then still valid. */
-enum status erasure_search_store(struct erasure_work *work,
+enum status erasure_search_store(struct erasure_work *work, bool with_archives,
                                  struct message **events, size_t *count,
                                  struct diag *diag) MUST_CHECK;
 

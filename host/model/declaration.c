@@ -24,6 +24,23 @@ size_t declaration_filter_count(const struct declaration *declaration)
                : declaration->nstored;
 }
 
+const struct declaration *declaration_of_store(const struct declaration *d)
+{
+    for (size_t i = 0; i < d->nsources; i++)
+        if (strcmp(d->sources[i], TOPIC_EVENT_STORE) == 0)
+            return declaration_source(d, i);
+    return NULL;
+}
+
+const char *declaration_stream_table(const struct declaration *d)
+{
+    return d->kind == DECLARATION_PROJECTION && !d->own_key &&
+                   d->nsources == 1 && d->naggregates == 1 &&
+                   declaration_of_store(d) != NULL
+               ? d->table
+               : NULL;
+}
+
 struct event_filter declaration_filter(const struct declaration *d)
 {
     return (struct event_filter){

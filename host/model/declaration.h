@@ -213,6 +213,13 @@ size_t declaration_filter_count(const struct declaration *declaration);
  * everything that its key function and handlers need. */
 struct event_filter declaration_filter(const struct declaration *declaration);
 
+/** Returns the declaration of its event store source, or NULL. */
+const struct declaration *declaration_of_store(const struct declaration *d);
+
+/** Returns the query table if each of its rows is derived from one stream of
+ * the event store, and otherwise NULL. */
+const char *declaration_stream_table(const struct declaration *d);
+
 /** Whether a handler for "*" must not receive this type. An application
  * that does not use the feature may have its own type of that name. */
 static inline bool declaration_must_name(const struct declaration *d,

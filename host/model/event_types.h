@@ -58,6 +58,7 @@ struct event_type {
     size_t nfields;
     const struct typed_layout *layout; /* NULL unless store = "typed" */
     bool recorded;
+    bool archives; /* archive = true: its tags do not keep it in the store */
     bool extra_fields;                     /* undeclared members are allowed */
     size_t index;                          /* index in the list */
     const struct event_personal *personal; /* or NULL */

@@ -97,6 +97,9 @@ static enum status check_source(struct walk *w, struct diag *diag)
     struct key_history *h = w->history;
     const struct replay_source *s = w->replay.sources;
 
+    if (s->archives != NULL && !h->partial)
+        return replay_refuse_archived(&w->replay, s, "compute past states",
+                                      diag);
     if (s->compacts)
         op_note(
             &h->notes,
@@ -510,7 +513,9 @@ enum status key_history_read(struct key_history *h, struct diag *diag)
     struct walk w = {
         .history = h,
         .app = app,
-        .replay = {.call = h->call, .declaration = h->declaration},
+        .replay = {.call = h->call,
+                   .declaration = h->declaration,
+                   .key = h->key},
         .blocked_from = INT64_MAX,
         .after = h->after,
     };

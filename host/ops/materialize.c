@@ -1,5 +1,6 @@
 #include "ops/materialize.h"
 
+#include "app/archived_reads.h"
 #include "base/hash.h"
 #include "base/memory.h"
 #include "consumer/store/registry.h"
@@ -354,6 +355,13 @@ static enum status fold(struct materializer *m, struct diag *diag)
     return status;
 }
 
+static enum status check_archives(const struct materializer *m,
+                                  struct diag *diag)
+{
+    return archived_reads_check(m->app, m->declaration, &m->request->key, 1,
+                                "compute this read model", diag);
+}
+
 enum status materialize(struct application *app,
                         const struct materialize_request *request,
                         struct materialized *result, struct diag *diag)
@@ -381,7 +389,11 @@ enum status materialize(struct application *app,
                         request->declaration->name);
     status = read_stored(&m, diag);
     if (status == STATUS_OK)
+        status = check_archives(&m, diag);
+    if (status == STATUS_OK)
         status = fold(&m, diag);
+    if (status == STATUS_OK) /* the fold reads no single snapshot */
+        status = check_archives(&m, diag);
     if (m.declaration->retracts)
         db_rollback(app->db);
     buffer_free(&m.state);

@@ -1,5 +1,6 @@
 #include "ops/op_aggregates.h"
 
+#include "app/archived_reads.h"
 #include "base/json_member.h"
 #include "command/command_run.h"
 
@@ -16,6 +17,29 @@ static enum status check(struct op_call *call, struct diag *diag)
     return diag->status = STATUS_USAGE;
 }
 
+static enum status check_archives(struct op_call *call,
+                                  const struct declaration *d,
+                                  struct diag *diag)
+{
+    const struct text type = text_of(d->name),
+                      id = text_of(op_text(call, "id"));
+    const struct event_filter filter = {.aggregates = &type, .naggregates = 1};
+    struct archived_streams archived = archived_reads_of(call->context.app,
+                                                         &call->arena);
+    struct buffer files = BUFFER_EMPTY;
+    enum status status = archived_streams_read(&archived, diag);
+
+    if (status == STATUS_OK)
+        status = archived_streams_of_ids(&archived, &filter, &id, 1, &files,
+                                         diag);
+    if (status == STATUS_OK && files.len > 0)
+        status = archived_streams_refuse(&files, diag,
+                                         "the state of %s '%s' cannot be shown",
+                                         d->name, id.data);
+    buffer_free(&files);
+    return status;
+}
+
 static enum status load(struct op_call *call, const struct declaration *d,
                         struct aggregate_state *state, struct diag *diag)
 {
@@ -25,6 +49,8 @@ static enum status load(struct op_call *call, const struct declaration *d,
 
     if (status == STATUS_OK)
         status = db_begin_read(app->db, diag);
+    if (status == STATUS_OK)
+        status = check_archives(call, d, diag);
     if (status == STATUS_OK)
         status = aggregate_state_read(aggregates, app->db, d,
                                       text_of(op_text(call, "id")),

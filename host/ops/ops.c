@@ -1,6 +1,7 @@
 #include "ops/ops.h"
 
 #include "ops/op_aggregates.h"
+#include "ops/op_archive.h"
 #include "ops/op_close.h"
 #include "ops/op_consumers.h"
 #include "ops/op_dead_letter_export.h"
@@ -47,6 +48,7 @@ static const struct op *const subjects[] = {
     op_read_models,
     op_history,
     op_aggregates,
+    op_archive,
     op_close,
     op_sagas,
     op_scripts,
@@ -91,6 +93,8 @@ static void add_declarations(struct op_call *call, const struct script *script)
     const struct fingerprint **prints = arena_alloc_zero(&call->arena, size);
     bool *applies_all = arena_alloc_zero(&call->arena, count + 1);
     bool *rebuilds = arena_alloc_zero(&call->arena, count + 1);
+    struct event_filter *filters = arena_alloc_zero(
+        &call->arena, (count + 1) * sizeof(*filters));
 
     for (size_t i = 0; i < count; i++) {
         names[i] = list[i].name;
@@ -98,6 +102,8 @@ static void add_declarations(struct op_call *call, const struct script *script)
         sources[i] = list[i].sources;
         applies_all[i] = list[i].applies_all;
         rebuilds[i] = list[i].rebuild_on_change;
+        if (declaration_of_store(&list[i]) != NULL)
+            filters[i] = declaration_filter(declaration_of_store(&list[i]));
         if (declaration_is_projection(&list[i]))
             prints[i] = &list[i].fingerprint;
     }
@@ -107,6 +113,7 @@ static void add_declarations(struct op_call *call, const struct script *script)
     call->env.fingerprints = prints;
     call->env.applies_all = applies_all;
     call->env.rebuilds = rebuilds;
+    call->env.store_filters = filters;
 }
 
 enum status op_run(struct op_call *call, const struct op_context *context,

@@ -96,6 +96,8 @@ struct op_context {
     const char *script_error;                  /* why app->script is NULL */
     const volatile sig_atomic_t *stop;         /* may be NULL */
     void (*progress)(void *arg, int64_t done); /* may be NULL */
+    /** Like `progress`, for events with a total, which may be 0. */
+    void (*part)(void *arg, int64_t done, int64_t total);
     void *arg;
 };
 

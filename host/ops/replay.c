@@ -1,5 +1,6 @@
 #include "ops/replay.h"
 
+#include "app/archived_reads.h"
 #include "base/hash.h"
 #include "consumer/core/recorded.h"
 #include "consumer/store/lost_history.h"
@@ -64,6 +65,53 @@ static enum status check_compaction(const struct replay *r,
     return status;
 }
 
+static enum status read_archives(const struct replay *r,
+                                 struct replay_source *s, struct diag *diag)
+{
+    struct buffer files = BUFFER_EMPTY;
+    enum status status = archived_reads_find(
+        r->call->context.app, r->declaration, &r->key, r->key.data != NULL,
+        &s->deleted_through, &files, diag);
+
+    s->archives = files.len > 0
+                      ? arena_string(&r->call->arena, buffer_text(&files))
+                      : NULL;
+    buffer_free(&files);
+    return status;
+}
+
+enum status replay_refuse_archived(const struct replay *r,
+                                   const struct replay_source *s,
+                                   const char *action, struct diag *diag)
+{
+    struct buffer files = BUFFER_EMPTY;
+
+    buffer_append_string(&files, s->archives);
+    (void)archived_streams_refuse(&files, diag, "'%s' cannot %s",
+                                  r->declaration->name, action);
+    buffer_free(&files);
+    return diag_append(diag, ", or use %s to do without them",
+                       r->call->command_line ? "--partial" : "'partial'");
+}
+
+/* A replay without one snapshot may have seen only a part of a new archive. */
+static enum status check_archives(const struct replay *r,
+                                  const struct replay_source *s,
+                                  struct diag *diag)
+{
+    struct replay_source now = *s;
+    enum status status = strcmp(s->topic, TOPIC_EVENT_STORE) == 0
+                             ? read_archives(r, &now, diag)
+                             : STATUS_OK;
+
+    if (status != STATUS_OK ||
+        text_equal(text_of(now.archives), text_of(s->archives)))
+        return status;
+    return diag_set(diag, STATUS_BUSY,
+                    "streams were archived or restored during the replay; run "
+                    "the command again");
+}
+
 static enum status read_source(struct replay *r, struct replay_source *s,
                                struct diag *diag)
 {
@@ -94,6 +142,8 @@ static enum status read_source(struct replay *r, struct replay_source *s,
         &(struct lost_history){&app->topics, app->db, app->catalog,
                                &app->settings->names, r->declaration->name},
         s->topic, &s->deleted_through, diag);
+    if (status == STATUS_OK && strcmp(s->topic, TOPIC_EVENT_STORE) == 0)
+        status = read_archives(r, s, diag);
     s->compacts = read_model_topic_projection(s->topic) != NULL;
     return status == STATUS_OK && s->compacts ? check_compaction(r, s, diag)
                                               : status;
@@ -214,6 +264,9 @@ static enum status replay_page(struct pass *p, int64_t after, struct diag *diag)
                                          p->app->db, &filter, &range, &p->page,
                                          diag);
 
+    if (status == STATUS_OK && s->archives != NULL)
+        status = archived_streams_skip(p->app->db, p->app->catalog,
+                                       s->deleted_through, &p->page, diag);
     p->undelivered.count = 0;
     if (status == STATUS_OK && s->holds)
         status = undelivered_recorded(
@@ -262,6 +315,8 @@ enum status replay_run(struct replay *r, struct scratch_projection *scratch,
             db_rollback(p.app->db);
             status = db_begin_read(p.app->db, diag);
         }
+        if (status == STATUS_OK)
+            status = check_archives(r, p.source, diag);
     }
     event_page_free(&p.page);
     arena_free(&p.arena);

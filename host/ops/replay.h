@@ -17,6 +17,9 @@ struct replay_source {
     int64_t lowest, highest, end;
     /* Messages up to this position may have been deleted; 0: none. */
     int64_t deleted_through;
+    /* The files of the archived events that the replay needs, or NULL. They
+     * reach up to `deleted_through`. */
+    const char *archives;
     bool is_new, compacts, holds;
 };
 
@@ -51,6 +54,11 @@ enum status replay_begin(struct replay *replay, struct diag *diag) MUST_CHECK;
 enum status replay_run(struct replay *replay,
                        struct scratch_projection *scratch,
                        struct diag *diag) MUST_CHECK;
+
+/** REFUSED, naming the source's archives. `action` ends "... cannot ". */
+enum status replay_refuse_archived(const struct replay *replay,
+                                   const struct replay_source *source,
+                                   const char *action, struct diag *diag);
 
 /** STOPPED if a signal has arrived. */
 enum status replay_check_stop(const struct op_call *call,

@@ -1,5 +1,6 @@
 #include "rebuild/rebuild_keys.h"
 
+#include "app/archived_reads.h"
 #include "base/hash.h"
 #include "consumer/core/recorded.h"
 #include "consumer/store/code_mark.h"
@@ -81,6 +82,12 @@ static enum status refuse_gap(const struct repair *r, const char *source,
                                &app->settings->names, r->declaration->name},
         source, &lost, diag);
 
+    if (status == STATUS_OK && strcmp(source, TOPIC_EVENT_STORE) == 0) {
+        status = archived_streams_hold(app->db, app->catalog, diag);
+        if (status == STATUS_OK)
+            status = archived_reads_check(app, r->declaration, r->keys,
+                                          r->nkeys, "rebuild these keys", diag);
+    }
     if (status != STATUS_OK || lost == 0)
         return status;
     return diag_set(diag, STATUS_REFUSED,

@@ -1,5 +1,6 @@
 #include "rebuild/rebuild_run.h"
 
+#include "app/archived_reads.h"
 #include "app/declared_table.h"
 #include "base/memory.h"
 #include "consumer/core/sources.h"
@@ -103,6 +104,10 @@ static enum status check_start(struct application *app,
             &(struct lost_history){&app->topics, app->db, app->catalog,
                                    &app->settings->names, d->name},
             d->sources, d->nsources, diag);
+    if (status == STATUS_OK && !force && !d->passes_gaps)
+        status = archived_reads_judge(
+            app, d, false, &(struct archived_rebuild){.table_changes = *unfit},
+            diag);
     if (status == STATUS_OK && !force && d->tables_file != NULL)
         status = check_sql_tables(app, d, diag);
     return status == STATUS_OK && *unfit && trial

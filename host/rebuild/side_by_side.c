@@ -1,5 +1,6 @@
 #include "rebuild/side_by_side.h"
 
+#include "app/archived_reads.h"
 #include "app/declared_table.h"
 #include "base/hash.h"
 #include "consumer/store/lost_history.h"
@@ -219,6 +220,25 @@ static bool is_repeat(const struct request *r)
                FINGERPRINT_EQUAL;
 }
 
+/* Copies the read models that the replay will skip. It follows the DDL, which
+ * would release the lock on some databases. */
+static enum status keep_archived(struct request *r, struct diag *diag)
+{
+    const struct declaration *d = r->declaration;
+    struct archived_rebuild archived = {.force = false};
+    struct buffer columns = BUFFER_EMPTY;
+    enum status status = archived_reads_judge(r->app, d, true, &archived, diag);
+
+    buffer_append_string(&columns, "read_model_id, message_id, state");
+    for (size_t i = 0; i < d->nfields; i++)
+        buffer_printf(&columns, ", %s", d->fields[i].name);
+    if (status == STATUS_OK)
+        status = archived_rebuild_copy(&archived, r->shadow.row.id,
+                                       r->shadow.table, columns.data, diag);
+    buffer_free(&columns);
+    return status;
+}
+
 /* A rollback is a rebuild that starts from the kept table and checkpoints. */
 static enum status start(struct request *r, struct diag *diag)
 {
@@ -244,6 +264,8 @@ static enum status start(struct request *r, struct diag *diag)
     for (size_t i = 0;
          status == STATUS_OK && !r->order->rollback && i < d->nsources; i++)
         status = subscribe(r, d->sources[i], epoch, diag);
+    if (status == STATUS_OK && !r->order->rollback)
+        status = keep_archived(r, diag);
     if (status == STATUS_OK)
         status = registry_rebuilt(s->db, s->catalog, &s->row, epoch,
                                   s->since_us, diag);

@@ -1,5 +1,6 @@
 #include "rebuild/side_by_side_check.h"
 
+#include "app/archived_reads.h"
 #include "app/declared_table.h"
 #include "app/optional_tables.h"
 #include "consumer/store/lost_history.h"
@@ -188,6 +189,10 @@ enum status side_by_side_check_start(const struct side_by_side_check *check,
     if (!check->order->rollback) {
         for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
             status = check_source(check, d->sources[i], diag);
+        if (status == STATUS_OK)
+            status = archived_reads_judge(
+                check->app, d, false,
+                &(struct archived_rebuild){.force = false}, diag);
         if (status == STATUS_OK && !check->order->force && !is_sql(d))
             status = declared_table_check_columns(check->app, d, diag);
         return status;

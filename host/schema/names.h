@@ -101,6 +101,11 @@
     X(CALL_KEYS, "call_keys_table", "MOONTIDE_CALL_KEYS", "messaging")         \
     X(STATE, "state_table", "MOONTIDE_STATE", "messaging")                     \
     X(CLOSED_STREAMS, "closed_streams_table", "MOONTIDE_CLOSED_STREAMS",       \
+      "event-store")                                                           \
+    X(ARCHIVES, "archives_table", "MOONTIDE_ARCHIVES", "event-store")          \
+    X(ARCHIVED_TYPES, "archived_types_table", "MOONTIDE_ARCHIVED_TYPES",       \
+      "event-store")                                                           \
+    X(ARCHIVED_EVENTS, "archived_events_table", "MOONTIDE_ARCHIVED_EVENTS",    \
       "event-store")
 
 enum table_id {

@@ -4,6 +4,7 @@
 #include "db/url.h"
 #include "source/source_parts.h"
 #include "source/source_store.h"
+#include "topic/topic_external.h"
 
 /* A source sends no notifications, so it is polled at least this often unless
  * poll.min_interval is longer. */
@@ -288,4 +289,13 @@ enum source_probe source_probe_take(struct source *source, const char *owner,
         (*positions)[i] = job->chunk.entries[i].message.position;
     drop_probe(source);
     return good ? SOURCE_PROBE_DONE : SOURCE_PROBE_NONE;
+}
+
+bool source_is_event_store(const struct topic *topic)
+{
+    const struct source *source = topic_external_self(topic);
+
+    return source != NULL && source->declared.text[SOURCE_MARKS] != NULL &&
+           text_equal(text_of(source->declared.text[SOURCE_MARKS_TOPIC]),
+                      TEXT_LITERAL(TOPIC_EVENT_STORE));
 }

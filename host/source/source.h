@@ -136,4 +136,8 @@ enum source_probe source_probe_take(struct source *source, const char *owner,
                                     struct arena *arena, int64_t **positions,
                                     size_t *count);
 
+/** Whether the topic is the event store of another Moontide application. Rows
+ * below its start are archived, or still exist. */
+bool source_is_event_store(const struct topic *topic);
+
 #endif

@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "source/source_holders.h"
 #include "source/source_siblings.h"
+#include "topic/archived_streams.h"
 
 #include <stdio.h>
 
@@ -86,10 +87,10 @@ enum status source_mark_check_positions(struct source_table *table,
 
 /* Reads one column of the topic's row in a HIGH_WATER_MARK_STORE. */
 static enum status read_stored(struct source_table *table, const char *column,
-                               int64_t *value, struct diag *diag)
+                               const char *name, int64_t *value,
+                               struct diag *diag)
 {
-    const struct db_value topic = db_string(
-        table->declared->text[SOURCE_MARKS_TOPIC]);
+    const struct db_value topic = db_string(name);
     struct bounds row = {.found = false};
     enum status status;
 
@@ -99,6 +100,18 @@ static enum status read_stored(struct source_table *table, const char *column,
     status = source_table_run(table, &topic, 1, take_bound, &row, diag);
     *value = row.highest;
     return status;
+}
+
+/* Below the last archived position of an event store, any row may be gone. */
+static enum status read_start(struct source_table *table, int64_t *start,
+                              struct diag *diag)
+{
+    const char *topic = table->declared->text[SOURCE_MARKS_TOPIC];
+
+    return read_stored(
+        table, "topic_start",
+        strcmp(topic, TOPIC_EVENT_STORE) == 0 ? ARCHIVED_STREAMS_MARK : topic,
+        start, diag);
 }
 
 static enum status read_counter(struct source_table *table, int64_t *value,
@@ -315,7 +328,7 @@ enum status source_mark_poll_start(struct source_mark *m,
     enum status status;
 
     if (table->marks != NULL)
-        return read_stored(table, "topic_start", &m->state.mark.start, diag);
+        return read_start(table, &m->state.mark.start, diag);
     status = read_bounds(table, &rows, diag);
     if (status == STATUS_OK)
         follow_start(m, &rows);
@@ -334,7 +347,9 @@ static enum status advance(struct source_mark *m, struct source_table *table,
     if (rule == RULE_COUNTER)
         status = read_counter(table, &given, diag);
     else if (rule == RULE_STORED)
-        status = read_stored(table, "high_water_mark", &given, diag);
+        status = read_stored(table, "high_water_mark",
+                             table->declared->text[SOURCE_MARKS_TOPIC], &given,
+                             diag);
     if (status == STATUS_OK)
         status = source_siblings_check(table, s->mark.mark, given, diag);
     if (status == STATUS_OK)
@@ -345,7 +360,7 @@ static enum status advance(struct source_mark *m, struct source_table *table,
         drawn < higher(higher(checkpoint, s->mark.mark), s->origin))
         status = read_drawn(table, &drawn, diag);
     if (status == STATUS_OK && table->marks != NULL)
-        status = read_stored(table, "topic_start", &s->mark.start, diag);
+        status = read_start(table, &s->mark.start, diag);
     if (status != STATUS_OK)
         return status;
 

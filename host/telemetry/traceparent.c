@@ -60,7 +60,7 @@ struct text traceparent_get(struct text metadata)
 
 /* Writes "{" and all members except the traceparent, each followed by a
  * comma. */
-static bool write_others(struct text metadata, struct buffer *out)
+bool traceparent_write_others(struct text metadata, struct buffer *out)
 {
     struct buffer scratch = BUFFER_EMPTY;
     struct json_members members;
@@ -87,7 +87,7 @@ struct text traceparent_set(struct text metadata, struct text value,
 {
     struct buffer out = BUFFER_EMPTY;
 
-    if (!traceparent_valid(value) || !write_others(metadata, &out))
+    if (!traceparent_valid(value) || !traceparent_write_others(metadata, &out))
         return metadata;
     buffer_append_string(&out, "\"" KEY "\":\"00");
     buffer_append(&out, value.data + 2, TRACEPARENT_LEN - 2);
@@ -113,7 +113,8 @@ bool traceparent_same_metadata(struct text a, struct text b)
 
     if (!same &&
         (traceparent_get(a).data != NULL || traceparent_get(b).data != NULL))
-        same = write_others(a, &x) && write_others(b, &y) &&
+        same = traceparent_write_others(a, &x) &&
+               traceparent_write_others(b, &y) &&
                text_equal(buffer_text(&x), buffer_text(&y));
     buffer_free(&x);
     buffer_free(&y);

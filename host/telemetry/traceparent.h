@@ -5,6 +5,7 @@
 #define HOST_TELEMETRY_TRACEPARENT_H
 
 #include "base/arena.h"
+#include "base/buffer.h"
 
 #include <stdint.h>
 
@@ -33,5 +34,9 @@ struct text traceparent_default(struct text metadata, struct text value,
 /** Compares two metadata objects, ignoring the traceparent, which changes with
  * each retry. */
 bool traceparent_same_metadata(struct text a, struct text b);
+
+/** Appends a form of the metadata that is equal for two objects if only their
+ * traceparents differ. Returns false if the metadata is no object. */
+bool traceparent_write_others(struct text metadata, struct buffer *out);
 
 #endif

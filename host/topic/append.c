@@ -1,11 +1,12 @@
+#include "base/refusal.h"
 #include "topic/append_call.h"
 #include "topic/event_store_parts.h"
 
-enum status append_events(struct event_store *store, struct db *db,
-                          const struct append_options *options,
-                          const struct append_event *events, size_t count,
-                          struct append_result *results, size_t *bad,
-                          struct diag *diag)
+static enum status append_once(struct event_store *store, struct db *db,
+                               const struct append_options *options,
+                               const struct append_event *events, size_t count,
+                               struct append_result *results, size_t *bad,
+                               struct diag *diag)
 {
     struct append_call call = {
         .topic = &store->topic,
@@ -31,4 +32,20 @@ enum status append_events(struct event_store *store, struct db *db,
     if (status == STATUS_CONFLICT)
         event_tags_expect(store);
     return status;
+}
+
+enum status append_events(struct event_store *store, struct db *db,
+                          const struct append_options *options,
+                          const struct append_event *events, size_t count,
+                          struct append_result *results, size_t *bad,
+                          struct diag *diag)
+{
+    enum status status = append_once(store, db, options, events, count, results,
+                                     bad, diag);
+
+    if (!refusal_is(status, diag, REFUSAL_CLOSED) || !events[*bad].has_id)
+        return status;
+    /* The event may be archived, or have been restored between two lookups. */
+    store->archives = true;
+    return append_once(store, db, options, events, count, results, bad, diag);
 }

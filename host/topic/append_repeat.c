@@ -1,6 +1,8 @@
 #include "telemetry/traceparent.h"
 #include "topic/append_call.h"
+#include "topic/archived_events.h"
 #include "topic/erased_events.h"
+#include "topic/event_store_parts.h"
 
 #include "base/refusal.h"
 #include <inttypes.h>
@@ -176,6 +178,50 @@ static enum status collect(struct append_call *call, struct brought *brought,
     return STATUS_OK;
 }
 
+/* The supplied ids that the store lacks. */
+struct absent {
+    struct brought *brought;
+    size_t *places; /* in `brought` */
+};
+
+static void on_archived(void *arg, size_t index, int64_t sequence,
+                        int64_t position, const char *differs)
+{
+    const struct absent *absent = arg;
+    struct append_call *call = absent->brought->call;
+    const size_t place = absent->places[index];
+    const size_t event = absent->brought->events[place];
+
+    call->results[event].sequence = sequence;
+    call->results[event].position = position;
+    call->results[event].repeated = call->items[event].stored = true;
+    if (!call->options->any_content)
+        absent->brought->differs[place] = differs;
+}
+
+static enum status find_archived(struct brought *brought, struct diag *diag)
+{
+    struct append_call *call = brought->call;
+    struct arena *arena = &call->topic->scratch;
+    struct absent absent = {
+        brought, arena_alloc(arena, brought->count * sizeof(size_t))};
+    struct text *ids = arena_alloc(arena, brought->count * sizeof(*ids));
+    const struct append_event **events = arena_alloc(arena, brought->count *
+                                                                sizeof(void *));
+    size_t count = 0;
+
+    for (size_t i = 0; i < brought->count; i++) {
+        if (call->items[brought->events[i]].stored)
+            continue;
+        absent.places[count] = i;
+        ids[count] = brought->ids[i];
+        events[count++] = &call->events[brought->events[i]];
+    }
+    return count > 0 ? archived_events_find(call->store, call->db, ids, events,
+                                            count, on_archived, &absent, diag)
+                     : STATUS_OK;
+}
+
 static bool any_brought(const struct append_call *call)
 {
     for (size_t i = 0; i < call->count; i++) {
@@ -203,5 +249,7 @@ enum status append_repeat_find(struct append_call *call, struct diag *diag)
     for (size_t t = 0; t < topic->ntables && status == STATUS_OK; t++)
         status = db_lookup(call->db, &topic->tables[t].rows, brought.ids,
                            brought.count, on_stored, &brought, diag);
+    if (status == STATUS_OK && call->store != NULL && call->store->archives)
+        status = find_archived(&brought, diag);
     return status == STATUS_OK ? check_stored(&brought, diag) : status;
 }

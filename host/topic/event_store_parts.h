@@ -30,6 +30,7 @@ struct event_store {
     enum { TAGS_NONE, TAGS_UNKNOWN, TAGS_WATCHED } tags;
     char tag_key[TAG_DIGEST_LEN + 1];
     int64_t tag_triggers; /* see event_tags_trust */
+    bool archives;        /* see archived_events_expect */
 };
 
 #endif

@@ -21,7 +21,7 @@ local fail, describe, show = take.fail, take.describe, take.show
 
 local RESERVED = "read-model." -- of the messages that topics of read models have
 
-local KEYS = { "revision", "upcast", "into", "fields", "extra_fields", "store", "recorded", "table", "tags",
+local KEYS = { "revision", "upcast", "into", "fields", "extra_fields", "store", "recorded", "table", "tags", "archive",
   "personal" }
 local STEP_KEYS = { "rename", "default", "remove" }
 
@@ -140,6 +140,10 @@ end
 ---@param spec table
 local function take_store(d, spec)
   d.typed, d.recorded = spec.store == "typed", spec.recorded
+  d.archive = spec.archive
+  if spec.archive ~= nil and type(spec.archive) ~= "boolean" then
+    fail(d, "archive is %s; it must be true or false", describe(spec.archive))
+  end
   if spec.store ~= nil and spec.store ~= "log" and not d.typed then
     fail(d, 'store is %s; it must be "log" or "typed"', describe(spec.store))
   elseif not d.typed then

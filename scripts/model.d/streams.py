@@ -160,11 +160,11 @@ class Streams:
                 "events": [[*event.stream, event.sequence, event.amount] for event in self.events],
                 "closed": self.counts(self.closed())}
 
-    def run(self) -> Check:
+    def run(self, step: str = "run") -> Check:
         for reader in self.readers.values():
             if not reader.paused:
                 self.catch_up(reader)
-        return ["run", list(self.readers)], self.observe()
+        return [step, list(self.readers)], self.observe()
 
     def actions(self) -> list[Callable[[], Check]]:
         return [*[self.append] * 4, self.repeat, self.repeat, self.command, self.command,

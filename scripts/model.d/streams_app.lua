@@ -39,6 +39,12 @@ end
 return {
   closable "account",
   closable "cart",
+  moontide.event_type "Claimed" { tags = { "seat" } },
+  moontide.decision "claims" {
+    query = function() return { { tags = { seat = "front" } } } end,
+    apply = { Claimed = function(state) state.count = (state.count or 0) + 1 end },
+    run = function(state) return moontide.reject(tostring(state.count or 0)) end,
+  },
   moontide.aggregate "note" { apply = { Added = add, Claimed = add, ["stream.Closed"] = function() end } },
   moontide.projection "balances" {
     aggregates = { "account" }, on = { Added = note, Claimed = note, ["stream.Closed"] = note },

@@ -1,4 +1,4 @@
-"""Runs a history of streams.py on the product, and finds the first result that differs."""
+"""Runs a history of archives.py on the product, and finds the first result that differs."""
 
 import json
 import os
@@ -7,9 +7,10 @@ import subprocess
 import tempfile
 
 import product
-from streams import Check, Streams
+from archives import Archives
+from streams import Check
 
-LENGTH = 120
+LENGTH = 200
 
 
 def drive(target: product.Target, checks: list[Check], batch: int) -> tuple[list[object], str]:
@@ -31,7 +32,7 @@ def drive(target: product.Target, checks: list[Check], batch: int) -> tuple[list
 
 def check(target: product.Target, seed: int, number: int) -> list[str]:
     """Returns the lines that describe the first difference."""
-    checks = Streams(f"{seed}/{number}").history(LENGTH)
+    checks = Archives(f"{seed}/{number}").history(LENGTH)
     seen, log = drive(target, checks, (1, 3, 5000)[number % 3])
     for index, ((step, expected), result) in enumerate(zip(checks, seen)):
         if result == expected:

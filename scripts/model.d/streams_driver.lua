@@ -11,7 +11,8 @@ local steps = {}
 -- The model's word for each error.
 local ERRORS = {
   { "is closed and cannot", "closed" }, { "with a different", "reused" }, { "has no events", "missing" },
-  { "add closes = true", "not closable" },
+  { "add closes = true", "not closable" }, { "are archived in", "archived" }, { "never overwritten", "exists" },
+  { "is reading past", "replaying" },
 }
 
 ---@param events table[]
@@ -28,7 +29,9 @@ end
 ---@return integer[]
 function steps.append(aggregate, id, items)
   local events = {}
-  for i, item in ipairs(items) do events[i] = moontide.event(item[1], { amount = item[2] }, { id = item[3] }) end
+  for i, item in ipairs(items) do
+    events[i] = moontide.event(item[1], { amount = item[2], seat = "front" }, { id = item[3] })
+  end
   return sequences(host:append(aggregate, id, events))
 end
 
@@ -68,8 +71,12 @@ local EVENTS = "SELECT aggregate_type, aggregate_id, sequence_no, payload, globa
 ---@param readers string[]
 ---@return table
 function steps.run(readers)
-  host:run()
-  local seen = { rows = {}, events = moontide.array(), closed = moontide.object() }
+  host:run { failures = true }
+  host:advance(61) -- idle consumers then store their checkpoints
+  host:run { failures = true }
+  local status = host:call "status"
+  local seen = { rows = {}, events = moontide.array(), closed = moontide.object(), archived = moontide.object(),
+    incomplete = moontide.array(), halted = moontide.array() }
   for _, name in ipairs(readers) do
     seen.rows[name] = moontide.object()
     for _, row in ipairs(host:query("SELECT read_model_id, state FROM " .. name)) do
@@ -80,10 +87,78 @@ function steps.run(readers)
     local amount = moontide.json.decode(row.payload).amount or 0
     seen.events[i] = { row.aggregate_type, row.aggregate_id, row.sequence_no, amount }
   end
-  for _, row in ipairs((host:call "status").streams or {}) do
+  for _, row in ipairs(status.streams or {}) do
     seen.closed[row.aggregate] = row.closed > 0 and row.closed or nil
+    seen.archived[row.aggregate] = row.archived > 0 and row.archived or nil
   end
+  for _, consumer in ipairs(status.consumers) do
+    if tonumber(consumer.incomplete_through) then table.insert(seen.incomplete, consumer.name) end
+    if consumer.halt_reason == "MISSING_HISTORY" then table.insert(seen.halted, consumer.name) end
+  end
+  table.sort(seen.incomplete)
   return seen
+end
+
+---@param readers string[]
+---@return table
+function steps.deploy(readers)
+  local file = assert(io.open(folder .. "/handlers/late.lua", "w"))
+  file:write [[return require("moontide").projection "late" { aggregates = { "account" },
+    on = { Added = function(state, e)
+    state.amounts = state.amounts or {}
+    table.insert(state.amounts, e.payload.amount)
+  end } }]]
+  file:close()
+  host:reload { accept = true }
+  return steps.run(readers)
+end
+
+---@param readers string[]
+---@return table
+function steps.accept(readers)
+  host:resume("late", { accept = true })
+  return steps.run(readers)
+end
+
+---@param name string
+---@param aggregate string|false
+---@param dry_run boolean
+---@return integer[]
+function steps.archive(name, aggregate, dry_run)
+  host:advance(1)
+  local result = host:call("archive.run",
+    { to = folder .. "/" .. name, closed_before = "1ms", aggregate = aggregate or nil, dry_run = dry_run })
+  return { result.streams, (result.changed or dry_run) and result.deleted or 0 }
+end
+
+---@param name string
+---@return boolean
+function steps.restore(name) return host:call("archive.run", { restore = folder .. "/" .. name }).changed end
+
+---@return boolean
+function steps.expire()
+  host:advance "30d"
+  return true
+end
+
+---@param key string
+---@return integer
+function steps.history(key) return #host:history("balances", key, { limit = 1000 }).entries end
+
+---@return number?
+function steps.claims() return tonumber(host:decide("claims").reason) end
+
+---@param name string
+---@param force boolean
+---@return boolean
+function steps.rebuild(name, force) return host:rebuild(name, { restart = true, force = force }).changed end
+
+---@param name string
+---@return boolean
+function steps.side_by_side(name)
+  host:rebuild(name, { side_by_side = true })
+  repeat host:run() until not host:query("SELECT 1 FROM MOONTIDE_REBUILDS WHERE phase <> 'KEPT'")[1]
+  return host:rebuild(name, { finish = true }).changed
 end
 
 for _, step in ipairs(plan) do

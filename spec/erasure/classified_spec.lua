@@ -6,7 +6,11 @@ local process = require "spec.support.process"
 -- host:   only the host and the scripts supply it: names, states, positions, code locations and digests.
 local TABLES = {
   aggregate_snapshots = { erased = "payload", key = "aggregate_id", host = "aggregate_type" },
+  archived_events = { erased = "digest" },
+  archived_types = { host = "aggregate_type event_type tag_rules" },
+  archives = { host = "file state digest" },
   call_keys = { host = "calls" },
+  closed_streams = { key = "aggregate_id", host = "aggregate_type" },
   command_digests = { erased = "digest" },
   command_results = { erased = "outcome aggregate_id", host = "aggregate_type name" },
   consumer_checkpoints = { host = "source_name" },
@@ -64,7 +68,8 @@ local TABLES = {
 }
 
 -- An erasure does not search MOONTIDE_STATE. These modules write it, and store no data of events there.
-local STATE_WRITERS = "dropped_source job_past job_routes lost_history manifest source_store state_table tag_trigger"
+local STATE_WRITERS = "archived_replay closed_streams dropped_source job_past job_routes lost_history "
+  .. "manifest renewed_ids running_hosts source_store state_table tag_trigger"
 
 local NOT_TEXT = { BIGINT = true, INTEGER = true, INT = true, SMALLINT = true, BOOLEAN = true, UUID = true,
   TIMESTAMPTZ = true, BIGSERIAL = true }

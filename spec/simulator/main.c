@@ -4,6 +4,7 @@
  *
  *   simulator FOLDER DATABASE SEED [CALL FAULT]
  */
+#include "archivist.h"
 #include "chance.h"
 #include "client.h"
 #include "database.h"
@@ -24,6 +25,7 @@ struct run {
     struct node nodes[PLAN_NODES];
     struct client client;
     struct operator_state operator_state;
+    struct archivists archivists;
     struct buffer why; /* the last broken rule */
 };
 
@@ -85,7 +87,8 @@ static void inject_faults(struct run *run)
 
 static bool is_finished(struct run *run)
 {
-    bool ready = run->client.stopped && run->operator_state.done;
+    bool ready = run->client.stopped && run->operator_state.done &&
+                 run->archivists.done;
 
     for (int i = 0; i < run->plan.nodes; i++)
         ready &= node_is_ready(&run->nodes[i]);
@@ -100,7 +103,7 @@ static void await_end(struct run *run)
 {
     const int64_t deadline = task_now() + PROGRESS_US;
 
-    run->client.stop = run->operator_state.calm = true;
+    run->client.stop = run->operator_state.calm = run->archivists.calm = true;
     while (!is_finished(run)) {
         if (task_now() > deadline) {
             observer_require("always: ");
@@ -128,6 +131,7 @@ static void direct(void *arg)
     for (int i = 0; i < plan->nodes; i++)
         node_start(&run->nodes[i], plan, plan->workers[i]);
     operator_start(&run->operator_state, plan, run->nodes);
+    archivist_start(&run->archivists, plan);
     inject_faults(run);
     await_end(run);
     /* A frozen process must get its chance to repeat the work of others. */

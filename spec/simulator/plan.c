@@ -23,6 +23,9 @@ enum aim { AIM_MARKS, AIM_LEASES, AIM_CLAIMS, AIM_REBUILDS, AIM_OUTAGES, AIMS };
 
 /* The first seeds all have an aim. */
 #define AIMED_SEEDS 25
+/* These seeds, and every twentieth one after them, archive streams. */
+#define ARCHIVE_SEEDS_FIRST 61
+#define ARCHIVE_SEEDS_LAST  70
 
 static void take_aim(struct plan *plan, enum aim aim)
 {
@@ -72,6 +75,16 @@ static void change_keys(struct plan *plan)
     plan->parts = PLAN_KEYS;
 }
 
+/* Sagas and extras save their checkpoints too rarely to release a stream. */
+static void plan_archives(struct plan *plan)
+{
+    plan->parts = PLAN_ARCHIVES;
+    plan->actions = 0;
+    plan->deploys = false;
+    plan->duration_us *= 2;
+    plan->faults.odds *= 2;
+}
+
 void plan_draw(struct plan *plan, uint64_t seed)
 {
     static const int batches[] = {1, 3, 8, 500};
@@ -97,6 +110,9 @@ void plan_draw(struct plan *plan, uint64_t seed)
     plan->faults.thaws = chance_one_in(2);
     if (seed > AIMED_SEEDS && (seed <= AIMED_SEEDS + 5 || seed % 20 == 0))
         change_keys(plan);
+    else if (seed >= ARCHIVE_SEEDS_FIRST &&
+             (seed <= ARCHIVE_SEEDS_LAST || seed % 20 == 10))
+        plan_archives(plan);
     else if (seed <= AIMED_SEEDS || chance_one_in(10))
         take_aim(plan, (enum aim)(seed % AIMS));
 }

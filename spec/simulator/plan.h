@@ -15,7 +15,12 @@
 #define PLAN_LEASE_US (2 * CLOCK_SECOND)
 
 /** The optional files of app/handlers. */
-enum plan_part { PLAN_SAGAS = 1, PLAN_EXTRAS = 2, PLAN_KEYS = 4 };
+enum plan_part {
+    PLAN_SAGAS = 1,
+    PLAN_EXTRAS = 2,
+    PLAN_KEYS = 4,
+    PLAN_ARCHIVES = 8
+};
 
 struct plan {
     const char

@@ -20,7 +20,7 @@ async function problemPanel(status, all) {
 
 /** @param {Context} context */
 export async function overview({ query, status }) {
-  const { problems, notes, consumers, topics, outbox, jobs, streams } = status;
+  const { problems, notes, consumers, topics, outbox, jobs, streams, archives } = status;
   const running = consumers.filter((c) => c.state === "RUNNING").length;
   const toProblems = () => document.querySelector("[aria-label=Problems]")?.scrollIntoView();
   return [
@@ -46,6 +46,12 @@ export async function overview({ query, status }) {
     streams && panel("Streams", table(streams, (s) => s.aggregate, {
       "Aggregate": (s) => s.aggregate,
       "Closed": (s) => count(s.closed),
+      "Archived": (s) => count(s.archived),
+    })),
+    archives && panel("Archives", table(archives, (a) => a.file, {
+      "File": (a) => h("span", { class: "wrap" }, a.file),
+      "State": (a) => a.state,
+      "Streams": (a) => count(a.streams),
     })),
     notes.length > 0 && panel("Notes", h("ul", { class: "notes" }, notes.map((text) => h("li", {}, sentence(text))))),
   ];

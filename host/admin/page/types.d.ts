@@ -25,7 +25,8 @@ declare namespace Api {
   interface JobRequest { id: string; type: string; status: string; requested_at: string; last_error: string | null }
   interface Status {
     topics: { name: string; mark: number; end: number; held?: string }[];
-    streams?: { aggregate: string; closed: number }[];
+    streams?: { aggregate: string; closed: number; archived: number }[];
+    archives?: { file: string; state: string; streams: number }[];
     consumers: Consumer[];
     outbox: {
       publisher: string; pending: number; processing: number; parked: number; scheduled: number; paused: boolean;

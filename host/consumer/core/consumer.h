@@ -141,6 +141,7 @@ struct consumer_options {
     bool takes_keyless; /* applies messages without a key independently */
     bool retracts;      /* holds back the compaction of read model topics */
     bool passes_gaps;   /* continues after missing history */
+    const char *stream_table; /* see declaration_stream_table */
     /* Earlier names under which it writes the same tables; borrowed. */
     const struct text *renamed_from;
     size_t nrenamed_from;
@@ -187,7 +188,10 @@ struct consumer_replay {
     int64_t through; /* last position to replay, or CHECKPOINT_NONE */
     /* consumer_time at which to poll the progress of other instances */
     int64_t finish_at;
-    bool incomplete;     /* missing history was skipped */
+    bool incomplete; /* missing history was skipped */
+    /* see archived_replay_read */
+    int64_t archived_through;
+    bool lacks_archived;
     struct buffer swept; /* last key that the final deletion has examined */
 };
 

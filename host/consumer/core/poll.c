@@ -1,6 +1,7 @@
 #include "consumer/core/poll.h"
 
 #include "source/source.h"
+#include "topic/archived_streams.h"
 
 #include <assert.h>
 
@@ -109,6 +110,16 @@ bool poll_has(const struct poll *poll, int partition)
     return false;
 }
 
+/* It follows the page cache, whose pages serve other consumers too. */
+static enum status skip_archived(struct consumer *c, enum status status,
+                                 struct diag *diag)
+{
+    if (status != STATUS_OK)
+        return status;
+    return archived_streams_skip(c->env->db, c->env->catalog,
+                                 c->replay.archived_through, &c->page, diag);
+}
+
 static enum status read_shared(struct consumer *c,
                                const struct event_filter *filter,
                                const struct event_range *range,
@@ -154,8 +165,11 @@ enum status poll_page(struct consumer *consumer, int64_t mark,
 
     filter = filter_of(consumer, poll->partitions, poll->npartitions);
     poll->waits = !source_is_ready(consumer->topic, &filter, &range);
-    return poll->waits ? STATUS_OK
-                       : read_shared(consumer, &filter, &range, diag);
+    return poll->waits
+               ? STATUS_OK
+               : skip_archived(consumer,
+                               read_shared(consumer, &filter, &range, diag),
+                               diag);
 }
 
 enum status poll_read(struct consumer *consumer, const struct poll *poll,
@@ -166,8 +180,11 @@ enum status poll_read(struct consumer *consumer, const struct poll *poll,
                                            poll->npartitions);
 
     range.limit = limit;
-    return event_page_read(consumer->topic, consumer->env->db, &filter, &range,
-                           &consumer->page, diag);
+    return skip_archived(consumer,
+                         event_page_read(consumer->topic, consumer->env->db,
+                                         &filter, &range, &consumer->page,
+                                         diag),
+                         diag);
 }
 
 bool poll_has_message_in(const struct consumer *c, int64_t partition)

@@ -2,6 +2,7 @@
 
 #include "consumer/operate/dead_letter_change.h"
 #include "consumer/operate/operation.h"
+#include "consumer/store/archived_replay.h"
 #include "consumer/store/dead_letter.h"
 #include "consumer/store/dropped_source.h"
 #include "consumer/store/former.h"
@@ -221,6 +222,30 @@ static enum status read_start(const struct operate_env *env, const char *topic,
     return status;
 }
 
+/* Marks the consumer as incomplete, unless its events have been restored. */
+static enum status accept_archived(struct operation *op,
+                                   struct operate_result *result,
+                                   struct diag *diag)
+{
+    const struct operate_env *env = op->env;
+    struct event_filter filter = {.ntypes = 0};
+    int64_t through;
+    bool missing;
+    enum status status;
+
+    for (size_t i = 0; env->declared != NULL && env->declared[i] != NULL; i++)
+        if (strcmp(env->declared[i], op->name) == 0)
+            filter = env->store_filters[i];
+    status = archived_replay_read(env->db, env->catalog, op->row.id, &filter,
+                                  &through, &missing, NULL, diag);
+    if (status != STATUS_OK || !missing)
+        return status;
+    if (through > result->incomplete_through)
+        result->incomplete_through = through;
+    return archived_replay_mark(env->db, env->catalog, op->row.id, through,
+                                diag);
+}
+
 /* Moves checkpoints that lie in missing history to the end of the gap, and
  * marks them as incomplete. */
 static enum status accept_gaps(struct operation *op,
@@ -234,6 +259,8 @@ static enum status accept_gaps(struct operation *op,
         struct high_water_mark mark;
 
         status = read_start(env, source->name, &mark, diag);
+        if (status == STATUS_OK && strcmp(source->name, TOPIC_EVENT_STORE) == 0)
+            status = accept_archived(op, result, diag);
         if (status != STATUS_OK || source->lowest >= mark.start)
             continue;
         const struct db_value params[] = {db_string(op->row.id),

@@ -19,6 +19,8 @@
 
 #include <signal.h>
 
+struct event_filter; /* topic/event_page.h */
+
 /** All pointers are borrowed. */
 struct operate_env {
     struct db *db;
@@ -42,6 +44,8 @@ struct operate_env {
     const bool *applies_all;
     /** Whether each consumer has on_change = "rebuild". */
     const bool *rebuilds;
+    /** What each consumer reads from the event store. */
+    const struct event_filter *store_filters;
     /** Applies to actions on dead letters, deadlines, sagas and the outbox. */
     struct row_selection selection;
 };

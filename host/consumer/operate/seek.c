@@ -8,6 +8,7 @@
 #include "source/source.h"
 #include "source/source_store.h"
 #include "sql_statements.h"
+#include "topic/archived_streams.h"
 #include "topic/topic_mark.h"
 
 struct seek {
@@ -90,6 +91,30 @@ static enum status read_stopped(struct operation *op, struct seek *s,
         if (checkpoints->position[p] == CHECKPOINT_NONE)
             checkpoints->position[p] = 0;
     return STATUS_OK;
+}
+
+static enum status check_archives(struct operation *op, const struct seek *s,
+                                  bool locks, struct diag *diag)
+{
+    const struct seek_order *o = s->order;
+    struct archived_streams archived = {
+        .db = op->env->db, .catalog = op->env->catalog, .arena = &op->arena};
+    struct buffer files = BUFFER_EMPTY;
+    enum status status = STATUS_OK;
+
+    if (!goes_back(s) || strcmp(o->source, TOPIC_EVENT_STORE) != 0)
+        return STATUS_OK;
+    if (locks)
+        status = archived_streams_hold(archived.db, archived.catalog, diag);
+    if (status == STATUS_OK)
+        status = archived_streams_read(&archived, diag);
+    if (status == STATUS_OK && o->position < archived.through &&
+        archived_streams_match(&archived, &o->filter, &files))
+        status = archived_streams_refuse(&files, diag,
+                                         "%s '%s' cannot go back that far",
+                                         o->name.type, o->name.name);
+    buffer_free(&files);
+    return status;
 }
 
 static enum status check_position(const struct seek *s, struct diag *diag)
@@ -212,6 +237,8 @@ static enum status preview(struct operation *op, void *arg, struct diag *diag)
     if (status == STATUS_OK)
         status = check_position(s, diag);
     if (status == STATUS_OK)
+        status = check_archives(op, s, false, diag);
+    if (status == STATUS_OK)
         status = count_messages(op, s, diag);
     return status == STATUS_OK ? judge(op, s, diag) : status;
 }
@@ -298,6 +325,8 @@ static enum status move(struct operation *op, void *arg, struct diag *diag)
         memcmp(s->locked.position, s->counted.position,
                (size_t)s->locked.partitions * sizeof(int64_t)) != 0)
         return refuse(s, "has moved meanwhile; run the command again", diag);
+    if (status == STATUS_OK)
+        status = check_archives(op, s, true, diag);
     if (status == STATUS_OK)
         status = judge(op, s, diag);
     if (status == STATUS_OK)

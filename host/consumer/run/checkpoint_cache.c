@@ -7,6 +7,7 @@
 #include "consumer/recovery/recovery.h"
 #include "consumer/run/fire.h"
 #include "consumer/run/fire_schedule.h"
+#include "consumer/store/archived_replay.h"
 #include "db/traits.h"
 
 /* Minimum interval between saves of progress past irrelevant messages. */
@@ -78,6 +79,10 @@ enum status checkpoint_cache_load(struct consumer *c, struct diag *diag)
     abandon_pages(c);
     status = checkpoint_read(env->db, env->catalog, c->row.id, c->source,
                              &c->checkpoints.stored, &lock, diag);
+    if (status == STATUS_OK && strcmp(c->source, TOPIC_EVENT_STORE) == 0)
+        status = archived_replay_read(
+            env->db, env->catalog, c->row.id, &c->options.filter,
+            &c->replay.archived_through, &c->replay.lacks_archived, NULL, diag);
     if (status != STATUS_OK)
         return status;
     copy_positions(&c->checkpoints.reached, &c->checkpoints.stored);

@@ -2,6 +2,7 @@
 
 #include "consumer/batch/pending_commit.h"
 #include "consumer/run/checkpoint_cache.h"
+#include "consumer/store/archived_replay.h"
 #include "sql_statements.h"
 
 bool gap_is_met(const struct consumer *c, int64_t start)
@@ -10,7 +11,7 @@ bool gap_is_met(const struct consumer *c, int64_t start)
         if (leases_hold(&c->leases, p) &&
             c->checkpoints.reached.position[p] < start)
             return true;
-    return false;
+    return c->replay.lacks_archived;
 }
 
 static enum status halt(struct consumer *c, struct diag *diag)
@@ -51,10 +52,46 @@ static void log_gap(const struct consumer *c, int64_t start)
                   (long long)start, c->name.name);
 }
 
+static void log_archived(const struct consumer *c, const struct buffer *files)
+{
+    const struct log_about about = {.consumer = c->name.name,
+                                    .topic = c->source};
+    struct diag diag;
+
+    if (c->options.passes_gaps) {
+        log_write(c->env->log, LOG_WARN, &about,
+                  "continuing without the archived streams, marked as "
+                  "incomplete");
+        return;
+    }
+    (void)archived_streams_refuse(files, &diag, "halted with MISSING_HISTORY");
+    log_write(c->env->log, LOG_ERROR, &about,
+              "%s, or do without them; then run `moontide resume %s --accept`",
+              diag.message, c->name.name);
+}
+
+/* The files may have been restored since the checkpoints were read. */
+static enum status settle_archived(struct consumer *c, bool *settled,
+                                   struct buffer *files, struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    int64_t through;
+    enum status status = archived_replay_read(env->db, env->catalog, c->row.id,
+                                              &c->options.filter, &through,
+                                              settled, files, diag);
+
+    if (status != STATUS_OK || !*settled)
+        return status;
+    return c->options.passes_gaps
+               ? archived_replay_mark(env->db, env->catalog, c->row.id, through,
+                                      diag)
+               : halt(c, diag);
+}
+
 /* Halts the consumer or skips the gap, for all partitions, including those of
  * other processes. */
 static enum status settle(struct consumer *c, int64_t start, bool *settled,
-                          struct diag *diag)
+                          struct buffer *files, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     struct checkpoint_lock lock = {.epoch = 0};
@@ -71,11 +108,14 @@ static enum status settle(struct consumer *c, int64_t start, bool *settled,
     checkpoints_free(&stored);
     if (!*settled)
         return status;
+    if (c->replay.lacks_archived)
+        return settle_archived(c, settled, files, diag);
     return c->options.passes_gaps ? pass(c, start, diag) : halt(c, diag);
 }
 
 enum status gap_settle(struct consumer *c, int64_t start, struct diag *diag)
 {
+    struct buffer files = BUFFER_EMPTY;
     bool settled = false, undone;
     enum status status = pending_commit_wait(c->env->pending_commit, &undone,
                                              diag);
@@ -84,13 +124,14 @@ enum status gap_settle(struct consumer *c, int64_t start, struct diag *diag)
         status = db_begin(c->env->db, diag);
     if (status != STATUS_OK)
         return status;
-    status = settle(c, start, &settled, diag);
+    status = settle(c, start, &settled, &files, diag);
     if (status == STATUS_OK && settled)
         status = db_commit(c->env->db, NULL, diag);
     db_rollback(c->env->db);
-    if (status != STATUS_OK)
-        return status;
-    if (settled)
+    if (status == STATUS_OK && settled && files.len > 0)
+        log_archived(c, &files);
+    else if (status == STATUS_OK && settled)
         log_gap(c, start);
-    return checkpoint_cache_reload(c, diag);
+    buffer_free(&files);
+    return status == STATUS_OK ? checkpoint_cache_reload(c, diag) : status;
 }

@@ -3,10 +3,12 @@
 #include "consumer/core/declared.h"
 #include "consumer/core/sources.h"
 #include "consumer/run/checkpoint_cache.h"
+#include "consumer/store/archived_replay.h"
 #include "consumer/store/code_mark.h"
 #include "consumer/store/former_sources.h"
 #include "consumer/store/transition.h"
 #include "consumer/store/undelivered.h"
+#include "source/source.h"
 #include "sql_statements.h"
 #include "topic/compaction.h"
 #include "topic/high_water_mark.h"
@@ -213,7 +215,9 @@ static enum status accept_gap(const struct consumer *c, const char *source,
                               bool force, struct diag *diag)
 {
     const struct lost_history history = history_of(c);
-    const bool is_table = topic_table_source(source) != NULL;
+    const bool is_table = topic_table_source(source) != NULL &&
+                          !source_is_event_store(
+                              topics_find(history.topics, source));
     struct db_value params[] = {db_string(c->row.id), db_string(source),
                                 db_null()};
     struct high_water_mark mark;
@@ -355,18 +359,50 @@ static enum status next_epoch(struct consumer *c, int64_t known, int64_t *epoch,
     return status;
 }
 
+static enum status judge_archived(struct consumer *c,
+                                  const struct rebuild_terms *terms,
+                                  struct archived_rebuild *archived,
+                                  struct diag *diag)
+{
+    const struct consumer *s = c->sources.first != NULL ? c->sources.first : c;
+
+    while (s != NULL && strcmp(s->source, TOPIC_EVENT_STORE) != 0)
+        s = s->sources.next;
+    *archived = (struct archived_rebuild){
+        .db = c->env->db,
+        .catalog = c->env->catalog,
+        .names = c->env->names,
+        .projection = c->name.name,
+        .fingerprint = c->declaration.fingerprint,
+        .table = c->options.stream_table,
+        .table_changes = terms->change_table != NULL,
+        .force = terms->force || c->options.passes_gaps,
+    };
+    if (s == NULL)
+        return STATUS_OK;
+    archived->filter = s->options.filter;
+    return archived_rebuild_judge(archived, true, diag);
+}
+
 static enum status reset_all(struct consumer *c,
-                             const struct checkpoint_lock *lock, bool force,
+                             const struct checkpoint_lock *lock,
+                             const struct rebuild_terms *terms,
                              struct rebuild_result *result, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
+    const bool force = terms->force;
+    struct archived_rebuild archived;
     int64_t epoch, end;
     enum status status = check_history(c, force, diag);
 
     if (status == STATUS_OK)
+        status = judge_archived(c, terms, &archived, diag);
+    if (status == STATUS_OK)
         status = next_epoch(c, lock->epoch, &epoch, diag);
     if (status == STATUS_OK)
         status = reset_checkpoints(c, epoch, force, &end, diag);
+    if (status == STATUS_OK)
+        status = archived_rebuild_apply(&archived, c->row.id, epoch, diag);
     if (status == STATUS_OK)
         status = former_sources_forget(env->db, env->catalog, c->row.id,
                                        c->sources.names, c->sources.count,
@@ -402,7 +438,8 @@ static enum status reset(struct consumer *c, const struct checkpoint_lock *lock,
 {
     if (lock->state != CONSUMER_REBUILDING)
         return STATUS_OK;
-    return reset_all(c, lock, false, result, diag);
+    return reset_all(c, lock, &(struct rebuild_terms){.force = false}, result,
+                     diag);
 }
 
 static enum status reset_held(struct consumer *c,
@@ -412,7 +449,8 @@ static enum status reset_held(struct consumer *c,
     if (lock->state != CONSUMER_HALTED ||
         lock->halt_reason != HALT_DECLARATION_CHANGED)
         return STATUS_OK;
-    return reset_all(c, lock, false, result, diag);
+    return reset_all(c, lock, &(struct rebuild_terms){.force = false}, result,
+                     diag);
 }
 
 static enum status end_reset(struct consumer *c, enum status status,
@@ -577,7 +615,7 @@ enum status rebuild_start(struct consumer *c, const struct rebuild_terms *terms,
     if (status == STATUS_OK)
         status = move(c, &lock, OPERATOR_REBUILD, result, diag);
     if (status == STATUS_OK)
-        status = reset_all(c, &lock, terms->force, result, diag);
+        status = reset_all(c, &lock, terms, result, diag);
     if (status == STATUS_OK)
         status = db_commit(db, NULL, diag);
     db_rollback(db);

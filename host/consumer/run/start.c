@@ -6,6 +6,7 @@
 #include "consumer/store/former.h"
 #include "consumer/store/owner.h"
 #include "sql_statements.h"
+#include "topic/archived_streams.h"
 #include "topic/compaction.h"
 #include "topic/topic_mark.h"
 
@@ -126,6 +127,10 @@ static enum status subscribe(struct consumer *c, struct diag *diag)
     bool known, registered;
     enum status status = find_checkpoints(c, &before, &known, diag);
 
+    /* An archive must either see the new checkpoints, or be seen by them. */
+    if (status == STATUS_OK && !known &&
+        strcmp(c->source, TOPIC_EVENT_STORE) == 0)
+        status = archived_streams_hold(env->db, env->catalog, diag);
     if (status == STATUS_OK)
         status = registry_subscribe(env->db, env->catalog, &c->name, c->source,
                                     env->partitions, env->ids,

@@ -175,7 +175,11 @@ static enum status apply_stream(struct dispatch *d, int64_t from,
             }
             if (snapshot->found && d->last < 0)
                 break;
-            status = aggregate_apply(d, &messages[i]);
+            /* `apply` may fail on the remains of an archived stream. */
+            d->has_gap |= d->declaration->closes &&
+                          messages[i].sequence != d->last + 1;
+            if (!d->has_gap)
+                status = aggregate_apply(d, &messages[i]);
             if (status == STATUS_FAILED)
                 name_event(d, &messages[i]);
             if (status != STATUS_OK)
@@ -188,7 +192,13 @@ static enum status apply_stream(struct dispatch *d, int64_t from,
         *ahead = snapshot->found && d->last < 0;
         from = d->last + 1;
     } while (count == PAGE_EVENTS && !*ahead);
-    return STATUS_OK;
+    if (!d->has_gap || d->closed)
+        return STATUS_OK;
+    failure_set(d->failure, false, "state",
+                "events were deleted from the open stream %s " TEXT_FORMAT
+                "; restore them from a backup",
+                d->declaration->name, TEXT_ARGS(d->command->id));
+    return STATUS_FAILED;
 }
 
 enum status aggregate_load(struct dispatch *d, struct diag *diag)

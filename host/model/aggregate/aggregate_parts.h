@@ -38,6 +38,7 @@ struct dispatch {
     int64_t now_us;
     int64_t last; /* sequence number of the stream's last event, -1: none */
     bool closed;  /* that event is stream.Closed */
+    bool has_gap; /* events are missing, so the state is not valid */
     struct snapshot snapshot; /* to be written, if `found` */
     bool outdated; /* loaded from a snapshot written by different code */
     struct tag_selection *selection; /* only for a decision */

@@ -170,6 +170,12 @@ struct status_compaction {
 struct status_streams {
     const char *aggregate;
     int64_t closed; /* not archived */
+    int64_t archived;
+};
+
+struct status_archive {
+    const char *file, *state;
+    int64_t streams;
 };
 
 /** A running host and its script version. */
@@ -215,6 +221,8 @@ struct status_report {
     size_t ncompactions;
     struct status_streams *streams; /* by aggregate type */
     size_t nstreams;
+    struct status_archive *archives; /* oldest first */
+    size_t narchives;
     struct status_script *scripts; /* by host */
     size_t nscripts;
     struct status_deadlines *deadlines;

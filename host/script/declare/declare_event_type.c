@@ -66,6 +66,7 @@ static void take_event_type(const struct declare_build *b,
     type->into = declare_texts(b, "into", &type->ninto);
     take_tags(b, type);
     type->personal = declare_personal(b);
+    type->archives = declare_boolean(b, b->at, "archive");
     lua_getfield(b->L, b->at, "fields");
     type->has_fields = lua_istable(b->L, -1);
     type->fields = declare_fields(b, &type->nfields);

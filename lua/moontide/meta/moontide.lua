@@ -600,6 +600,7 @@ function moontide.source(name) end
 ---@field extra_fields? boolean allows undeclared members, also in nested records
 ---@field tags? table<integer|string, string|string[]> members or paths that decisions select by, also by tag name
 ---@field personal? moontide.Personal the members that `moontide forget` replaces
+---@field archive? boolean archive its events although they have tags
 ---@field store? "log" | "typed" "typed": a table of its own instead of a topic
 ---@field recorded? boolean typed: store it even without a deferred listener
 ---@field table? string typed: the name of its table

@@ -30,7 +30,7 @@ CREATE PROCEDURE ${append_routine}_body(
     COMMENT 'moontide routine version 5'
 BEGIN
     DECLARE alone, has_savepoint, same BOOLEAN DEFAULT FALSE;
-    DECLARE same_content, closed, closable BOOLEAN;
+    DECLARE same_content, closed, closable, archived BOOLEAN;
     DECLARE fault VARCHAR(500) CHARACTER SET utf8mb4
         COLLATE utf8mb4_0900_bin;
     DECLARE written_at DATETIME(6) DEFAULT UTC_TIMESTAMP(6);
@@ -195,6 +195,9 @@ BEGIN
          WHERE aggregate_type = wanted_type AND aggregate_id = wanted_id
          ORDER BY sequence_no DESC LIMIT 1
            FOR UPDATE);
+    SELECT COUNT(*) > 0 INTO archived
+      FROM ${high_water_mark_store_table}
+     WHERE topic_name = 'event-store:archive' AND topic_start > 0;
     SET closed = (
         SELECT event_type = 'stream.Closed'
           FROM ${event_store_table}
@@ -326,6 +329,20 @@ BEGIN
               FROM ${event_store_table} AS s
              WHERE s.id = its_id
               LOCK IN SHARE MODE;
+            IF its_position IS NULL AND archived THEN
+                SELECT MAX(x.global_position), MAX(x.sequence_no),
+                       MAX(LEFT(x.digest, 16) = LEFT(SHA2(CONCAT_WS(
+                               CHAR(10 USING ascii), wanted_type, wanted_id,
+                               its_type, CAST(its_revision AS SIGNED)), 256), 16)
+                           AND (its_time IS NULL OR x.occurred_at = its_time)),
+                       MAX(SUBSTR(x.digest, 17, 32) = CONCAT(
+                           LEFT(SHA2(its_payload, 256), 16),
+                           LEFT(SHA2(COALESCE(its_metadata, ''), 256), 16)))
+                  INTO its_position, its_sequence, same, same_content
+                  FROM ${archived_events_table} AS x
+                 WHERE x.event_id = its_id
+                  LOCK IN SHARE MODE;
+            END IF;
             -- The original of an erased event is a repeat. The table of erased
             -- events is optional.
             IF same AND NOT same_content THEN

@@ -72,6 +72,8 @@ DECLARE
     inserted    boolean;
     closed      boolean;
     closable    boolean;
+    archived    boolean;
+    digest      text;
     checked     CONSTANT text := 'moontide.keys_checked_'
                                  || '${event_store_table}'::regclass::oid;
 BEGIN
@@ -186,6 +188,10 @@ BEGIN
                              WHERE s.kind = 'closable' AND s.name = of_type);
     END IF;
 
+    archived := ids IS NOT NULL AND EXISTS (
+        SELECT FROM ${high_water_mark_store_table} AS m
+         WHERE m.topic_name = 'event-store:archive' AND m.topic_start > 0);
+
     FOR number IN 1 .. count_is LOOP
         event_type := types[number];
         IF event_type IS NULL OR length(event_type) NOT BETWEEN 1 AND 255 THEN
@@ -247,10 +253,25 @@ BEGIN
                  WHERE e.id = event_id;
             END IF;
             */
+            digest := NULL;
+            IF NOT FOUND AND archived THEN
+                SELECT x.event_id, x.global_position, x.sequence_no,
+                       x.occurred_at, x.digest
+                  INTO stored.id, stored.global_position, stored.sequence_no,
+                       stored.occurred_at, digest
+                  FROM ${archived_events_table} AS x WHERE x.event_id = ids[number];
+            END IF;
             IF FOUND THEN
                 rewritten := CASE
                     WHEN stored.payload::text <> payload::text THEN 'payload'
-                    WHEN stored.metadata::text IS DISTINCT FROM about::text
+                    WHEN digest IS NULL
+                     AND stored.metadata::text IS DISTINCT FROM about::text
+                    THEN 'metadata'
+                    WHEN substr(digest, 17, 16) <> left(encode(sha256(
+                         convert_to(payload::text, 'UTF8')), 'hex'), 16)
+                    THEN 'payload'
+                    WHEN substr(digest, 33, 16) <> left(encode(sha256(convert_to(
+                         coalesce(about::text, ''), 'UTF8')), 'hex'), 16)
                     THEN 'metadata'
                 END;
                 -- The original of an erased event is a repeat. The table of
@@ -263,6 +284,10 @@ BEGIN
                     END IF;
                 END IF;
                 differs := CASE
+                    WHEN left(digest, 16) <> left(encode(sha256(convert_to(
+                         concat_ws(chr(10), of_type, of_id, event_type, revision),
+                         'UTF8')), 'hex'), 16)
+                    THEN 'stream, type or revision'
                     WHEN stored.aggregate_type <> of_type THEN 'aggregate_type'
                     WHEN stored.aggregate_id <> of_id THEN 'aggregate_id'
                     WHEN stored.event_type <> event_type THEN 'type'

@@ -265,6 +265,10 @@ CREATE OR REPLACE FUNCTION ${event_tags_table}_guard() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER
 AS $guard$
 BEGIN
+    -- `moontide archive --restore` indexes its events itself.
+    IF current_setting('moontide.restoring', true) = 'on' THEN
+        RETURN NULL;
+    END IF;
     PERFORM ${event_tags_table}_add(
                 array_agg(e.event_type::text),
                 array_agg(e.event_revision::bigint),

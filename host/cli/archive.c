@@ -1,0 +1,6 @@
+#include "cli/operator.h"
+
+enum status cli_archive(struct cli *cli, struct diag *diag)
+{
+    return operator_run(cli, NULL, NULL, diag);
+}

@@ -1,0 +1,1 @@
+SELECT installed_at FROM ${schema_version_table}

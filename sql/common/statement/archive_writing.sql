@@ -1,0 +1,1 @@
+SELECT file FROM ${archives_table} WHERE state = 'writing'

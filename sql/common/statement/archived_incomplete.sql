@@ -1,0 +1,5 @@
+-- Marks a consumer as incomplete without moving its checkpoints.
+-- ?1 consumer id  ?2 position, or NULL to remove the mark
+UPDATE ${consumer_checkpoints_table}
+   SET incomplete_through = ?2::bigint
+ WHERE consumer_id = ?1::text::uuid AND source_name = 'event-store'
