@@ -39,6 +39,7 @@ enum feature {
     CALLS = 1 << 22,
     SIDE_BY_SIDE = 1 << 23,
     CLOSING = 1 << 24,
+    STRICT_COMMANDS = 1 << 25,
 };
 
 /* Every host also reads all core tables. */
@@ -95,6 +96,7 @@ static const struct {
     {TABLE_SOURCES, ALL, SOURCES, 0},
     {TABLE_SOURCE_GAPS, ALL, SOURCES, 0},
     {TABLE_SAGA_ASSOCIATIONS, ALL, ASSOCIATIONS, 0},
+    {TABLE_COMMAND_DIGESTS, ALL, STRICT_COMMANDS, 0},
     {TABLE_EVENT_TAGS, ALL, TAGS, 0},
     {TABLE_TAG_RULES, ALL, TAGS, 0},
     {TABLE_TAG_HEADS, ALL, TAGS, 0},
@@ -143,6 +145,7 @@ static unsigned event_features(const struct script *script)
         features |= APPENDS |
                     when(aggregates[i].snapshot_every > 0, SNAPSHOTS) |
                     when(aggregates[i].closes, CLOSING);
+    features |= when(count > 0 && script_is_strict(script), STRICT_COMMANDS);
     for (size_t i = 0; i < types->count; i++) {
         const struct event_type *type = &types->items[i];
 

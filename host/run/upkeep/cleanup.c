@@ -6,6 +6,7 @@
 #include "base/backoff.h"
 #include "base/memory.h"
 #include "job/job_upkeep.h"
+#include "model/aggregate/command_digest.h"
 #include "model/aggregate/command_results.h"
 #include "model/saga/saga_retention.h"
 
@@ -29,6 +30,21 @@ static enum status captured_events(struct batch *b, struct diag *diag)
                          b->cleanup->last, &b->more, diag);
 }
 
+/* Digests may remain from a time when the application was strict. */
+static enum status command_digests(struct batch *b, int64_t before,
+                                   struct diag *diag)
+{
+    int64_t deleted = 0;
+    enum status status = STATUS_OK;
+
+    if (optional_tables_can_read(b->app, TABLE_COMMAND_DIGESTS))
+        status = command_digests_expire(b->app->db, b->app->catalog, before,
+                                        BATCH, &deleted, diag);
+    b->more |= deleted >= BATCH;
+    /* Only a strict application needs privileges on the table. */
+    return status == STATUS_PERMANENT && diag->denied ? STATUS_OK : status;
+}
+
 static enum status command_results(struct batch *b, struct diag *diag)
 {
     int64_t clock, deleted = 0;
@@ -39,7 +55,9 @@ static enum status command_results(struct batch *b, struct diag *diag)
                                         clock - b->settings->commands_keep_us,
                                         BATCH, &deleted, diag);
     b->more = deleted >= BATCH;
-    return status;
+    return status == STATUS_OK
+               ? command_digests(b, clock - b->settings->commands_keep_us, diag)
+               : status;
 }
 
 static enum status completed_sagas(struct batch *b, struct diag *diag)
