@@ -144,7 +144,7 @@ foreach(LAYER ${MOONTIDE_LAYERS})
   set(BELOW moontide_${LAYER})
 endforeach()
 include(host/connector/modules.cmake)
-include(bridge/bridge.cmake)
+include(host/db/jdbc/bridge/bridge.cmake)
 target_link_libraries(moontide_telemetry PUBLIC PkgConfig::CURL Threads::Threads)
 include(host/admin/page/embed.cmake)
 
