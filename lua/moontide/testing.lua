@@ -59,7 +59,7 @@ end
 --- Undoes `configure` and `mock_module`.
 function testing.restore()
   mocks.clear()
-  configured = {}
+  for key in pairs(configured) do configured[key] = nil end
   testing.configure {}
 end
 

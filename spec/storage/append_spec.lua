@@ -76,7 +76,7 @@ dialect.each(function(database)
       assert.equal(2, app:count())
     end)
 
-    for _, expected in ipairs { '"some"', "-1", "1.5", "true", '"1"', "9223372036854775808", "[]" } do
+    for _, expected in ipairs { '"some"', "-2", "1.5", "true", '"1"', "9223372036854775808", "[]" } do
       it("refuses " .. expected .. " as what it is not", function()
         local line = application.event():gsub("}$", ',"expected":' .. expected:gsub("%%", "%%%%") .. "}")
         local err = app:refuses({ line }, 1)

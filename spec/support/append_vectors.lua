@@ -58,7 +58,7 @@ vector("a number that the stream has passed", { calls = { { events = { {}, {} } 
   { expected = 0, events = { {} }, fault = "expected sequence number 0, but its last event has sequence number 1" } } })
 vector("a number that the stream has not reached", { calls = { { events = { {} } },
   { expected = 1, events = { {} }, fault = "expected sequence number 1, but its last event has sequence number 0" } } })
-vector("a number below 0", { calls = { { expected = -1, events = { {} }, fault = "expected" } } })
+vector("a number below -1", { calls = { { expected = -2, events = { {} }, fault = "expected" } } })
 vector("a word that is none", { calls = { { expected = "maybe", events = { {} }, fault = "expected" } } })
 
 -- Payload and metadata.

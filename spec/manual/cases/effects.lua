@@ -45,9 +45,11 @@ cases["http-calls: Calling HTTP services (2)"] = function(case, code)
   assert.emitted(host, "mail.Sent", { key = "A-1", payload = { id = "m-1" } })
 end
 
-cases["http-calls: OAuth tokens"] = manual.everywhere(function(case, code)
-  local host = case:open(code, { http = { allow = { "crm.example.com" } }, secrets = { crm = "Basic abcd" }, files = {
-    ["tokens.sql"] = "CREATE TABLE tokens (name VARCHAR(40) PRIMARY KEY, token TEXT, expires_at VARCHAR(40));" } })
+local OAUTH = "http-calls: OAuth tokens"
+
+cases[OAUTH] = manual.everywhere(function(case, code)
+  local host = case:open(manual.code(OAUTH .. " (2)"),
+    { http = { allow = { "crm.example.com" } }, secrets = { crm = "Basic abcd" }, files = { ["tokens.sql"] = code } })
   host:mock_http("https://crm.example.com/token", { json = { access_token = "t-1", expires_in = 3600 } })
   host:mock_http("https://crm.example.com/contacts", {})
   local paths = {}
@@ -59,6 +61,8 @@ cases["http-calls: OAuth tokens"] = manual.everywhere(function(case, code)
   assert.same({ "token", "contacts", "contacts", "token", "contacts" }, paths)
   assert.equal("Bearer t-1", host:requests()[3].headers.authorization)
 end)
+
+cases[OAUTH .. " (2)"] = function(case) cases[OAUTH].sqlite(case, manual.code(OAUTH)) end
 
 cases["jobs: Jobs"] = function(case, code)
   local host = case:open(code, { http = MAIL })
