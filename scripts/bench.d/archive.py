@@ -12,7 +12,7 @@ import live
 STREAM = 20  # events
 RATE_GOAL = 20_000
 LATENCY_GOAL = 2.0
-SAMPLES, PAUSE_MS = 100, 20
+SAMPLES, PAUSE_MS = 80, 5
 TILL = 'return require("moontide").aggregate "bench.till" { closes = true, apply = {} }\n'
 
 
