@@ -1,6 +1,5 @@
 #include "app/table_sources.h"
 
-#include "app/optional_tables.h"
 #include "config/settings_databases.h"
 #include "db/url.h"
 #include "source/source.h"
@@ -125,22 +124,6 @@ enum status table_sources_check(const struct application *app,
             STATUS_OK)
             return diag_wrap(diag, "databases.%s", settings->databases[i].name);
     return STATUS_OK;
-}
-
-enum status table_sources_prepare(struct application *app,
-                                  const struct script *script,
-                                  struct diag *diag)
-{
-    bool exists;
-    enum status status;
-
-    if (script_sources(script)->count == 0)
-        return STATUS_OK;
-    status = optional_tables_require(
-        app, TABLE_BIT(TABLE_SOURCES) | TABLE_BIT(TABLE_SOURCE_GAPS), diag);
-    return status == STATUS_OK
-               ? optional_tables_try(app, TABLE_BIT(TABLE_STATE), &exists, diag)
-               : status;
 }
 
 enum status table_sources_require(struct application *app, const char *topic,

@@ -25,12 +25,6 @@ enum status table_sources_preview(struct application *app,
 enum status table_sources_check(const struct application *app,
                                 struct diag *diag) MUST_CHECK;
 
-/** Creates or checks the host's own tables for sources, if the script declares
- * any. Returns the statuses of optional_tables_require. */
-enum status table_sources_prepare(struct application *app,
-                                  const struct script *script,
-                                  struct diag *diag) MUST_CHECK;
-
 /** Loads the scripts unless they are loaded. USAGE if they declare no source
  * for this topic. */
 enum status table_sources_require(struct application *app, const char *topic,

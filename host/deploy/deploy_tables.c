@@ -5,17 +5,16 @@
 #include "app/inboxes.h"
 #include "app/optional_tables.h"
 #include "app/publishing.h"
-#include "app/table_sources.h"
 #include "app/tagging.h"
 #include "app/typed_events.h"
 #include "consumer/store/former.h"
 #include "deploy/closing.h"
 #include "deploy/contracts.h"
+#include "deploy/needed_rights.h"
 #include "outcall/http_client.h"
 #include "rebuild/old_rows.h"
 #include "rebuild/projection_rename.h"
 #include "rebuild/side_by_side.h"
-#include "schedule/schedules.h"
 #include "schema/statistics.h"
 
 /* Prepares a query table, unless a rebuild will recreate it; see host_open. */
@@ -127,19 +126,12 @@ static enum status prepare_all(struct application *app,
     if (status == STATUS_OK)
         status = inboxes_prepare(app, script, diag);
     if (status == STATUS_OK)
-        status = table_sources_prepare(app, script, diag);
+        status = optional_tables_require(app, needed_rights_tables(app, script),
+                                         diag);
     if (status == STATUS_OK)
         status = typed_events_prepare(app, script, diag);
     if (status == STATUS_OK)
-        status = schedules_prepare(app, script, diag);
-    if (status == STATUS_OK)
         status = declared_consumer_prepare_commands(app, script, diag);
-    if (status == STATUS_OK && tagging_is_used(script))
-        status = optional_tables_require(app, TAGGING_TABLES, diag);
-    for (size_t i = 0; status == STATUS_OK && i < count; i++)
-        if (declarations[i].nassociations > 0)
-            status = optional_tables_require(
-                app, TABLE_BIT(TABLE_SAGA_ASSOCIATIONS), diag);
     if (status == STATUS_OK)
         status = optional_tables_try(app, TABLE_BIT(TABLE_FAILURE_TRACES),
                                      &app->has_failure_traces, diag);

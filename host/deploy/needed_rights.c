@@ -197,6 +197,18 @@ static unsigned rights_of(enum table_id id, unsigned features, bool required)
     return rights;
 }
 
+uint64_t needed_rights_tables(const struct application *app,
+                              const struct script *script)
+{
+    const unsigned features = features_of(app, script);
+    uint64_t tables = 0;
+
+    for (enum table_id id = TABLE_FIRST_OPTIONAL; id < TABLE_COUNT; id++)
+        if (rights_of(id, features, true) != 0)
+            tables |= TABLE_BIT(id);
+    return tables;
+}
+
 uint64_t needed_rights_keys(const struct declaration *list, size_t count)
 {
     const unsigned features = consumer_features(list, count);
@@ -263,7 +275,8 @@ enum status needed_rights_survey(struct application *app,
     struct wants w = {.app = app, .columns = COLUMNS_EMPTY};
     enum status status = db_begin_read(app->db, diag);
 
-    *found = (struct needed_rights){.tables = 0};
+    *found = (struct needed_rights){
+        .tables = needed_rights_tables(app, script)};
     if (status == STATUS_OK)
         status = columns_read(app->db, &w.columns, diag);
     db_rollback(app->db);
@@ -277,11 +290,8 @@ enum status needed_rights_survey(struct application *app,
             continue;
         want(&w, name, rights, true);
         want(&w, name, rights_of(like, features, false) & ~rights, false);
-        if (rights == 0 || like < TABLE_FIRST_OPTIONAL)
-            continue;
-        found->tables |= TABLE_BIT(like);
         if (!columns_has(&w.columns, name, NULL))
-            found->absent |= TABLE_BIT(like);
+            found->absent |= found->tables & TABLE_BIT(like);
     }
     want_declared(&w, script);
     if (status == STATUS_OK)

@@ -23,6 +23,10 @@ enum status needed_rights_survey(struct application *app,
                                  struct needed_rights *found,
                                  struct diag *diag) MUST_CHECK;
 
+/** The TABLE_BITs of the optional tables that the scripts require. */
+uint64_t needed_rights_tables(const struct application *app,
+                              const struct script *script);
+
 /** The TABLE_BITs of the core tables whose unique keys a host with these
  * declarations cannot start without. */
 uint64_t needed_rights_keys(const struct declaration *list, size_t count);

@@ -37,7 +37,7 @@ local EVERYTHING = JOBS .. [[
     end },
     deadlines = { later = function() end } },]]
 
-local SETTINGS = [[partitions = 4, outbox = { relay = true, keep = "1d" }, capture = { max_age = "1d" },
+local SETTINGS = [[partitions = 4, strict = true, outbox = { relay = true, keep = "1d" }, capture = { max_age = "1d" },
   http = { allow = { "127.0.0.1" } }, secrets = { hooks = "whsec_c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0" },]]
 
 -- The manual's write privileges, as a set of "table RIGHT".
