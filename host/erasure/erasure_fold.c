@@ -517,8 +517,7 @@ static void merge_records(struct folding *f)
         const struct erasure_model *model = &fold->models[at];
         struct text state = record->after.payload;
 
-        if ((!met[at] && text_equal(record->before.payload, model->stored)) ||
-            (record->guessed && fold->missed_records && !model->foreign))
+        if (!met[at] && text_equal(record->before.payload, model->stored))
             state = model->last;
         else if (record->guessed)
             state = erasure_merge_state(&f->merges[at], state, true).state;
@@ -548,7 +547,7 @@ static enum status run_once(struct folding *f, struct diag *diag)
                                               .own.arena = arena,
                                               .shared.arena = arena,
                                               .sole = true,
-                                              .blind = f->fold->missed_rows};
+                                              .blind = f->fold->missed};
     f->ahead = false;
     status = fold_sources(f, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)

@@ -40,8 +40,8 @@ struct erasure_fold {
     /* The topic's messages of these keys. The fold sets after.payload. */
     struct erasure_topic records;
     bool *others; /* by record: another subject's message caused it */
-    /* An earlier run may have missed the rows, or the states in the topic. */
-    bool missed_rows, missed_records;
+    bool missed; /* an earlier run may have missed the rows */
+    bool rewritten; /* the rows and records are erased */
     bool same_code; /* no other code is known to have written the rows */
 };
 

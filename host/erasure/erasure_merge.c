@@ -210,6 +210,22 @@ static bool may_derive(const struct erasure_merge *merge, struct member v,
            (v.stored.kind == JSON_STRING || v.erased.raw.data == NULL);
 }
 
+/* Whether an unexplained member of an earlier state is the subject's. In a
+ * shared row, it is more often another person's, which older code wrote. */
+static bool is_subjects(const struct erasure_merge *merge, struct member v)
+{
+    const struct text stored = v.stored.raw;
+
+    for (size_t i = 0; i < merge->own.count; i++) {
+        const struct text value = merge->own.items[i];
+
+        for (size_t at = 0; at + value.len <= stored.len; at++)
+            if (strncasecmp(stored.data + at, value.data, value.len) == 0)
+                return true;
+    }
+    return merge->sole || (merge->blind && v.erased.raw.data != NULL);
+}
+
 static struct text merge_leaf(struct merging *m, struct member v)
 {
     struct erasure_merge *merge = m->merge;
@@ -218,7 +234,7 @@ static struct text merge_leaf(struct merging *m, struct member v)
     if (recall(m, v.stored, &out) || (merge->sole && recall(m, ABSENT, &out)))
         return out;
     if (!is_same(v.original, v.erased)) {
-        if (m->earlier || is_copy(merge, v))
+        if (is_copy(merge, v) || (m->earlier && is_subjects(merge, v)))
             return v.erased.raw;
         conflict(m);
         return v.stored.raw;
@@ -232,7 +248,7 @@ static struct text merge_leaf(struct merging *m, struct member v)
         return v.erased.raw;
     if (may_derive(merge, v, out)) {
         if (v.stored.kind == JSON_STRING &&
-            (m->earlier || (merge->blind && merge->same_code)))
+            (m->earlier ? is_subjects(merge, v) : merge->blind && merge->same_code))
             return v.erased.raw;
         m->result.doubtful = true;
     }

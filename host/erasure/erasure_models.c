@@ -1,6 +1,7 @@
 #include "erasure/erasure_models.h"
 
 #include "consumer/store/code_mark.h"
+#include "erasure/erasure_records.h"
 #include "sql_statements.h"
 #include "topic/read_model_append.h"
 #include "topic/read_model_switch.h"
@@ -37,6 +38,7 @@ static enum status take_record(void *arg, struct db_rows *row,
     const struct message m = erasure_work_message(fold->work, row);
 
     (void)diag;
+    erasure_records_recall(fold->work, erasure_work_models(fold->work, fold->declaration->name)->name, &m);
     erasure_work_add(fold->work, &fold->records,
                      &(struct erasure_change){m, m, true});
     return STATUS_OK;

@@ -128,14 +128,10 @@ static void read_missed(struct erasure_fold *fold,
 {
     const char *lines = fold->work->request.copies.data, *line;
 
-    fold->missed_rows = fold->missed_records = fold->work->covered;
-    while ((line = erasure_work_next_line(&lines, MERGED)) != NULL) {
-        if (strncmp(line, row->id, UUID_TEXT_LEN) != 0)
-            continue;
-        fold->missed_records = false;
-        fold->missed_rows &= strtoll(line + UUID_TEXT_LEN, NULL, 10) !=
-                             row->epoch;
-    }
+    fold->missed = fold->work->covered;
+    while ((line = erasure_work_next_line(&lines, MERGED)) != NULL)
+        if (strncmp(line, row->id, UUID_TEXT_LEN) == 0)
+            fold->missed &= strtoll(line + UUID_TEXT_LEN, NULL, 10) != row->epoch;
 }
 
 static void keep_merged(struct erasure_work *work, struct text rest)
@@ -194,7 +190,7 @@ static void report_unsure(struct erasure_fold *fold,
     }
     work->partial |= count > 0;
     (void)snprintf(merged, sizeof(merged), "%s %" PRId64, row->id, row->epoch);
-    if (count == 0 || !fold->missed_rows)
+    if (count == 0 || !fold->missed)
         keep_merged(work, text_of(merged));
 }
 
@@ -275,6 +271,7 @@ static enum status rewrite(struct erasure_fold *fold, struct consumer_row *row,
     if (status == STATUS_OK)
         status = erasure_models_rewrite(fold, row, diag);
     if (status == STATUS_OK) {
+        fold->rewritten = true;
         report_unsure(fold, row);
         return db_release(db, diag);
     }
@@ -379,7 +376,7 @@ static enum status update_keyed(struct erasure_work *work,
                                 fold.models[i].sole ? OWNER_SUBJECT
                                                     : OWNER_SHARED);
     if (status == STATUS_OK)
-        status = erasure_records_declared(work, d, &fold.keys, diag);
+        status = erasure_records_declared(&fold, diag);
     read_model_table_free(&fold.table);
     buffer_free(&search.keys);
     map_free(&fold.keys);

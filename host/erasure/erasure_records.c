@@ -40,12 +40,16 @@ static bool holds(const struct search *s, const struct message *m)
            erased_values_in_json(s->work->values, m->metadata);
 }
 
-static void recall(const struct search *s, const struct message *m)
+void erasure_records_recall(struct erasure_work *work, const char *topic,
+                            const struct message *message)
 {
-    const char *words = erasure_recall_words(s->work, s->topic->name, m->key);
+    const char *words;
 
-    erasure_recall_find(s->work, words, m->payload);
-    erasure_recall_find(s->work, words, m->metadata);
+    if (!erasure_recall_has_rows(work, topic))
+        return;
+    words = erasure_recall_words(work, topic, message->key);
+    erasure_recall_find(work, words, message->payload);
+    erasure_recall_find(work, words, message->metadata);
 }
 
 static enum status take_holder(void *arg, struct db_rows *row,
@@ -57,8 +61,7 @@ static enum status take_holder(void *arg, struct db_rows *row,
                               .metadata = db_get_text(row, 2)};
     const bool names = erasure_owners_named(s->work, m.payload);
 
-    if (erasure_recall_has_rows(s->work, s->topic->name))
-        recall(s, &m);
+    erasure_records_recall(s->work, s->topic->name, &m);
     if ((s->retired || names) &&
         (erased_values_any(s->work->values, m.payload) ||
          erased_values_any(s->work->values, m.metadata)))
@@ -88,7 +91,7 @@ static enum status take_record(void *arg, struct db_rows *row,
     const struct message m = erasure_work_message(s->work, row);
 
     (void)diag;
-    recall(s, &m);
+    erasure_records_recall(s->work, s->topic->name, &m);
     if (holds(s, &m))
         erasure_work_add(s->work, &s->records,
                          &(struct erasure_change){m, m, true});
@@ -156,8 +159,10 @@ static enum status redact_topic(struct search *s, bool scans, struct diag *diag)
     s->topic = erasure_work_models(work, s->projection);
     s->records.name = s->topic->name;
     if (work->values->count == 0 &&
-        !erasure_recall_has_rows(work, s->topic->name))
+        !erasure_recall_has_rows(work, s->topic->name)) {
+        map_free(&s->known);
         return STATUS_OK;
+    }
     for (size_t i = 0; i < work->nkeys; i++)
         add_key(s, work->keys[i], false);
     if (scans)
@@ -181,14 +186,17 @@ static enum status redact_topic(struct search *s, bool scans, struct diag *diag)
         &s->records, NULL, diag);
 }
 
-enum status erasure_records_declared(struct erasure_work *work,
-                                     const struct declaration *d,
-                                     const struct map *folded,
+enum status erasure_records_declared(const struct erasure_fold *fold,
                                      struct diag *diag)
 {
-    return redact_topic(
-        &(struct search){.work = work, .projection = d->name, .folded = folded},
-        d->own_key, diag);
+    struct search s = {.work = fold->work,
+                       .projection = fold->declaration->name,
+                       .folded = fold->rewritten ? &fold->keys : NULL};
+
+    for (size_t i = 0; i < fold->count; i++)
+        if (!fold->models[i].foreign)
+            add_key(&s, fold->models[i].key, false);
+    return redact_topic(&s, fold->declaration->own_key, diag);
 }
 
 enum status erasure_records_retired(struct erasure_work *work,

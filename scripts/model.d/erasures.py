@@ -1,0 +1,131 @@
+"""Generates histories with erasures, and states what an erasure may do to a database.
+
+Each personal value of a customer holds that customer's marker, except for the city, which all
+customers share. The application is erasures_app.lua.
+"""
+
+import json
+import random
+import re
+from collections.abc import Iterator
+from typing import Any
+
+Step = list[Any]
+Dump = dict[str, list[dict[str, Any]]]
+Place = tuple[str, ...]
+
+CUSTOMERS = ("C-1", "C-2", "C-3", "C-4")
+KEYED = ("people", "people", "shops", "shops", "notes", "mirror")
+ROLES = (*KEYED, "labels")
+CHANGES = ({"rate": 2}, {"rate": 3}, {"copies": False}, {"copies": True}, {"column": False},
+           {"column": True}, {"reads": False}, {"reads": True})
+# An erasure may change these tables and columns in any row.
+BOOKKEEPING = re.compile("consumers|moontide_eras|partition_|.*_position|.*/message_id|.*/event_size")
+IDS = ("read_model_id", "id", "event_id", "customer")
+
+
+def marker(customer: str) -> str:
+    return f"zq{customer[-1]}mark"
+
+
+def append(rng: random.Random, customer: str, number: int) -> Step:
+    payload = {"customer": customer, "shop": rng.choice(("S-1", "S-2")), "fee": rng.randint(1, 9)}
+    if rng.random() < 0.3:
+        return ["append", customer, "Paid", payload]
+    return ["append", customer, "Named",
+            payload | {"name": f"{marker(customer)}{number}.", "city": "Paris"},
+            {"ip": f"ip-{marker(customer)}"}]
+
+
+def action(rng: random.Random) -> Step:
+    on_change = {"on_change": rng.choice(("rebuild", "side-by-side"))}
+    steps: list[Step] = [
+        ["run"], ["run"], ["run"], ["run"], ["run"], ["relay"], ["retry"], ["resume"],
+        ["advance", rng.choice((70, 130))], ["fail", rng.choice((*ROLES, "greeter"))],
+        ["change", rng.choice(KEYED), rng.choice(CHANGES) | on_change],
+        ["change", rng.choice(KEYED), rng.choice(CHANGES) | on_change],
+        ["change", rng.choice(KEYED), rng.choice(CHANGES) | on_change],
+        [rng.choice(("rename", "rename", "retire")), rng.choice(ROLES)],
+        ["operate", rng.choice(("pause", "resume")), rng.choice(ROLES)],
+        ["operate", "rebuild", rng.choice(ROLES),
+         {rng.choice(("restart", "side_by_side", "finish", "cancel")): True}]]
+    return rng.choice(steps)
+
+
+def history(seed: str, length: int) -> list[Step]:
+    """A customer gets no event after an erasure, because that would be new data."""
+    rng, active = random.Random(seed), list(CUSTOMERS)
+    erasures = rng.sample(range(length // 3, length), 2)
+    steps = []
+    for number in range(length):
+        if number in erasures:
+            steps.append(["forget", active.pop(0), rng.random() < 0.4])
+        elif rng.random() < (0.7 if number < length // 4 else 0.2):
+            steps.append(append(rng, rng.choice(active), number))
+        else:
+            steps.append(action(rng))
+    return steps
+
+
+def leaves(place: Place, value: Any) -> Iterator[tuple[Place, Any]]:
+    if isinstance(value, str) and value.startswith("{"):
+        value = json.loads(value)
+    if isinstance(value, dict):
+        for name, member in value.items():
+            yield from leaves((*place, name), member)
+    else:
+        yield place, value
+
+
+def owner_of(row: dict[str, Any]) -> str:
+    """The customer of an undelivered message."""
+    found = re.search(r"C-\d", row.get("message_copy") or "")
+    return found[0] if found else ""
+
+
+def values(dump: Dump) -> dict[Place, Any]:
+    """Names each value by its table, its row and the path in that row."""
+    found: dict[Place, Any] = {}
+    for table, rows in dump.items():
+        for row in rows:
+            row_id = next((str(row[column]) for column in IDS if column in row), None)
+            owner = row.get("read_model_key") or row.get("aggregate_id") or owner_of(row)
+            if row_id is not None:
+                found |= leaves((table, owner, row_id), row)
+    return found
+
+
+def holders(dump: Dump, text: str) -> list[str]:
+    return [table for table, rows in dump.items() if text in json.dumps(rows)]
+
+
+def depends(place: Place, value: Any, customer: str) -> bool:
+    if customer in place and place[-1] in ("city", "length"):
+        return True
+    return re.search(rf"{marker(customer)}|\*\*\*|\(erased\)", str(value), re.IGNORECASE) is not None
+
+
+def judge(before: Dump, reports: dict[str, Any], after: Dump) -> Iterator[str]:
+    """Yields the violations of one run, which has a report for each of its subjects."""
+    erased = [customer for customer, report in reports.items() if not report["refused"]]
+    now = values(after)
+    for place, value in values(before).items():
+        if (now.get(place) != value and not BOOKKEEPING.match(f"{place[0]}/{place[-1]}")
+                and place[-1] != "failure_reason"
+                and not any(depends(place, value, customer) for customer in erased)):
+            yield f"{' '.join(place)} changed from {value!r} to {now.get(place)!r}"
+    for request in after.get("moontide_erasures", []):
+        customer = request["subject_value"]
+        if request["state"] == "done" and (tables := holders(after, marker(customer))):
+            yield f"the request of {customer} is done, but {tables} hold its marker"
+    for customer in erased:
+        for text in (marker(customer), marker(customer).upper()):
+            if reports[customer]["complete"] and (tables := holders(after, text)):
+                yield f"the report of {customer} is complete, but {tables} hold {text}"
+
+
+def judge_end(steps: list[Step], dump: Dump) -> Iterator[str]:
+    states = {row["subject_value"]: row["state"] for row in dump.get("moontide_erasures", [])}
+    for step in steps:
+        if step[0] == "forget" and states.get(step[1]) != "done":
+            yield f"all work has ended, but the request of {step[1]} is {states.get(step[1])}"

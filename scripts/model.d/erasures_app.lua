@@ -1,0 +1,82 @@
+-- The application of erasures.py. The driver puts a line before it that sets VERSIONS, with a table for each
+-- projection that is not retired.
+local moontide = require "moontide"
+local t = moontide.types
+
+local all = {
+  moontide.event_type "Named" { personal = { subject = "customer", metadata = { ip = moontide.null },
+    erase = { name = "(erased)", city = moontide.null } } },
+  moontide.event_type "Called" { store = "typed", fields = { customer = t.text(), name = t.text() },
+    personal = { subject = "customer", erase = { name = "(erased)" } } },
+  moontide.event_type "Noted" { personal = { subject = "customer", erase = { note = "" } } },
+  moontide.publisher "mail" { to = "stdout:" },
+  moontide.listener "greeter" { start = "beginning", on_error = "dead_letter_key", retry = { attempts = 1 }, on = {
+    Named = function(event, ctx)
+      local call = { customer = event.payload.customer, name = event.payload.name }
+      ctx:publish("mail", "Hello", call)
+      ctx:emit("Called", call, { after = "1h" })
+    end } },
+  moontide.listener "caller" { delivery = "deferred", on = {
+    Called = function(event, ctx)
+      ctx:emit("Noted", { customer = event.payload.customer, note = "called " .. event.payload.name })
+    end } },
+  moontide.saga "welcome" { id = moontide.by "customer", starts = { "Named" },
+    on = { Named = function(saga, event)
+      saga.state.name = event.payload.name
+      saga:deadline("late", "2h", saga.state)
+    end },
+    deadlines = { late = function(saga, _, ctx)
+      ctx:emit("Noted", { customer = saga.id, note = saga.state.name })
+      saga:complete()
+    end } },
+}
+
+--- Declares the current version of a keyed projection. `copy` stores the personal members of an event.
+---@param role string
+---@param options table
+---@param copy fun(state: table, payload: table)
+local function keyed(role, options, copy)
+  local version = VERSIONS[role]
+  if not version then return end
+  local rate, copies = version.rate, version.copies
+  local function charge(state, event) state.fees = (state.fees or 0) + rate * event.payload.fee end
+  options.on = options.on or { Paid = charge, Named = version.reads and function(state, event)
+    charge(state, event)
+    if copies then copy(state, event.payload) end
+  end or nil }
+  options.fields = version.column and { name = t.text { optional = true } } or nil
+  options.on_change, options.renamed_from, options.topic = version.on_change, version.former, true
+  options.on_error, options.retry = "dead_letter_key", { attempts = 1 }
+  all[#all + 1] = moontide.projection(version.name)(options)
+end
+
+keyed("people", {}, function(state, payload)
+  state.name, state.city, state.greeting = payload.name, payload.city, "Dear " .. payload.name
+  state.label, state.length = payload.name:upper(), #payload.name
+end)
+
+keyed("shops", { key = moontide.by "shop" }, function(state, payload)
+  state.customers = state.customers or {}
+  state.customers[payload.customer] = { name = payload.name, city = payload.city }
+  state.name = payload.name
+end)
+
+keyed("notes", { source = "event-capture", key = moontide.by "customer",
+  on = { Noted = function(state, event) state.name = event.payload.note end } }, error)
+
+if VERSIONS.people then
+  keyed("mirror", { source = "read-model:" .. VERSIONS.people.name, on = {
+    ["read-model.Changed"] = function(state, event)
+      state.name, state.fees = event.payload.name, event.payload.fees
+    end } }, error)
+end
+
+if VERSIONS.labels then
+  all[#all + 1] = moontide.sql_projection(VERSIONS.labels.name) { tables = "labels.sql",
+    renamed_from = VERSIONS.labels.former, key = moontide.by "customer", on_error = "dead_letter_key",
+    retry = { attempts = 1 }, reset = function(ctx) ctx:execute "DELETE FROM labels" end, on = {
+      Named = function(event, ctx) ctx:upsert("labels", { customer = ctx.key }, { name = event.payload.name }) end,
+      ["subject.Forgotten"] = function(_, ctx) ctx:execute("DELETE FROM labels WHERE customer = ?", ctx.key) end } }
+end
+
+return all
