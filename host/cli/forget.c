@@ -38,7 +38,8 @@ static void append_entries(struct buffer *out, const char *heading,
         if (entry->nids > 0)
             buffer_append_string(
                 &line, entry->count > ERASURE_IDS_MAX ? ", ...)" : ")");
-        if (entry->reason != NULL && !entry->advisory)
+        /* The heading explains an advisory entry without a remedy. */
+        if (entry->reason != NULL && (!entry->advisory || strchr(entry->reason, ';') != NULL))
             buffer_printf(&line, ": %s", entry->reason);
         output_safe(out, buffer_text(&line));
         buffer_append_char(out, '\n');

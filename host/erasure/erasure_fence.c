@@ -2,7 +2,12 @@
 
 #include "consumer/store/checkpoint.h"
 #include "consumer/store/shadow.h"
+#include "schema/query_table.h"
 #include "sql_statements.h"
+
+#include <strings.h>
+
+#define COVERED "covered"
 
 struct consumers {
     struct erasure_work *work;
@@ -35,20 +40,82 @@ static enum status read_consumers(struct consumers *c, struct diag *diag)
                         0, take_consumer, c, diag);
 }
 
-static void report_undeclared(struct erasure_work *work, const char *name)
+static bool is_projection(const struct consumers *c, size_t index)
+{
+    return text_equal(c->types[index], TEXT_LITERAL(CONSUMER_TYPE_PROJECTION)) &&
+           shadow_name_stem(c->names[index].data) == 0;
+}
+
+/* A line "covered CONSUMER-ID" holds until further events are erased. */
+static bool was_covered(const struct erasure_work *work, struct text id)
+{
+    const char *lines = work->request.copies.data, *line;
+
+    while (work->fresh == 0 &&
+           (line = erasure_work_next_line(&lines, COVERED)) != NULL)
+        if (strncmp(line, id.data, id.len) == 0)
+            return true;
+    return false;
+}
+
+static bool is_declared_table(const struct erasure_work *work, const char *table)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(work->app->script, &count);
+
+    for (size_t i = 0; i < count; i++)
+        if (list[i].kind == DECLARATION_PROJECTION && strcasecmp(list[i].table, table) == 0)
+            return true;
+    return false;
+}
+
+static void note_undeclared(struct erasure_work *work, struct text name,
+                            bool covered)
 {
     const struct erasure_entry entry = {
         .place = "read-models",
-        .name = name,
+        .name = name.data,
         .reason = "these scripts do not declare the projection; run the "
                   "command with its scripts, or unsubscribe it",
     };
+    char table[TABLE_NAME_MAX + 1];
+    struct diag ignored;
 
-    if (erasure_work_projection(work, name) != NULL)
+    /* A declared projection may have taken the table over. */
+    if (query_table_name(name.data, table, sizeof(table), &ignored) == STATUS_OK &&
+        !is_declared_table(work, table))
+        erasure_work_add_name(work, covered ? &work->elsewhere : &work->kept,
+                              text_of(table));
+    if (covered) {
+        erasure_work_add_name(work, &work->elsewhere, name);
         return;
+    }
     erasure_report_add(work->report, &work->report->remaining, &entry,
                        TEXT_NONE);
     work->partial = true;
+}
+
+enum status erasure_fence_survey(struct erasure_work *work, struct diag *diag)
+{
+    struct consumers c = {.work = work};
+    const enum status status = read_consumers(&c, diag);
+    bool others = false;
+
+    for (size_t i = 0; i < c.count; i++)
+        others |= is_projection(&c, i) &&
+                  erasure_work_projection(work, c.names[i].data) == NULL;
+    for (size_t i = 0; others && work->report->events > 0 && i < c.count; i++) {
+        const bool covered = was_covered(work, c.ids[i]);
+        const bool declared = erasure_work_projection(work, c.names[i].data) != NULL;
+
+        if (!is_projection(&c, i))
+            continue;
+        if (!declared)
+            note_undeclared(work, c.names[i], covered);
+        if (declared || covered)
+            buffer_printf(&work->copies, COVERED " %s\n", c.ids[i].data);
+    }
+    return status;
 }
 
 enum status erasure_fence_undeclared(struct erasure_work *work,
@@ -64,7 +131,7 @@ enum status erasure_fence_undeclared(struct erasure_work *work,
 
         if (text_equal(c.types[i], TEXT_LITERAL(CONSUMER_TYPE_PROJECTION)) &&
             (d == NULL || (d->kind == DECLARATION_PROJECTION &&
-                           erasure_work_is_kept(work, d->table))))
+                           erasure_work_has_name(&work->kept, d->table))))
             status = checkpoint_lock_all(app->db, app->catalog, c.ids[i].data,
                                          diag);
     }
@@ -86,8 +153,6 @@ enum status erasure_fence_wait(struct erasure_work *work, struct diag *diag)
             return diag_set(diag, STATUS_CONFLICT,
                             "projection '%s' has just started",
                             c.names[i].data);
-        if (work->report->events > 0 && shadow_name_stem(c.names[i].data) == 0)
-            report_undeclared(work, c.names[i].data);
     }
     if (status != STATUS_OK)
         return status;

@@ -6,13 +6,17 @@
 
 #include "erasure/erasure_work.h"
 
+/** Reports the subscribed projections that these scripts do not declare, unless
+ * a run with other scripts has covered them. */
+enum status erasure_fence_survey(struct erasure_work *work,
+                                 struct diag *diag) MUST_CHECK;
+
 /** Locks the projections whose tables other scripts write. */
 enum status erasure_fence_undeclared(struct erasure_work *work,
                                      struct diag *diag) MUST_CHECK;
 
 /** Waits for the current batch of every consumer and for running commands, and
- * blocks new ones until the transaction ends. Reports the projections that no
- * script declares. */
+ * blocks new ones until the transaction ends. */
 enum status erasure_fence_wait(struct erasure_work *work,
                                struct diag *diag) MUST_CHECK;
 

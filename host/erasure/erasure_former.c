@@ -108,11 +108,13 @@ static enum status redact_table(struct erasure_cells *cells, const char *table,
         !has_layout(&cells->shape, cells->layout))
         return status;
     cells->shape.name = table;
-    cells->kept = erasure_work_is_kept(work, table);
+    cells->kept = erasure_work_has_name(&work->kept, table);
     if (!cells->kept) {
         find_projection(cells);
         find_typed(cells);
     }
+    if (cells->name == NULL && erasure_work_has_name(&work->elsewhere, table))
+        return STATUS_OK;
     cells->alien &= !cells->kept && cells->name == NULL;
     return erasure_cells_redact(cells, diag);
 }
@@ -168,6 +170,7 @@ static enum status report_sql_tables(struct erasure_work *work,
         const struct manifest earlier = {stored.entries, i};
 
         if (strncmp(key, MANIFEST_TABLE, len) == 0 &&
+            !erasure_work_has_name(&work->elsewhere, stored.entries[i].name) &&
             !is_declared(&declared, key) && !is_declared(&earlier, key))
             status = report_table(work, key + len, diag);
     }

@@ -340,7 +340,7 @@ static enum status lock_and_rewrite(struct erasure_fold *fold, bool moves,
     /* The new version reads none of the events, and the live table is
      * redacted as a kept one. */
     if (fold->count == 0 && !may_miss_keys(fold->work, fold->declaration) &&
-        erasure_work_is_kept(fold->work, fold->declaration->table))
+        erasure_work_has_name(&fold->work->kept, fold->declaration->table))
         return STATUS_OK;
     fold->consumer_id = row.id;
     if (may_miss_keys(fold->work, fold->declaration))
@@ -404,10 +404,10 @@ static enum status report_lost_events(struct erasure_work *work,
         status = topic_mark_read(&app->topics, app->db, app->catalog, d->source,
                                  &mark, diag);
     if (mark.start > 0)
-        erasure_work_remaining(
+        erasure_work_advise(
             work, PLACE, d->table, d->name,
             "it may hold data of captured events that retention has "
-            "deleted");
+            "deleted; correct the subject's rows yourself");
     if (personal && topic_table_source(d->source) != NULL)
         erasure_work_remaining(
             work, PLACE, d->table, d->name,

@@ -214,6 +214,8 @@ enum status erasure_records_retired(struct erasure_work *work,
         if (status != STATUS_OK || next.count == 0)
             break;
         topic = next.items[0];
+        if (erasure_work_has_name(&work->elsewhere, topic))
+            continue;
         d = erasure_work_projection(work, topic);
         if (d == NULL || d->kind != DECLARATION_PROJECTION)
             status = redact_topic(&(struct search){.work = work,

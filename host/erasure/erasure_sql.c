@@ -92,13 +92,13 @@ static bool has_missed(const struct erasure_work *work,
 }
 
 static void report_tables(struct erasure_work *work,
-                          const struct declaration *d, const char *reason)
+                          const struct declaration *d, bool advisory, const char *reason)
 {
     struct text rest = d->tables_sql, table = TEXT_NONE;
     bool more = rest.len > 0 && sql_text_next_table(&rest, &table);
 
     do {
-        erasure_work_remaining(work, PLACE,
+        (advisory ? erasure_work_advise : erasure_work_remaining)(work, PLACE,
                                more ? arena_string(&work->arena, table) : NULL,
                                d->name, reason);
         more = more && sql_text_next_table(&rest, &table);
@@ -150,9 +150,9 @@ enum status erasure_sql_check(struct erasure_work *work,
     if (shadow == STATUS_REFUSED)
         erasure_work_obstacle(work, PLACE, d->name, "%s", diag->message);
     if (!exposure.events || (exposure.states && !handles))
-        report_tables(work, d,
+        report_tables(work, d, true,
                       "it receives the erased read models, but may keep their "
-                      "earlier states");
+                      "earlier states; check the subject's rows");
     status = read_generation(work->app, d, generation, &current, diag);
     if (status != STATUS_OK || !exposure.events)
         return status;
@@ -161,7 +161,7 @@ enum status erasure_sql_check(struct erasure_work *work,
     if (receives && work->takes_new) {
         work->announces |= missed;
     } else if (missed || (!receives && exposure.rewritten)) {
-        report_tables(work, d, "its rows are unchanged");
+        report_tables(work, d, false, "its rows are unchanged; see its obstacle");
         erasure_work_obstacle(work, PLACE, d->name, "%s",
                               remedy(handles, current));
         buffer_printf(&work->copies, PLACE " %s %s\n",

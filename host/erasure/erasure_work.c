@@ -135,6 +135,15 @@ void erasure_work_remaining(struct erasure_work *work, const char *place,
                        TEXT_NONE);
 }
 
+void erasure_work_advise(struct erasure_work *work, const char *place,
+                         const char *table, const char *name, const char *reason)
+{
+    const struct erasure_entry entry = {.place = place, .table = table, .name = name, .reason = reason, .advisory = true};
+
+    erasure_report_add(work->report, &work->report->remaining, &entry,
+                       TEXT_NONE);
+}
+
 void erasure_work_erased(struct erasure_work *work, const char *place,
                          const char *table, const char *name, int64_t count)
 {
@@ -165,7 +174,7 @@ void erasure_work_obstacle(struct erasure_work *work, const char *place,
     work->partial = true;
 }
 
-static void add_name(struct erasure_work *work, struct erasure_names *names,
+void erasure_work_add_name(struct erasure_work *work, struct erasure_names *names,
                      struct text name)
 {
     names->items = arena_grow(&work->arena, names->items, names->count,
@@ -183,7 +192,7 @@ static enum status take_name(void *arg, struct db_rows *row, struct diag *diag)
     const struct listing *l = arg;
 
     (void)diag;
-    add_name(l->work, l->names, db_get_text(row, 0));
+    erasure_work_add_name(l->work, l->names, db_get_text(row, 0));
     return STATUS_OK;
 }
 
@@ -212,10 +221,10 @@ erasure_work_projection(const struct erasure_work *work, const char *name)
     return NULL;
 }
 
-bool erasure_work_is_kept(const struct erasure_work *work, const char *table)
+bool erasure_work_has_name(const struct erasure_names *names, const char *name)
 {
-    for (size_t i = 0; i < work->kept.count; i++)
-        if (strcasecmp(work->kept.items[i], table) == 0)
+    for (size_t i = 0; i < names->count; i++)
+        if (strcasecmp(names->items[i], name) == 0)
             return true;
     return false;
 }
@@ -244,9 +253,9 @@ enum status erasure_work_report_previous(struct erasure_work *work,
             "the previous version is kept for a rollback; drop it "
             "with `moontide rebuild --finish` after the switch");
         work->partial = true;
-        add_name(work, &work->kept, text_of(shadow.table));
+        erasure_work_add_name(work, &work->kept, text_of(shadow.table));
         if (shadow.phase == SHADOW_BUILDING)
-            add_name(work, &work->kept, text_of(shadow.live_table));
+            erasure_work_add_name(work, &work->kept, text_of(shadow.live_table));
         buffer_printf(&work->copies, SHADOW_UNERASED,
                       shadow.phase == SHADOW_BUILDING ? shadow.live.id
                                                       : shadow.row.id);

@@ -49,7 +49,10 @@ struct erasure_work {
     struct text *keys; /* the subject, and the keys of its events */
     size_t nkeys;
     struct map owners;         /* see erasure/erasure_owners.h */
-    struct erasure_names kept; /* the tables of side-by-side rebuilds */
+    /* The tables that are reported as a whole, and redacted by value. */
+    struct erasure_names kept;
+    /* The projections and tables that a run with other scripts has covered. */
+    struct erasure_names elsewhere;
     struct map unstarted;   /* affected projections that were not subscribed */
     struct text *event_ids; /* of the subject's events, including typed ones */
     size_t nevent_ids;
@@ -108,6 +111,9 @@ const char *erasure_work_next_line(const char **lines, const char *words);
 void erasure_work_remaining(struct erasure_work *work, const char *place,
                             const char *table, const char *name,
                             const char *reason);
+/** The same for a table in which no erased value was found. */
+void erasure_work_advise(struct erasure_work *work, const char *place,
+                         const char *table, const char *name, const char *reason);
 /** Reports rows that were changed. */
 void erasure_work_erased(struct erasure_work *work, const char *place,
                          const char *table, const char *name, int64_t count);
@@ -122,7 +128,9 @@ enum status erasure_work_report_previous(struct erasure_work *work,
                                          const struct declaration *d,
                                          struct diag *diag) MUST_CHECK;
 
-bool erasure_work_is_kept(const struct erasure_work *work, const char *table);
+void erasure_work_add_name(struct erasure_work *work, struct erasure_names *names, struct text name);
+/** Ignores case. */
+bool erasure_work_has_name(const struct erasure_names *names, const char *name);
 
 /** Returns the declaration of a keyed or SQL projection, or NULL. */
 const struct declaration *

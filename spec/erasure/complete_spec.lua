@@ -78,6 +78,18 @@ dialect.each(function(database)
     for _ = 1, 2 do assert.same({ "ids - 1", "ids mail 1" }, summary(rig.host:forget("C-1").remaining)) end
   end)
 
+  it("reports the subject's events that hold an erased value in an undeclared member", function()
+    local BILLED = [[add(moontide.event_type "Billed" { personal = { subject = "customer", stream = true,
+      erase = { to = "" } } })]]
+    rig = erasure.start(database)
+    name(rig, "C-1", "Ann")
+    for _, customer in ipairs { "C-1", "C-2" } do rig:append(customer, "Billed", { to = "Dr Ann" }) end
+    rig.host:emit("Billed", { to = "Ann" }, { key = "C-1" })
+    for _ = 1, 2 do assert.same({ "events Billed 2" }, summary(rig.host:forget("C-1").remaining)) end
+    erasure.deploy(rig, BILLED)
+    assert.is_true(rig.host:forget("C-1").complete)
+  end)
+
   it("redacts a stored outage", function()
     rig = erasure.start(database)
     name(rig, "C-1", "Ann")

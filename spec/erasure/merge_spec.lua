@@ -34,6 +34,16 @@ dialect.each(function(database)
     assert.same({}, holders(rig, "ANN"))
   end)
 
+  it("keeps other people's members in the earlier states of a shared row", function()
+    rig = erasure.start(database, shop "state[p.customer] = p.name:upper()")
+    order("C-2", "Bob")
+    order("C-1", "Ann")
+    erasure.deploy(rig, shop "state.fees = 1")
+    order("C-3", "Cem")
+    rig.host:forget "C-1"
+    assert.same({ '{"C-2":"BOB","fees":0}', '{"C-2":"BOB","fees":0}' }, { topic()[1], topic()[2] })
+  end)
+
   it("keeps the totals of a reader that retracts states of older code", function()
     local READER = [[local function count(by) return function(total) total.n = total.n + by end end
       add(moontide.projection "agents" { source = "read-model:shops", key = function(e) return e.payload.agent end,
