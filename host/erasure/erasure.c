@@ -14,6 +14,7 @@
 #include "erasure/erasure_rights.h"
 #include "erasure/erasure_statistics.h"
 #include "erasure/erasure_streams.h"
+#include "erasure/erasure_tags.h"
 #include "erasure/erasure_texts.h"
 #include "erasure/erasure_undeclared.h"
 #include "model/field_value.h"
@@ -255,7 +256,7 @@ static enum status erase_rest(struct erasure_work *work, struct diag *diag)
         erasure_former_redact,          erasure_fence_wait,
         erasure_streams_drop_snapshots, erasure_letters_rewrite,
         erasure_copies_redact,          erasure_texts_redact,
-        erasure_events_retag,
+        erasure_tags_replace,
     };
     enum status status = STATUS_OK;
 

@@ -4,6 +4,7 @@
 #include "app/typed_events.h"
 #include "db/shape.h"
 #include "erasure/erasure_checks.h"
+#include "erasure/erasure_enqueued.h"
 #include "erasure/erasure_indexes.h"
 #include "erasure/erasure_recall.h"
 #include "erasure/erasure_search.h"
@@ -276,53 +277,6 @@ static enum status rewrite_store(struct erasure_work *work, struct diag *diag)
     return status;
 }
 
-/* A head is the digest of a tag, by which anyone could confirm a guess. */
-static enum status delete_heads(struct erasure_work *work,
-                                const struct tag_rows *rows, struct diag *diag)
-{
-    struct application *app = work->app;
-    struct text *tags = arena_alloc(&work->arena,
-                                    rows->count * sizeof(*tags) + 1);
-
-    if (catalog_raw(db_dialect(app->db), SQL_ERASURE_HEADS_DELETE).data == NULL)
-        return STATUS_OK;
-    for (size_t i = 0; i < rows->count; i++)
-        tags[i] = rows->items[i].tag;
-    return db_execute(
-        app->db, catalog_sql(app->catalog, SQL_ERASURE_HEADS_DELETE),
-        (struct db_value[]){db_texts(tags, rows->count)}, 1, NULL, diag);
-}
-
-enum status erasure_events_retag(struct erasure_work *work, struct diag *diag)
-{
-    const struct erasure_topic *topic = erasure_work_topic(work,
-                                                           TOPIC_EVENT_STORE);
-    struct tag_index index = tagging_index(work->app, work->app->script);
-    struct message *events = arena_alloc(&work->arena,
-                                         topic->count * sizeof(*events) + 1);
-    int64_t *positions = arena_alloc(&work->arena,
-                                     topic->count * sizeof(*positions) + 1);
-    struct tag_rows former = {.arena = &work->arena};
-    size_t count = 0;
-    enum status status;
-
-    for (size_t i = 0; i < topic->count; i++) {
-        if (!erasure_work_differs(&topic->changes[i]))
-            continue;
-        positions[count] = topic->changes[i].after.position;
-        events[count++] = topic->changes[i].after;
-    }
-    if (count == 0 || !tagging_is_used(work->app->script))
-        return STATUS_OK;
-    status = event_tags_at(index.store, index.db, positions, count, &former,
-                           diag);
-    if (status == STATUS_OK)
-        status = tag_index_replace(&index, events, count, diag);
-    if (status == STATUS_OK)
-        status = db_flush(index.db, NULL, diag);
-    return status == STATUS_OK ? delete_heads(work, &former, diag) : status;
-}
-
 /* --- the capture topic ---------------------------------------------------- */
 
 static enum status take_captured(void *arg, struct db_rows *row,
@@ -566,48 +520,7 @@ static enum status rewrite_typed(struct erasure_work *work,
     return status;
 }
 
-/* --- job requests --------------------------------------------------------- */
-
-static enum status take_request(void *arg, struct db_rows *row,
-                                struct diag *diag)
-{
-    struct erasure_work *work = arg;
-    struct message after, event = {.type = erasure_work_text(work, row, 0),
-                                   .payload = erasure_work_text(work, row, 1)};
-    const struct event_type *type = event_types_find(
-        script_event_types(work->app->script), event.type);
-    struct diag ignored;
-    bool concerns;
-
-    (void)diag;
-    if (type == NULL || event.payload.data == NULL)
-        return STATUS_OK;
-    event.revision = type->revision;
-    if (event_rewrite(work->app->script, work->subject, &event, &after,
-                      &concerns, work->values, &ignored) != STATUS_OK)
-        erasure_work_remaining(
-            work, "job-requests", NULL, type->name,
-            "a request names the subject, but cannot be read; delete it");
-    return STATUS_OK;
-}
-
-/* Adds the personal values of the subject's requests, so that the search by
- * value reports them. */
-static enum status read_requests(struct erasure_work *work, struct diag *diag)
-{
-    struct application *app = work->app;
-    const struct db_value subject = db_texts(work->subject->plain,
-                                             work->subject->nspellings);
-    bool exists = false;
-    enum status status = erasure_work_has_table(
-        work, app->settings->names.table[TABLE_JOB_REQUESTS], &exists, diag);
-
-    if (status != STATUS_OK || !exists)
-        return status;
-    return db_rows_each(app->db,
-                        catalog_sql(app->catalog, SQL_ERASURE_JOB_REQUESTS),
-                        &subject, 1, take_request, work, diag);
-}
+/* --- all events ----------------------------------------------------------- */
 
 /* Lists the stored types that may become a personal event of the subject's
  * tag. */
@@ -647,7 +560,7 @@ enum status erasure_events_rewrite(struct erasure_work *work, struct diag *diag)
             types->items[i].layout != NULL)
             status = rewrite_typed(work, &types->items[i], diag);
     if (status == STATUS_OK && work->takes_new)
-        status = read_requests(work, diag);
+        status = erasure_enqueued_read(work, diag);
     erasure_checks_keys(work);
     erasure_checks_warn(work);
     return status;

@@ -12,8 +12,4 @@
 enum status erasure_events_rewrite(struct erasure_work *work,
                                    struct diag *diag) MUST_CHECK;
 
-/** Replaces the tags of the rewritten events. */
-enum status erasure_events_retag(struct erasure_work *work,
-                                 struct diag *diag) MUST_CHECK;
-
 #endif

@@ -4,129 +4,10 @@
 #include "base/digest.h"
 #include "base/hash.h"
 #include "base/memory.h"
-#include "consumer/core/recorded.h"
-#include "model/sql/handler_sql.h"
+#include "erasure/erasure_sides.h"
 #include "rebuild/key_reader.h"
 
 #include <inttypes.h>
-
-enum side { ERASED, ORIGINAL, SIDES };
-
-/* The state of one read model on one side. */
-struct track {
-    bool present;
-    bool filled;        /* the handler's slot holds the state */
-    bool encoded;       /* `json` is the current state */
-    struct buffer json; /* the latest state that could be stored */
-};
-
-struct folding {
-    struct erasure_fold *fold;
-    struct application *app;
-    struct handler handler;
-    struct handler_sql *sql;
-    struct text *keys;            /* of the models */
-    struct track *tracks;         /* SIDES per model; the index is the slot */
-    bool *skipped;                /* by model: a message failed on both sides */
-    struct erasure_merge *merges; /* by model */
-    bool paired;                  /* every state is encoded */
-    bool ahead; /* tries the messages after the checkpoints, without effect */
-    struct map states; /* digest of key and state -> its first record */
-    int64_t *same;     /* by record: the next record with that digest */
-    struct arena scratch;
-    struct buffer json;
-    struct failure failure;
-
-    /* the current source and message */
-    const struct declaration *declaration;
-    struct checkpoints checkpoints;
-    struct recorded undelivered;
-    struct skips skips;
-};
-
-/* --- one state ------------------------------------------------------------ */
-
-static struct handler_call call_of(const struct folding *f, size_t slot,
-                                   const struct message *message)
-{
-    const struct text key = f->fold->models[slot / SIDES].key;
-
-    return (struct handler_call){
-        .declaration = f->declaration,
-        .message = message,
-        .key = key,
-        .partition = hash_partition(key, f->app->settings->partitions),
-        .attempt = 1,
-        .replaying = true,
-        .sql = f->sql,
-    };
-}
-
-/* Encodes the slot, with the bytes of `fields` in `arena`. */
-static bool encode(struct folding *f, size_t slot, struct db_value *fields,
-                   struct arena *arena, struct failure *failure)
-{
-    const struct message none = {.sequence = MESSAGE_NO_SEQUENCE};
-    const struct handler_call call = call_of(f, slot, &none);
-    struct track *track = &f->tracks[slot];
-
-    buffer_clear(&f->json);
-    if (!track->filled)
-        track->filled = f->handler.ops->state_decode(
-                            f->handler.code, &call, slot,
-                            buffer_text(&track->json), failure) == STATUS_OK;
-    track->encoded = track->filled &&
-                     f->handler.ops->state_encode(f->handler.code, &call, slot,
-                                                  &f->json, fields, arena,
-                                                  failure) == STATUS_OK;
-    if (track->encoded) {
-        buffer_clear(&track->json);
-        buffer_append_text(&track->json, buffer_text(&f->json));
-    }
-    return track->encoded;
-}
-
-static struct db_value *new_fields(const struct folding *f, struct arena *arena)
-{
-    return arena_alloc(arena,
-                       f->declaration->nfields * sizeof(struct db_value) + 1);
-}
-
-static bool can_store(struct folding *f, size_t slot, struct failure *failure)
-{
-    arena_reset(&f->scratch);
-    return !f->tracks[slot].present ||
-           encode(f, slot, new_fields(f, &f->scratch), &f->scratch, failure);
-}
-
-/* After FAILED, the next call continues from the last encoded state. */
-static enum status apply(struct folding *f, size_t slot,
-                         const struct message *message, struct failure *failure,
-                         struct diag *diag)
-{
-    const struct handler_ops *ops = f->handler.ops;
-    const struct handler_call call = call_of(f, slot, message);
-    struct track *track = &f->tracks[slot];
-    enum handler_outcome outcome = HANDLER_UNTOUCHED;
-    enum status status = STATUS_OK;
-
-    handler_sql_call_begin(f->sql);
-    if (!track->filled)
-        status = track->present
-                     ? ops->state_decode(f->handler.code, &call, slot,
-                                         buffer_text(&track->json), failure)
-                     : ops->state_initial(f->handler.code, &call, slot,
-                                          failure);
-    if (status == STATUS_OK)
-        status = ops->apply_state(f->handler.code, &call, slot, &outcome,
-                                  failure, diag);
-    if (status == STATUS_OK && outcome != HANDLER_UNTOUCHED)
-        track->present = outcome == HANDLER_CHANGED;
-    track->filled = status == STATUS_OK && track->present;
-    if (status == STATUS_OK && f->paired)
-        (void)can_store(f, slot, failure); /* a later message may correct it */
-    return status;
-}
 
 /* --- the topic's states --------------------------------------------------- */
 
@@ -249,7 +130,7 @@ static enum status apply_sides(struct folding *f, size_t model,
     struct failure ignored;
     const bool others = note_message(f, model, message);
     enum status before = STATUS_OK;
-    enum status status = apply(f, SIDES * model + ERASED, message, &f->failure,
+    enum status status = erasure_sides_apply(f, SIDES * model + ERASED, message, &f->failure,
                                diag);
 
     if (message->previous != NULL) {
@@ -257,7 +138,7 @@ static enum status apply_sides(struct folding *f, size_t model,
         original.previous = &previous;
     }
     if (status == STATUS_OK || status == STATUS_FAILED)
-        before = apply(f, SIDES * model + ORIGINAL, &original, &ignored, diag);
+        before = erasure_sides_apply(f, SIDES * model + ORIGINAL, &original, &ignored, diag);
     if (before != STATUS_OK && before != STATUS_FAILED)
         return before;
     if (!f->paired && (status == STATUS_FAILED || before == STATUS_FAILED))
@@ -410,9 +291,9 @@ static enum status take_states(struct folding *f, size_t index,
     const size_t slot = SIDES * index;
     struct failure ignored;
 
-    if (!can_store(f, slot + ERASED, &f->failure))
+    if (!erasure_sides_can_store(f, slot + ERASED, &f->failure))
         return cannot_store(f, diag);
-    if (!can_store(f, slot + ORIGINAL, &ignored) && !f->paired)
+    if (!erasure_sides_can_store(f, slot + ORIGINAL, &ignored) && !f->paired)
         return STATUS_FAILED;
     merge->erased = arena_copy(merge->arena, state_of(f, slot + ERASED));
     merge->original = arena_copy(merge->arena, state_of(f, slot + ORIGINAL));
@@ -461,8 +342,8 @@ static enum status take_fields(struct folding *f, size_t index,
     f->tracks[slot].filled = false;
     buffer_clear(&f->tracks[slot].json);
     buffer_append_text(&f->tracks[slot].json, model->state);
-    model->fields = new_fields(f, arena);
-    if (!encode(f, slot, model->fields, arena, &f->failure))
+    model->fields = erasure_sides_new_fields(f, arena);
+    if (!erasure_sides_encode(f, slot, model->fields, arena, &f->failure))
         return cannot_store(f, diag);
     model->state = last_state(f, index);
     return STATUS_OK;
@@ -556,8 +437,8 @@ static enum status run_once(struct folding *f, struct diag *diag)
     if (status == STATUS_OK)
         status = fold_sources(f, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
-        if (!can_store(f, SIDES * i + ERASED, &f->failure) &&
-            can_store(f, SIDES * i + ORIGINAL, &ignored))
+        if (!erasure_sides_can_store(f, SIDES * i + ERASED, &f->failure) &&
+            erasure_sides_can_store(f, SIDES * i + ORIGINAL, &ignored))
             status = cannot_store(f, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         status = merge_row(f, i, diag);

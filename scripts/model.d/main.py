@@ -11,6 +11,7 @@ import shlex
 import sys
 from collections.abc import Iterator
 
+import erasures_check
 import generate
 import product
 import shrink
@@ -20,6 +21,7 @@ from application import Application
 PROGRAM = pathlib.Path(__file__).resolve().parents[2] / "build/release/moontide"
 CONSUMERS = 600
 STREAMS = 6
+ERASURES = 8
 SERVERS = {"sqlite": "", "postgres": "POSTGRES_URL", "mysql": "MARIADB_URL", "h2": "H2_URL",
            "hsqldb": "HSQLDB_URL"}
 
@@ -36,6 +38,8 @@ def parse(description: str | None) -> argparse.Namespace:
            help="the kinds of consumers; default all")
     option("--streams", type=int, nargs="+", metavar="N",
            help="check only these histories of closed streams: N, or FIRST LAST")
+    option("--erasures", type=int, nargs="+", metavar="N",
+           help="check only these histories with erasures: N, or FIRST LAST")
     option("--jobs", type=int, default=1, metavar="N",
            help="check N applications at once; default 1")
     option("--program", metavar="FILE", help="default build/release/moontide")
@@ -158,6 +162,18 @@ class Session:
                       f"{self.arguments.seed} --database {self.target.dialect} --streams {number}",
                       sep="\n  ", flush=True)
 
+    def check_erasures(self, first: int, last: int) -> None:
+        seed = self.arguments.seed
+        for number in range(first, last + 1):
+            lines = erasures_check.check(self.target, seed, number,
+                                         self.failed < self.arguments.shrink)
+            self.passed += not lines
+            self.failed += bool(lines)
+            if lines:
+                print(f"FAIL erasures {number}", *lines, f"repeat: scripts/model --seed {seed} "
+                      f"--database {self.target.dialect} --erasures {number}",
+                      sep="\n  ", flush=True)
+
     def check_paths(self) -> None:
         """A change of the product or the kit must not take an optimization out of the check."""
         if self.consumers < CONSUMERS or "keyed_projection" not in self.arguments.areas:
@@ -187,9 +203,12 @@ def main(description: str | None) -> None:
     session = Session(arguments)
     if arguments.streams:
         session.check_streams(arguments.streams[0], arguments.streams[-1])
+    elif arguments.erasures:
+        session.check_erasures(arguments.erasures[0], arguments.erasures[-1])
     else:
         check_consumers(session)
         if arguments.areas == generate.AREAS and arguments.application is None:
             session.check_streams(1, STREAMS)
+            session.check_erasures(1, ERASURES)
     print(f"{session.passed} passed, {session.failed} failed")
     sys.exit(1 if session.failed else 0)
