@@ -39,7 +39,8 @@ static void append_entries(struct buffer *out, const char *heading,
             buffer_append_string(
                 &line, entry->count > ERASURE_IDS_MAX ? ", ...)" : ")");
         /* The heading explains an advisory entry without a remedy. */
-        if (entry->reason != NULL && (!entry->advisory || strchr(entry->reason, ';') != NULL))
+        if (entry->reason != NULL &&
+            (!entry->advisory || strchr(entry->reason, ';') != NULL))
             buffer_printf(&line, ": %s", entry->reason);
         output_safe(out, buffer_text(&line));
         buffer_append_char(out, '\n');

@@ -252,7 +252,8 @@ static enum status erase_rest(struct erasure_work *work, struct diag *diag)
 {
     static enum status (*const steps[])(struct erasure_work *,
                                         struct diag *) = {
-        erasure_undeclared_report, erasure_streams_check, erasure_fence_survey, erasure_projections_update,
+        erasure_undeclared_report,      erasure_streams_check,
+        erasure_fence_survey,           erasure_projections_update,
         erasure_former_redact,          erasure_fence_wait,
         erasure_streams_drop_snapshots, erasure_letters_rewrite,
         erasure_copies_redact,          erasure_texts_redact,
@@ -380,7 +381,8 @@ static enum status finish(struct run *r, bool *keep, struct diag *diag)
 
     *keep = request.state == ERASURE_PARTIAL &&
             request.erased_at == r->written.erased_at &&
-            (request.copies.len + r->written.copies.len == 0 || text_equal(request.copies, r->written.copies));
+            (request.copies.len + r->written.copies.len == 0 ||
+             text_equal(request.copies, r->written.copies));
     if (status != STATUS_OK || !*keep)
         return status;
     request.state = ERASURE_DONE;

@@ -28,7 +28,7 @@ struct erasure_cells {
     struct db_shape shape;    /* from the database */
     struct db_shape declared; /* the columns that other steps erase */
     const char *name;         /* of the declaration; NULL if there is none */
-    bool kept; /* another entry reports the table as a whole */
+    bool kept;                /* another entry reports the table as a whole */
     bool alien; /* it may be another application's, so it is only reported */
     bool read_only;
 };

@@ -9,6 +9,7 @@
 
 /** Adds the values of the subject's requests, so that the search by value
  * reports them. */
-enum status erasure_enqueued_read(struct erasure_work *work, struct diag *diag) MUST_CHECK;
+enum status erasure_enqueued_read(struct erasure_work *work,
+                                  struct diag *diag) MUST_CHECK;
 
 #endif

@@ -42,7 +42,8 @@ static enum status read_consumers(struct consumers *c, struct diag *diag)
 
 static bool is_projection(const struct consumers *c, size_t index)
 {
-    return text_equal(c->types[index], TEXT_LITERAL(CONSUMER_TYPE_PROJECTION)) &&
+    return text_equal(c->types[index],
+                      TEXT_LITERAL(CONSUMER_TYPE_PROJECTION)) &&
            shadow_name_stem(c->names[index].data) == 0;
 }
 
@@ -58,13 +59,16 @@ static bool was_covered(const struct erasure_work *work, struct text id)
     return false;
 }
 
-static bool is_declared_table(const struct erasure_work *work, const char *table)
+static bool is_declared_table(const struct erasure_work *work,
+                              const char *table)
 {
     size_t count;
-    const struct declaration *list = script_declarations(work->app->script, &count);
+    const struct declaration *list = script_declarations(work->app->script,
+                                                         &count);
 
     for (size_t i = 0; i < count; i++)
-        if (list[i].kind == DECLARATION_PROJECTION && strcasecmp(list[i].table, table) == 0)
+        if (list[i].kind == DECLARATION_PROJECTION &&
+            strcasecmp(list[i].table, table) == 0)
             return true;
     return false;
 }
@@ -82,7 +86,8 @@ static void note_undeclared(struct erasure_work *work, struct text name,
     struct diag ignored;
 
     /* A declared projection may have taken the table over. */
-    if (query_table_name(name.data, table, sizeof(table), &ignored) == STATUS_OK &&
+    if (query_table_name(name.data, table, sizeof(table), &ignored) ==
+            STATUS_OK &&
         !is_declared_table(work, table))
         erasure_work_add_name(work, covered ? &work->elsewhere : &work->kept,
                               text_of(table));
@@ -106,7 +111,8 @@ enum status erasure_fence_survey(struct erasure_work *work, struct diag *diag)
                   erasure_work_projection(work, c.names[i].data) == NULL;
     for (size_t i = 0; others && work->report->events > 0 && i < c.count; i++) {
         const bool covered = was_covered(work, c.ids[i]);
-        const bool declared = erasure_work_projection(work, c.names[i].data) != NULL;
+        const bool declared = erasure_work_projection(work, c.names[i].data) !=
+                              NULL;
 
         if (!is_projection(&c, i))
             continue;

@@ -130,15 +130,16 @@ static enum status apply_sides(struct folding *f, size_t model,
     struct failure ignored;
     const bool others = note_message(f, model, message);
     enum status before = STATUS_OK;
-    enum status status = erasure_sides_apply(f, SIDES * model + ERASED, message, &f->failure,
-                               diag);
+    enum status status = erasure_sides_apply(f, SIDES * model + ERASED, message,
+                                             &f->failure, diag);
 
     if (message->previous != NULL) {
         previous = original_of(f, message->previous);
         original.previous = &previous;
     }
     if (status == STATUS_OK || status == STATUS_FAILED)
-        before = erasure_sides_apply(f, SIDES * model + ORIGINAL, &original, &ignored, diag);
+        before = erasure_sides_apply(f, SIDES * model + ORIGINAL, &original,
+                                     &ignored, diag);
     if (before != STATUS_OK && before != STATUS_FAILED)
         return before;
     if (!f->paired && (status == STATUS_FAILED || before == STATUS_FAILED))

@@ -39,8 +39,8 @@ struct erasure_fold {
     struct map keys; /* key -> index in `models` */
     /* The topic's messages of these keys. The fold sets after.payload. */
     struct erasure_topic records;
-    bool *others; /* by record: another subject's message caused it */
-    bool missed; /* an earlier run may have missed the rows */
+    bool *others;   /* by record: another subject's message caused it */
+    bool missed;    /* an earlier run may have missed the rows */
     bool rewritten; /* the rows and records are erased */
     bool same_code; /* no other code is known to have written the rows */
 };

@@ -248,7 +248,8 @@ static struct text merge_leaf(struct merging *m, struct member v)
         return v.erased.raw;
     if (may_derive(merge, v, out)) {
         if (v.stored.kind == JSON_STRING &&
-            (m->earlier ? is_subjects(merge, v) : merge->blind && merge->same_code))
+            (m->earlier ? is_subjects(merge, v)
+                        : merge->blind && merge->same_code))
             return v.erased.raw;
         m->result.doubtful = true;
     }

@@ -38,7 +38,9 @@ static enum status take_record(void *arg, struct db_rows *row,
     const struct message m = erasure_work_message(fold->work, row);
 
     (void)diag;
-    erasure_records_recall(fold->work, erasure_work_models(fold->work, fold->declaration->name)->name, &m);
+    erasure_records_recall(
+        fold->work,
+        erasure_work_models(fold->work, fold->declaration->name)->name, &m);
     erasure_work_add(fold->work, &fold->records,
                      &(struct erasure_change){m, m, true});
     return STATUS_OK;

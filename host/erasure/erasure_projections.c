@@ -131,7 +131,8 @@ static void read_missed(struct erasure_fold *fold,
     fold->missed = fold->work->covered;
     while ((line = erasure_work_next_line(&lines, MERGED)) != NULL)
         if (strncmp(line, row->id, UUID_TEXT_LEN) == 0)
-            fold->missed &= strtoll(line + UUID_TEXT_LEN, NULL, 10) != row->epoch;
+            fold->missed &= strtoll(line + UUID_TEXT_LEN, NULL, 10) !=
+                            row->epoch;
 }
 
 static void keep_merged(struct erasure_work *work, struct text rest)

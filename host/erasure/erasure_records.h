@@ -12,7 +12,8 @@
 enum status erasure_records_retired(struct erasure_work *work,
                                     struct diag *diag) MUST_CHECK;
 
-/** The same for a declared projection, except for the keys that its fold has rewritten. */
+/** The same for a declared projection, except for the keys that its fold has
+ * rewritten. */
 enum status erasure_records_declared(const struct erasure_fold *fold,
                                      struct diag *diag) MUST_CHECK;
 

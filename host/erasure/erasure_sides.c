@@ -18,8 +18,9 @@ static struct handler_call call_of(const struct folding *f, size_t slot,
     };
 }
 
-bool erasure_sides_encode(struct folding *f, size_t slot, struct db_value *fields,
-                   struct arena *arena, struct failure *failure)
+bool erasure_sides_encode(struct folding *f, size_t slot,
+                          struct db_value *fields, struct arena *arena,
+                          struct failure *failure)
 {
     const struct message none = {.sequence = MESSAGE_NO_SEQUENCE};
     const struct handler_call call = call_of(f, slot, &none);
@@ -41,22 +42,26 @@ bool erasure_sides_encode(struct folding *f, size_t slot, struct db_value *field
     return track->encoded;
 }
 
-struct db_value *erasure_sides_new_fields(const struct folding *f, struct arena *arena)
+struct db_value *erasure_sides_new_fields(const struct folding *f,
+                                          struct arena *arena)
 {
     return arena_alloc(arena,
                        f->declaration->nfields * sizeof(struct db_value) + 1);
 }
 
-bool erasure_sides_can_store(struct folding *f, size_t slot, struct failure *failure)
+bool erasure_sides_can_store(struct folding *f, size_t slot,
+                             struct failure *failure)
 {
     arena_reset(&f->scratch);
     return !f->tracks[slot].present ||
-           erasure_sides_encode(f, slot, erasure_sides_new_fields(f, &f->scratch), &f->scratch, failure);
+           erasure_sides_encode(f, slot,
+                                erasure_sides_new_fields(f, &f->scratch),
+                                &f->scratch, failure);
 }
 
 enum status erasure_sides_apply(struct folding *f, size_t slot,
-                         const struct message *message, struct failure *failure,
-                         struct diag *diag)
+                                const struct message *message,
+                                struct failure *failure, struct diag *diag)
 {
     const struct handler_ops *ops = f->handler.ops;
     const struct handler_call call = call_of(f, slot, message);
@@ -78,6 +83,7 @@ enum status erasure_sides_apply(struct folding *f, size_t slot,
         track->present = outcome == HANDLER_CHANGED;
     track->filled = status == STATUS_OK && track->present;
     if (status == STATUS_OK && f->paired)
-        (void)erasure_sides_can_store(f, slot, failure); /* a later message may correct it */
+        (void)erasure_sides_can_store(
+            f, slot, failure); /* a later message may correct it */
     return status;
 }

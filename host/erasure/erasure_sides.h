@@ -44,16 +44,20 @@ struct folding {
 };
 
 /** Encodes the slot, with the bytes of `fields` in `arena`. */
-bool erasure_sides_encode(struct folding *f, size_t slot, struct db_value *fields,
-                   struct arena *arena, struct failure *failure);
+bool erasure_sides_encode(struct folding *f, size_t slot,
+                          struct db_value *fields, struct arena *arena,
+                          struct failure *failure);
 
-struct db_value *erasure_sides_new_fields(const struct folding *f, struct arena *arena);
+struct db_value *erasure_sides_new_fields(const struct folding *f,
+                                          struct arena *arena);
 
-bool erasure_sides_can_store(struct folding *f, size_t slot, struct failure *failure);
+bool erasure_sides_can_store(struct folding *f, size_t slot,
+                             struct failure *failure);
 
 /** After FAILED, the next call continues from the last encoded state. */
 enum status erasure_sides_apply(struct folding *f, size_t slot,
-                         const struct message *message, struct failure *failure,
-                         struct diag *diag) MUST_CHECK;
+                                const struct message *message,
+                                struct failure *failure,
+                                struct diag *diag) MUST_CHECK;
 
 #endif

@@ -92,15 +92,16 @@ static bool has_missed(const struct erasure_work *work,
 }
 
 static void report_tables(struct erasure_work *work,
-                          const struct declaration *d, bool advisory, const char *reason)
+                          const struct declaration *d, bool advisory,
+                          const char *reason)
 {
     struct text rest = d->tables_sql, table = TEXT_NONE;
     bool more = rest.len > 0 && sql_text_next_table(&rest, &table);
 
     do {
-        (advisory ? erasure_work_advise : erasure_work_remaining)(work, PLACE,
-                               more ? arena_string(&work->arena, table) : NULL,
-                               d->name, reason);
+        (advisory ? erasure_work_advise : erasure_work_remaining)(
+            work, PLACE, more ? arena_string(&work->arena, table) : NULL,
+            d->name, reason);
         more = more && sql_text_next_table(&rest, &table);
     } while (more);
 }
@@ -161,7 +162,8 @@ enum status erasure_sql_check(struct erasure_work *work,
     if (receives && work->takes_new) {
         work->announces |= missed;
     } else if (missed || (!receives && exposure.rewritten)) {
-        report_tables(work, d, false, "its rows are unchanged; see its obstacle");
+        report_tables(work, d, false,
+                      "its rows are unchanged; see its obstacle");
         erasure_work_obstacle(work, PLACE, d->name, "%s",
                               remedy(handles, current));
         buffer_printf(&work->copies, PLACE " %s %s\n",

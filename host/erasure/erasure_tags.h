@@ -6,6 +6,7 @@
 
 #include "erasure/erasure_work.h"
 
-enum status erasure_tags_replace(struct erasure_work *work, struct diag *diag) MUST_CHECK;
+enum status erasure_tags_replace(struct erasure_work *work,
+                                 struct diag *diag) MUST_CHECK;
 
 #endif

@@ -76,8 +76,8 @@ static enum status check_stream(struct search *s, const struct message *first,
 
         arena_reset(&page);
         status = event_stream_read(app->store, app->db, first->aggregate_type,
-                                   first->aggregate_id, from, PAGE_EVENTS, &page,
-                                   &events, &count, diag);
+                                   first->aggregate_id, from, PAGE_EVENTS,
+                                   &page, &events, &count, diag);
         for (size_t i = 0; status == STATUS_OK && i < count; i++) {
             from = events[i].sequence + 1;
             check(s, &events[i]);

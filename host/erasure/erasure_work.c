@@ -136,9 +136,14 @@ void erasure_work_remaining(struct erasure_work *work, const char *place,
 }
 
 void erasure_work_advise(struct erasure_work *work, const char *place,
-                         const char *table, const char *name, const char *reason)
+                         const char *table, const char *name,
+                         const char *reason)
 {
-    const struct erasure_entry entry = {.place = place, .table = table, .name = name, .reason = reason, .advisory = true};
+    const struct erasure_entry entry = {.place = place,
+                                        .table = table,
+                                        .name = name,
+                                        .reason = reason,
+                                        .advisory = true};
 
     erasure_report_add(work->report, &work->report->remaining, &entry,
                        TEXT_NONE);
@@ -174,8 +179,8 @@ void erasure_work_obstacle(struct erasure_work *work, const char *place,
     work->partial = true;
 }
 
-void erasure_work_add_name(struct erasure_work *work, struct erasure_names *names,
-                     struct text name)
+void erasure_work_add_name(struct erasure_work *work,
+                           struct erasure_names *names, struct text name)
 {
     names->items = arena_grow(&work->arena, names->items, names->count,
                               sizeof(*names->items));
@@ -255,7 +260,8 @@ enum status erasure_work_report_previous(struct erasure_work *work,
         work->partial = true;
         erasure_work_add_name(work, &work->kept, text_of(shadow.table));
         if (shadow.phase == SHADOW_BUILDING)
-            erasure_work_add_name(work, &work->kept, text_of(shadow.live_table));
+            erasure_work_add_name(work, &work->kept,
+                                  text_of(shadow.live_table));
         buffer_printf(&work->copies, SHADOW_UNERASED,
                       shadow.phase == SHADOW_BUILDING ? shadow.live.id
                                                       : shadow.row.id);

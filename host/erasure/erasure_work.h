@@ -48,7 +48,7 @@ struct erasure_work {
     struct map links;  /* the ids, keys and streams of the subject's events */
     struct text *keys; /* the subject, and the keys of its events */
     size_t nkeys;
-    struct map owners;         /* see erasure/erasure_owners.h */
+    struct map owners; /* see erasure/erasure_owners.h */
     /* The tables that are reported as a whole, and redacted by value. */
     struct erasure_names kept;
     /* The projections and tables that a run with other scripts has covered. */
@@ -113,7 +113,8 @@ void erasure_work_remaining(struct erasure_work *work, const char *place,
                             const char *reason);
 /** The same for a table in which no erased value was found. */
 void erasure_work_advise(struct erasure_work *work, const char *place,
-                         const char *table, const char *name, const char *reason);
+                         const char *table, const char *name,
+                         const char *reason);
 /** Reports rows that were changed. */
 void erasure_work_erased(struct erasure_work *work, const char *place,
                          const char *table, const char *name, int64_t count);
@@ -128,7 +129,8 @@ enum status erasure_work_report_previous(struct erasure_work *work,
                                          const struct declaration *d,
                                          struct diag *diag) MUST_CHECK;
 
-void erasure_work_add_name(struct erasure_work *work, struct erasure_names *names, struct text name);
+void erasure_work_add_name(struct erasure_work *work,
+                           struct erasure_names *names, struct text name);
 /** Ignores case. */
 bool erasure_work_has_name(const struct erasure_names *names, const char *name);
 

@@ -20,7 +20,8 @@ ROLES = (*KEYED, "labels")
 CHANGES = ({"rate": 2}, {"rate": 3}, {"copies": False}, {"copies": True}, {"column": False},
            {"column": True}, {"reads": False}, {"reads": True})
 # An erasure may change these tables and columns in any row.
-BOOKKEEPING = re.compile("consumers|moontide_eras|partition_|.*_position|.*/message_id|.*/event_size")
+BOOKKEEPING = re.compile(
+    "consumers|moontide_eras|partition_|.*_position|.*/message_id|.*/event_size")
 IDS = ("read_model_id", "id", "event_id", "customer")
 
 
@@ -29,7 +30,8 @@ def marker(customer: str) -> str:
 
 
 def append(rng: random.Random, customer: str, number: int) -> Step:
-    payload = {"customer": customer, "shop": rng.choice(("S-1", "S-2")), "fee": rng.randint(1, 9)}
+    payload: dict[str, Any] = {
+        "customer": customer, "shop": rng.choice(("S-1", "S-2")), "fee": rng.randint(1, 9)}
     if rng.random() < 0.3:
         return ["append", customer, "Paid", payload]
     return ["append", customer, "Named",
@@ -102,7 +104,7 @@ def holders(dump: Dump, text: str) -> list[str]:
 def depends(place: Place, value: Any, customer: str) -> bool:
     if customer in place and place[-1] in ("city", "length"):
         return True
-    return re.search(rf"{marker(customer)}|\*\*\*|\(erased\)", str(value), re.IGNORECASE) is not None
+    return any(text in str(value).lower() for text in (marker(customer), "***", "(erased)"))
 
 
 def judge(before: Dump, reports: dict[str, Any], after: Dump) -> Iterator[str]:

@@ -1,7 +1,8 @@
--- The application of erasures.py. The driver puts a line before it that sets VERSIONS, with a table for each
--- projection that is not retired.
+-- The application of erasures.py. The driver fills in VERSIONS, with a table for each projection that is not retired.
 local moontide = require "moontide"
 local t = moontide.types
+
+local VERSIONS = moontide.json.decode [[{}]]
 
 local all = {
   moontide.event_type "Named" { personal = { subject = "customer", metadata = { ip = moontide.null },

@@ -23,10 +23,12 @@ def violations(target: product.Target, steps: list[erasures.Step]) -> list[str]:
         (folder / "handlers").mkdir()
         (folder / "labels.sql").write_text(LABELS)
         (folder / "plan.json").write_text(json.dumps({"steps": [*steps, ["settle"]]}))
-        (folder / "moontide.conf.lua").write_text(f"return {{ partitions = 3, {product.SETTINGS} }}")
+        (folder / "moontide.conf.lua").write_text(
+            f"return {{ partitions = 3, {product.SETTINGS} }}")
         done = subprocess.run(
-            [target.program, "lua", str(product.HERE / "erasures_driver.lua"), name, target.program],
-            cwd=folder, capture_output=True, text=True, env=environment, timeout=product.TIME_LIMIT)
+            [target.program, "lua", str(product.HERE / "erasures_driver.lua"), name,
+             target.program], cwd=folder, capture_output=True, text=True, env=environment,
+            timeout=product.TIME_LIMIT)
     if done.returncode != 0:
         return [f"exit status {done.returncode}: {done.stderr[-1500:]}"]
     runs = [json.loads(line) for line in done.stdout.splitlines()]

@@ -18,7 +18,7 @@ end
 
 local function write_script()
   local file = assert(io.open(folder .. "/handlers/app.lua", "w"))
-  assert(file:write('local VERSIONS = require("moontide").json.decode [[', json.encode(versions), "]] ", source))
+  assert(file:write((source:gsub("%[%[{}%]%]", "[[" .. json.encode(versions) .. "]]"))))
   file:close()
 end
 
@@ -138,7 +138,8 @@ local function remedy(entry)
     pcall(host.query, host, "DELETE FROM " .. entry.table)
   elseif entry.reason:find "delete the messages" then
     for _, key in ipairs(entry.ids) do
-      host:query("DELETE FROM READ_MODEL_CAPTURE_RECORDS WHERE topic = ? AND read_model_key = ?", entry.name:sub(12), key)
+      host:query("DELETE FROM READ_MODEL_CAPTURE_RECORDS WHERE topic = ? AND read_model_key = ?",
+        entry.name:sub(12), key)
     end
   elseif entry.reason:find "side%-by%-side" then -- no host continues it after a change of the scripts
     pcall(host.rebuild, host, entry.name, { side_by_side = true })
