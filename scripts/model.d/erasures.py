@@ -17,8 +17,9 @@ Place = tuple[str, ...]
 CUSTOMERS = ("C-1", "C-2", "C-3", "C-4")
 KEYED = ("people", "people", "shops", "shops", "notes", "mirror")
 ROLES = (*KEYED, "labels")
-CHANGES = ({"rate": 2}, {"rate": 3}, {"copies": False}, {"copies": True}, {"column": False},
-           {"column": True}, {"reads": False}, {"reads": True})
+CHANGES: tuple[dict[str, Any], ...] = (
+    {"rate": 2}, {"rate": 3}, {"copies": False}, {"copies": True}, {"column": False},
+    {"column": True}, {"reads": False}, {"reads": True})
 # An erasure may change these tables and columns in any row.
 BOOKKEEPING = re.compile(
     "consumers|moontide_eras|partition_|.*_position|.*/message_id|.*/event_size")
@@ -34,13 +35,12 @@ def append(rng: random.Random, customer: str, number: int) -> Step:
         "customer": customer, "shop": rng.choice(("S-1", "S-2")), "fee": rng.randint(1, 9)}
     if rng.random() < 0.3:
         return ["append", customer, "Paid", payload]
-    return ["append", customer, "Named",
-            payload | {"name": f"{marker(customer)}{number}.", "city": "Paris"},
-            {"ip": f"ip-{marker(customer)}"}]
+    payload.update(name=f"{marker(customer)}{number}.", city="Paris")
+    return ["append", customer, "Named", payload, {"ip": f"ip-{marker(customer)}"}]
 
 
 def action(rng: random.Random) -> Step:
-    on_change = {"on_change": rng.choice(("rebuild", "side-by-side"))}
+    on_change: dict[str, Any] = {"on_change": rng.choice(("rebuild", "side-by-side"))}
     steps: list[Step] = [
         ["run"], ["run"], ["run"], ["run"], ["run"], ["relay"], ["retry"], ["resume"],
         ["advance", rng.choice((70, 130))], ["fail", rng.choice((*ROLES, "greeter"))],

@@ -10,6 +10,8 @@ import erasures
 import product
 
 LENGTH = 45
+# The command line needs the database as a file, whose commits are slow on a disk.
+MEMORY = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None
 LABELS = "CREATE TABLE IF NOT EXISTS labels (customer VARCHAR(9) PRIMARY KEY, name VARCHAR(40));"
 
 
@@ -17,7 +19,7 @@ def violations(target: product.Target, steps: list[erasures.Step]) -> list[str]:
     """Returns the violations of the first run that has any, and its reports."""
     environment = {name: value for name, value in os.environ.items()
                    if not name.startswith("MOONTIDE_")}
-    with tempfile.TemporaryDirectory(prefix="moontide-model-") as name:
+    with tempfile.TemporaryDirectory(prefix="moontide-model-", dir=MEMORY) as name:
         folder = pathlib.Path(name)
         environment["DATABASE_URL"] = target.server or f"sqlite:{name}/model.db"
         (folder / "handlers").mkdir()
