@@ -1,6 +1,6 @@
 /*
  * Source inspection -- checks what reading a source assumes about its store. It
- * only reads. `new --from`, `status` and hosts report its findings.
+ * only reads. `new --from`, `plan`, `status` and hosts report its findings.
  */
 #ifndef HOST_SOURCE_SOURCE_INSPECT_H
 #define HOST_SOURCE_SOURCE_INSPECT_H
