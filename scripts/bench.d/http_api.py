@@ -127,7 +127,7 @@ def throughput(bench: Any, options: argparse.Namespace, db: Any) -> Iterator[Rep
         return
     rig, folder = Rig(bench, db), bench.WORK / "app-http"
     (folder / "handlers").mkdir(parents=True, exist_ok=True)
-    shutil.copy(bench.BANK / "moontide.conf.lua", folder)
+    bench.configure(folder)
     shutil.copy(bench.BANK / "handlers/account.lua", folder / "handlers")
     empty = bench.new_database(db, "http", "http_empty")
     yield from compare(options.rounds, "pgbench", partial(rig.pgbench, empty, INSERT, WRITERS), {
@@ -147,7 +147,7 @@ def decisions(bench: Any, options: argparse.Namespace, db: Any) -> Iterator[Repo
                          ("decisions", bench.BENCH_D / "decisions.lua")):
         folder = bench.WORK / f"app-{kind}"
         (folder / "handlers").mkdir(parents=True, exist_ok=True)
-        shutil.copy(bench.BANK / "moontide.conf.lua", folder)
+        bench.configure(folder)
         shutil.copy(script, folder / "handlers")
 
     def decide_after(count: int) -> Callable[[], float]:
