@@ -134,7 +134,7 @@ class Tour:
                     self.edit(name, changes)
             for query in re.findall(r"`sqlite3 moontide.db '(.*?)'`", prose):
                 client = shlex.join(self.client or ["sqlite3", "moontide.db"])
-                found = self.shell(f"{client} '{query}'").stdout
+                found = self.shell(f"echo '{query};' | {client}").stdout
                 self.judge("Ada" in found, query, f"\n{found}")
         self.judge(told == len(EDITS), "every change was told")
 

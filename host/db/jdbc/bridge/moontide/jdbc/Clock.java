@@ -7,7 +7,7 @@ import java.sql.Statement;
 import java.time.OffsetDateTime;
 
 /**
- * The server's time. H2's clock stands still in a transaction, even while it waits for a lock. The time is therefore
+ * The server's time. H2's clock does not move in a transaction, even while it waits for a lock. The time is therefore
  * read between transactions, and the elapsed time is added.
  */
 final class Clock {
