@@ -17,6 +17,14 @@ void job_grace_restart(struct job_grace *grace)
     grace->probed_horizon = 0;
 }
 
+void job_grace_note_outage(struct job_grace *grace)
+{
+    if (grace->doubts >= DOUBTS_MAX)
+        return;
+    grace->doubts++;
+    job_grace_restart(grace);
+}
+
 /* A gap between two polls may have been an outage, and so may the time before
  * the first poll. */
 static int64_t horizon_of_polls(struct job_grace *grace,
@@ -30,12 +38,10 @@ static int64_t horizon_of_polls(struct job_grace *grace,
         grace->ends_at = monotonic + poll->lease_us;
         grace->horizon = grace->polled_horizon;
     }
-    if (poll->first_expiry > poll->now) {
+    if (poll->first_expiry > poll->now)
         grace->doubts = 0;
-    } else if (gap && grace->doubts < DOUBTS_MAX) {
-        grace->doubts++;
-        job_grace_restart(grace);
-    }
+    else if (gap)
+        job_grace_note_outage(grace);
     if (grace->polled_at == 0 && !poll->in_kit)
         grace->starting_until = monotonic + poll->lease_us;
     grace->polled_at = monotonic;

@@ -34,5 +34,7 @@ enum status job_grace_horizon(struct job_grace *grace,
 /** Call it if the recovery has failed, because the owners may have failed too.
  */
 void job_grace_restart(struct job_grace *grace);
+/** Starts the wait for the owners again, but only a few times in a row. */
+void job_grace_note_outage(struct job_grace *grace);
 
 #endif

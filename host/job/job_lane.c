@@ -522,6 +522,11 @@ enum status job_lane_release(struct job_lane *lane, struct diag *diag)
     return settle(lane, &unused, diag);
 }
 
+void job_lane_note_outage(struct job_lane *lane)
+{
+    job_grace_note_outage(&lane->grace);
+}
+
 bool job_lane_has_jobs(const struct job_lane *lane)
 {
     return lane->count > 0;

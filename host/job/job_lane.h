@@ -41,6 +41,9 @@ enum status job_lane_step(struct job_lane *lane, const struct job_head *head,
 enum status job_lane_release(struct job_lane *lane,
                              struct diag *diag) MUST_CHECK;
 
+/** Call it when an outage has ended. See job_grace_note_outage. */
+void job_lane_note_outage(struct job_lane *lane);
+
 bool job_lane_has_jobs(const struct job_lane *lane);
 /** Whether a job that the lane postponed because of a lock is not due yet. */
 bool job_lane_awaits_lock(const struct job_lane *lane);

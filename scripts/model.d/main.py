@@ -161,6 +161,8 @@ class Session:
                 print(f"FAIL streams {number}", *lines, f"repeat: scripts/model --seed "
                       f"{self.arguments.seed} --database {self.target.dialect} --streams {number}",
                       sep="\n  ", flush=True)
+            else:
+                print(f"pass streams {number}", flush=True)
 
     def check_erasures(self, first: int, last: int) -> None:
         seed = self.arguments.seed
@@ -173,6 +175,8 @@ class Session:
                 print(f"FAIL erasures {number}", *lines, f"repeat: scripts/model --seed {seed} "
                       f"--database {self.target.dialect} --erasures {number}",
                       sep="\n  ", flush=True)
+            else:
+                print(f"pass erasures {number}", flush=True)
 
     def check_paths(self) -> None:
         """A change of the product or the kit must not take an optimization out of the check."""

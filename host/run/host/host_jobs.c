@@ -259,6 +259,12 @@ enum status host_jobs_step(struct host *host, bool *worked, struct diag *diag)
     return STATUS_OK;
 }
 
+void host_jobs_note_outage(struct host *host)
+{
+    for (size_t i = 0; host->jobs != NULL && i < host->jobs->count; i++)
+        job_lane_note_outage(host->jobs->listeners[i].lane);
+}
+
 void host_jobs_wake(struct host *host)
 {
     if (host->jobs != NULL)

@@ -19,6 +19,8 @@ enum status host_jobs_step(struct host *host, bool *worked,
                            struct diag *diag) MUST_CHECK;
 /** Makes the next step do its periodic work. */
 void host_jobs_wake(struct host *host);
+/** Call it when an outage has ended, which other workers may have had too. */
+void host_jobs_note_outage(struct host *host);
 /** Microseconds until a step is needed, at most `us`. */
 int64_t host_jobs_due(const struct host *host, int64_t us);
 /** Whether no job is ready or running on any host, and no listener is

@@ -121,6 +121,8 @@ void host_log_error(struct host *host, const struct diag *why)
     if (host->error_logged == (why != NULL))
         return;
     host->error_logged = why != NULL;
+    if (why == NULL)
+        host_jobs_note_outage(host);
     if (options->error != NULL)
         options->error(options->error_arg, why);
     else if (why != NULL)
