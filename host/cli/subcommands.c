@@ -410,6 +410,18 @@ const struct cli_subcommand cli_subcommands[] = {
      .max_args = 1,
      .ops = "consumers.resume",
      .run = cli_resume},
+    {.name = "seek",
+     .arguments = "CONSUMER POSITION",
+     .doc = "move a paused or halted consumer to another position",
+     .details = "After `resume`, the consumer continues after POSITION. Moving "
+                "forward skips messages and marks it as incomplete. Moving "
+                "backward repeats messages, and is refused for projections and "
+                "sagas (exit status 3).",
+     .options = no_options,
+     .min_args = 2,
+     .max_args = 2,
+     .ops = "consumers.seek",
+     .run = cli_seek},
     {.name = "diff",
      .arguments = "PROJECTION",
      .doc = "show how the scripts on disk would change a projection",

@@ -8,6 +8,7 @@
 #include "deploy/closing.h"
 #include "deploy/plan_consumer.h"
 #include "deploy/plan_database.h"
+#include "deploy/plan_sources.h"
 #include "deploy/undeclared.h"
 #include "schedule/schedules.h"
 
@@ -240,17 +241,12 @@ static enum status read_former(struct plan *plan, struct diag *diag)
 /* Each runs outside a transaction, and only reads. It adds its findings, or
  * returns REFUSED or CONFIG for a CHANGE_ENVIRONMENT. */
 static enum status (*const INSPECTIONS[])(struct plan *, struct diag *) = {
-    read_former,
-    inspect_settings,
-    plan_database_tables,
-    plan_database_routines,
-    plan_database_tags,
-    plan_database_schedules,
-    plan_consumers,
-    undeclared_inspect,
-    closing_inspect,
-    inspect_typed_events,
-    closing_inspect_archives,
+    read_former,          inspect_settings,
+    plan_database_tables, plan_database_routines,
+    plan_database_tags,   plan_database_schedules,
+    plan_consumers,       undeclared_inspect,
+    plan_sources,         closing_inspect,
+    inspect_typed_events, closing_inspect_archives,
 };
 
 enum status plan_make(struct plan *plan, struct diag *diag)

@@ -41,6 +41,8 @@ enum verdict {
     X(OLDER_TAG, "older-tag", WARN, WARN)                                      \
     X(REMOVED_TAG, "removed-tag", ALLOW, ALLOW)                                \
     X(SCHEDULE, "schedule", ALLOW, ALLOW)                                      \
+    X(SOURCE, "source", HALT, HALT)                                            \
+    X(SOURCE_WARNING, "source-warning", WARN, WARN)                            \
     X(ENVIRONMENT, "environment", REFUSE, REFUSE)                              \
     X(GRANTS, "grants", REFUSE, REFUSE)                                        \
     X(OPTIONAL_GRANTS, "optional-grants", WARN, WARN)                          \
