@@ -363,7 +363,9 @@ static enum status inspect_saga(const struct subject *s, struct diag *diag)
                            check_retractions(s, diag), diag);
     if (status == STATUS_OK)
         status = inspect_deadlines(s, diag);
-    if (status == STATUS_OK && d->nassociations > 0 && plan->has_associations)
+    /* This reads all associations, which is too much for `status`. */
+    if (status == STATUS_OK && d->nassociations > 0 && plan->has_associations &&
+        !plan->for_status)
         status = plan_take(
             plan, CHANGE_ASSOCIATION, d->name,
             saga_association_store_check(app->db, app->catalog, d, diag), diag);
