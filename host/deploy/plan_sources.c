@@ -32,8 +32,10 @@ enum status plan_sources(struct plan *plan, struct diag *diag)
     struct buffer topic = BUFFER_EMPTY;
 
     (void)diag;
-    for (size_t i = 0; plan->occasion == PLAN_PREVIEW && i < sources->count;
-         i++) {
+    /* A host and `status` report the sources themselves. */
+    if (plan->occasion != PLAN_PREVIEW || plan->for_status)
+        return STATUS_OK;
+    for (size_t i = 0; i < sources->count; i++) {
         const char *name = sources->items[i].text[SOURCE_NAME];
 
         buffer_clear(&topic);

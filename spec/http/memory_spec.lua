@@ -27,9 +27,10 @@ describe("the HTTP server", function()
   end)
 
   -- Complete decoding would take far longer, and would end with an error about the type of `by`.
+  -- The limit must leave a busy machine enough time to load the scripts.
   it("stops decoding arguments at limits.time", function()
-    serve 'limits = { time = "10ms", memory = "1GiB" }'
-    local response = api:post("/v1/commands/counter/A/add", '{"by":[' .. ("{},"):rep(2700000) .. "{}]}")
+    serve 'limits = { time = "250ms", memory = "2GiB", payload = "64MiB" }, admin = { max_body = "64MiB" }'
+    local response = api:post("/v1/commands/counter/A/add", '{"by":[' .. ("{},"):rep(20000000) .. "{}]}")
     assert.equal(400, response.code)
     assert.matches("limits.time", response.json.detail)
     assert.equal(200, api:get("/livez").code)
