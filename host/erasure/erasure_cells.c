@@ -93,11 +93,19 @@ static void print_cell(struct erasure_work *work, const char *column, bool raw,
 {
     struct buffer name = BUFFER_EMPTY;
     struct text sql;
+    const char *open, *close;
 
     db_print_name(work->app->db, column, &name);
-    sql = raw ? buffer_text(&name)
-              : erasure_work_sql(work, SQL_ERASURE_CELL, name.data).text;
-    buffer_printf(out, "(%.*s)", (int)sql.len, sql.data);
+    if (raw) {
+        buffer_printf(out, "(%s)", name.data);
+    } else {
+        /* Removes the quotes of the statement's literal. */
+        sql = erasure_work_sql(work, SQL_ERASURE_CELL, name.data).text;
+        open = memchr(sql.data, '\'', sql.len);
+        close = open + 1 + name.len;
+        buffer_printf(out, "(%.*s%s%.*s)", (int)(open - sql.data), sql.data,
+                      name.data, (int)(text_end(sql) - close - 1), close + 1);
+    }
     buffer_free(&name);
 }
 

@@ -27,8 +27,8 @@ CREATE TABLE IF NOT EXISTS ${archived_types_table} (
 
 -- The deleted events, so that appending one again is still a repeat. digest has
 -- the first 16 hexadecimal digits of four SHA-256 hashes: of the aggregate type,
--- aggregate id, type and revision, joined by newlines; of the payload; of the
--- metadata; and of the metadata without its traceparent.
+-- aggregate id, type and revision, joined by newlines, of the payload, of the
+-- metadata, and of the metadata without its traceparent.
 CREATE TABLE IF NOT EXISTS ${archived_events_table} (
     event_id        UUID NOT NULL PRIMARY KEY,
     global_position BIGINT NOT NULL,
