@@ -35,15 +35,15 @@ cases["testing: Testing"] = function(case, code)
   passes(case, code, { orders = ORDERS })
 end
 
-cases["testing: Testing failures"] = function(case, code)
+cases["testing-consumers: Testing failures"] = function(case, code)
   passes(case, HOST .. code, { orders = ORDERS })
 end
 
-cases["testing: Projections without a database"] = function(case, code)
+cases["testing-consumers: Projections without a database"] = function(case, code)
   passes(case, code, { orders = ORDERS })
 end
 
-cases["testing: Proving a projection"] = function(case, code)
+cases["testing-consumers: Proving a projection"] = function(case, code)
   passes(case, [[local events = testing.stream("shop.order", "O-1", {
     moontide.event("order.Placed", { customer = "Ada" }), moontide.event("order.ItemAdded", { cents = 450 }) })
   ]] .. code, { orders = ORDERS })
