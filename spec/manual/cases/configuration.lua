@@ -49,6 +49,9 @@ cases["http-server: Calls from other origins"] = sets({
   ["admin.tokens.page.token"] = HIDDEN, ["admin.tokens.page.scopes"] = { "read-models:catalog" } },
   { PAGE_TOKEN = token "p" })
 
+cases["jobs: Calling a service"] = sets({ ["http.allow"] = { "mail.example.com", "127.0.0.1:8025" },
+  ["secrets.mail"] = HIDDEN }, { MAIL_TOKEN = token "m" }, "jobs: Jobs")
+
 cases["libraries-and-settings: Libraries and application settings"] = sets({ modules = { "pl", "lpeg" }, app = HIDDEN },
   { PAYMENTS_TOKEN = token "p" })
 

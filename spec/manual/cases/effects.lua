@@ -71,6 +71,8 @@ cases["jobs: Jobs"] = function(case, code)
   assert.equal("welcome-mail", host:jobs()[1].listener)
   case:run()
   assert.same({ to = "ada@example.com" }, host:requests()[1].json)
+  case:give("bank.account", "A-1", "account.Opened", { email = "grace@example.com" })
+  assert.same({ to = "grace@example.com" }, host:requests()[2].json)
   assert.same({}, host:jobs())
 end
 

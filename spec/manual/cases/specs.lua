@@ -68,7 +68,7 @@ cases["testing-sagas: Testing every failure of an orchestrated saga"] = function
   passes(case, code, { order = manual.code "saga-steps: Saga steps" })
 end
 
-cases["http-calls: Testing"] = function(case, code)
+cases["testing: Mocking a service"] = function(case, code)
   passes(case, test(OPEN_ACCOUNT .. code .. 'assert.emitted(host, "mail.Sent", { payload = { id = "m-1" } })'),
     { mail = manual.code "http-calls: Calling HTTP services (2)" }, manual.code "http-calls: Calling HTTP services")
 end
