@@ -8,6 +8,7 @@
 #include "deploy/manifest.h"
 #include "deploy/script_record.h"
 #include "job/job_past.h"
+#include "job/job_roster.h"
 #include "model/saga/saga_declared.h"
 #include "model/typed/job_routes.h"
 #include "model/typed/job_store.h"
@@ -162,6 +163,9 @@ enum status deployment_claim(const struct deployment *deployment,
         status = claim(deployment, &list[i], diag);
     if (status == STATUS_OK)
         status = manifest_write(&state, deployment->script, diag);
+    if (status == STATUS_OK)
+        status = job_roster_write(&state,
+                                  script_event_types(deployment->script), diag);
     if (status == STATUS_OK)
         status = db_commit(db, NULL, diag);
     db_rollback(db);
