@@ -45,6 +45,7 @@ publishing_collection(const struct foreign_outbox *declared)
 {
     return (struct collection_target){
         .name = declared->collection,
+        .content_type = declared->content_type,
         .broker = declared->broker,
         .route = declared->route,
         .checkpoint = declared->checkpoint,

@@ -10,7 +10,8 @@
 #include <sodium.h>
 #include <stdio.h>
 
-#define STRUCTURED_TYPE "application/cloudevents+json"
+#define STRUCTURED_TYPE  "application/cloudevents+json"
+#define CONTENT_TYPE_MAX 255 /* the limit of RabbitMQ */
 
 enum attribute_kind { ATTRIBUTE_TEXT, ATTRIBUTE_TIME, ATTRIBUTE_NUMBER };
 
@@ -56,6 +57,41 @@ static const struct {
     {"type", "type"},      {"traceparent", "traceparent"},
 };
 
+static struct text content_type(const struct cloudevent *event)
+{
+    return event->content_type.len > 0 ? event->content_type
+                                       : TEXT_LITERAL("application/json");
+}
+
+bool cloudevent_is_json(const struct cloudevent *event)
+{
+    const struct text type = content_type(event);
+    size_t end = 0;
+
+    while (end < type.len && type.data[end] != ';' && type.data[end] != ' ')
+        end++;
+    return end > 5 && (strncasecmp(type.data + end - 5, "/json", 5) == 0 ||
+                       strncasecmp(type.data + end - 5, "+json", 5) == 0);
+}
+
+const char *cloudevent_check_content(const struct cloudevent *event)
+{
+    const struct text type = content_type(event);
+    bool valid = type.len <= CONTENT_TYPE_MAX && type.data[0] != ' ' &&
+                 memchr(type.data, '/', type.len) != NULL;
+
+    for (size_t i = 0; valid && i < type.len; i++)
+        valid = type.data[i] >= ' ' && type.data[i] <= '~';
+    if (!valid)
+        return "the content type must be like application/avro, in at most 255 "
+               "printable ASCII characters";
+    if (cloudevent_is_json(event) &&
+        json_check(event->payload, NULL, NULL) != STATUS_OK)
+        return "the payload is not valid JSON; for another format, declare the "
+               "outbox's content_type";
+    return NULL;
+}
+
 /* --- encoding ------------------------------------------------------------ */
 
 /* Numbers are written as strings, because a CloudEvents integer has 32 bits. */
@@ -97,6 +133,16 @@ struct text cloudevent_escape(struct text value, struct arena *arena)
     return (struct text){out, len};
 }
 
+static struct text base64_of(struct text bytes, struct arena *arena)
+{
+    const int variant = sodium_base64_VARIANT_ORIGINAL;
+    const size_t size = sodium_base64_encoded_len(bytes.len, variant);
+
+    return text_of(sodium_bin2base64(arena_alloc(arena, size), size,
+                                     (const unsigned char *)bytes.data,
+                                     bytes.len, variant));
+}
+
 static struct text envelope(const struct cloudevent *event, struct arena *arena)
 {
     struct buffer json = BUFFER_EMPTY;
@@ -112,9 +158,14 @@ static struct text envelope(const struct cloudevent *event, struct arena *arena)
         if (value.len > 0)
             json_member_text(&json, &first, ATTRIBUTES[i].names[0], value);
     }
-    buffer_append_string(&json,
-                         ",\"datacontenttype\":\"application/json\",\"data\":");
-    buffer_append_text(&json, event->payload);
+    json_member_text(&json, &first, "datacontenttype", content_type(event));
+    if (cloudevent_is_json(event)) {
+        buffer_append_string(&json, ",\"data\":");
+        buffer_append_text(&json, event->payload);
+    } else {
+        json_member_text(&json, &first, "data_base64",
+                         base64_of(event->payload, arena));
+    }
     buffer_append_char(&json, '}');
     copy = arena_copy(arena, buffer_text(&json));
     buffer_free(&json);
@@ -132,11 +183,13 @@ enum status cloudevent_encode(const struct cloudevent *event,
     struct wire_header *headers = arena_alloc(arena, room * sizeof(*headers));
     size_t count = 0;
 
-    if (structured && json_check(event->payload, NULL, diag) != STATUS_OK)
+    if (structured && cloudevent_is_json(event) &&
+        json_check(event->payload, NULL, diag) != STATUS_OK)
         return diag_wrap(diag, "the payload is not JSON");
     headers[count++] = (struct wire_header){
         TEXT_LITERAL("content-type"),
-        text_of(structured ? STRUCTURED_TYPE : "application/json")};
+        structured ? TEXT_LITERAL(STRUCTURED_TYPE)
+                   : arena_copy(arena, content_type(event))};
     /* Tracing libraries read the plain header. */
     if (event->traceparent.len > 0)
         headers[count++] = (struct wire_header){
@@ -332,6 +385,26 @@ static enum status store(const struct attribute *attribute, struct text value,
     return STATUS_OK;
 }
 
+/* Reads MILLISECONDS.COUNTER. Any other text gives 0: a header that only
+ * improves the order is no reason to refuse a message. */
+static int64_t dotted_stamp(struct text text)
+{
+    static const int64_t limits[] = {INT64_MAX >> 16, 0xffff};
+    int64_t parts[] = {0, 0};
+    size_t part = 0;
+
+    for (size_t i = 0; i < text.len; i++) {
+        if (text.data[i] == '.' && part == 0 && i > 0 && i + 1 < text.len) {
+            part = 1;
+            continue;
+        }
+        parts[part] = parts[part] * 10 + (text.data[i] - '0');
+        if (!isdigit((unsigned char)text.data[i]) || parts[part] > limits[part])
+            return 0;
+    }
+    return part == 1 ? parts[0] << 16 | parts[1] : 0;
+}
+
 enum status cloudevent_decode(const struct wire_message *message,
                               struct arena *arena, struct cloudevent *out,
                               struct diag *diag)
@@ -354,5 +427,7 @@ enum status cloudevent_decode(const struct wire_message *message,
         if (values[i].len > 0 &&
             store(&ATTRIBUTES[i], values[i], out, diag) != STATUS_OK)
             return diag_wrap(diag, "attribute %s", ATTRIBUTES[i].names[0]);
+    if (out->hlc == 0)
+        out->hlc = dotted_stamp(wire_header(message, "forze_hlc"));
     return STATUS_OK;
 }

@@ -27,7 +27,8 @@ struct cloudevent {
     struct text execution_id;
     struct text metadata; /* a JSON object */
     struct text headers;  /* outgoing only; see connector/headers.h */
-    struct text payload;  /* JSON */
+    struct text payload;
+    struct text content_type; /* outgoing only; absent: application/json */
     int64_t time_us;
     int64_t hlc;
     int64_t resend; /* how often a saga has sent this command again */
@@ -40,8 +41,15 @@ enum cloudevent_binding {
     CLOUDEVENT_AMQP,       /* RabbitMQ: ce-id, not encoded */
 };
 
+/** Whether the content type says that the payload is JSON, and not bytes. */
+bool cloudevent_is_json(const struct cloudevent *event);
+
+/** Checks the payload and content type that another program has written.
+ * Returns the reason why they cannot be sent, or NULL. */
+const char *cloudevent_check_content(const struct cloudevent *event);
+
 /** The message borrows from `event` and `arena`. Header names and values end
- * with NUL. INVALID: the payload is not JSON, which structured mode needs. */
+ * with NUL. INVALID: a malformed JSON payload in structured mode. */
 enum status cloudevent_encode(const struct cloudevent *event,
                               enum cloudevent_binding binding,
                               struct arena *arena, struct wire_message *out,

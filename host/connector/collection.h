@@ -11,9 +11,10 @@
 /** Borrowed until collection_open returns. Optional strings are NULL. */
 struct collection_target {
     const char *name;
-    const char *broker;     /* defaults to "mongodb" */
-    const char *route;      /* only documents with this outbox_route */
-    const char *checkpoint; /* collection of the writers' HLC marks */
+    const char *broker;       /* defaults to "mongodb" */
+    const char *route;        /* only documents with this outbox_route */
+    const char *checkpoint;   /* collection of the writers' HLC stamps */
+    const char *content_type; /* of binary and string payloads; optional */
 };
 
 /** Does no network I/O. CONFIG: a bad URL, or the module is missing. */

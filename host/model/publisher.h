@@ -59,8 +59,8 @@ struct foreign_outbox {
     const struct foreign_column *columns;
     size_t ncolumns;
     struct foreign_statuses statuses;
-    struct text source;  /* CloudEvents source; TEXT_NONE: the publisher's */
-    const char *sent_as; /* optional */
+    struct text source; /* CloudEvents source; TEXT_NONE: the publisher's */
+    const char *sent_as, *content_type; /* optional */
     /* For MongoDB, `collection` replaces `table`. `broker` and `checkpoint` are
      * optional. */
     const char *collection, *broker, *checkpoint;

@@ -134,7 +134,8 @@ static enum status take_claims(struct source *source,
 
 struct claiming {
     struct ids wanted, claimed;
-    struct map seen; /* the claimed ids */
+    struct map seen;          /* the claimed ids */
+    struct text content_type; /* of rows that have none */
     relay_row_fn fn;
     void *arg;
 };
@@ -144,10 +145,15 @@ static void take_claimed(void *arg, const struct relay_row *row)
     struct claiming *claiming = arg;
     struct ids *claimed = &claiming->claimed;
     struct relay_row checked = *row;
+    struct cloudevent *event = &checked.event;
     bool added;
 
-    if (json_check(row->event.payload, NULL, NULL) != STATUS_OK)
-        checked.error = "the payload is not valid JSON";
+    if (event->content_type.len == 0)
+        event->content_type = claiming->content_type;
+    if (event->payload.data == NULL)
+        event->payload = text_of(cloudevent_is_json(event) ? "null" : "");
+    if (checked.error == NULL)
+        checked.error = cloudevent_check_content(event);
     if (map_get(&claiming->seen, row->id) != MAP_ABSENT) {
         checked.error = FOREIGN_ROWS_NOT_UNIQUE;
     } else {
@@ -244,7 +250,10 @@ static enum status claim_rows(void *self, const struct relay_claim *claim,
 {
     struct source *source = self;
     struct claiming claiming = {
-        .wanted.arena = &source->arena, .fn = fn, .arg = arg};
+        .wanted.arena = &source->arena,
+        .content_type = text_of(source->declared->content_type),
+        .fn = fn,
+        .arg = arg};
     const struct foreign_work work = {&source->rows, source,      claim,
                                       &claiming,     claim_range, claim_aside};
     enum status status;

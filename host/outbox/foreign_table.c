@@ -93,11 +93,10 @@ static void build_view(struct builder *b)
 {
     static const char *const plain[] = {"outbox_route", "created_at", "hlc",
                                         NULL};
-    static const char *const texts[] = {"event_id",     "event_type",
-                                        "payload",      "ordering_key",
-                                        "tenant_id",    "execution_id",
-                                        "traceparent",  "correlation_id",
-                                        "causation_id", NULL};
+    static const char *const texts[] = {
+        "event_id",     "event_type",   "payload",     "ordering_key",
+        "tenant_id",    "execution_id", "traceparent", "correlation_id",
+        "causation_id", "content_type", NULL};
     const struct found_column *c;
 
     buffer_printf(&b->text, "(SELECT %s AS id", b->id);

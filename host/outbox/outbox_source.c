@@ -67,12 +67,11 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
         .event.traceparent = outbox_text(row, 10),
         .event.metadata = outbox_text(row, 11),
         .event.hlc = db_is_null(row, 12) ? 0 : db_get_int64(row, 12),
+        .event.content_type = outbox_text(row, 13),
     };
 
     (void)diag;
     claimed.event.resend = outbox_stamp_resends(claimed.event.metadata);
-    if (claimed.event.payload.data == NULL)
-        claimed.event.payload = TEXT_LITERAL("null");
     if (claimed.event.id.len == 0 || claimed.event.type.len == 0)
         claimed.error = "the row has no event id or no type";
     reading->row(reading->arg, &claimed);

@@ -119,12 +119,14 @@ struct text sender_source(struct arena *arena, const char *prefix,
 struct cloudevent sender_copy_event(struct arena *arena,
                                     struct cloudevent event)
 {
-    struct text *const texts[] = {
-        &event.id,           &event.type,        &event.subject,
-        &event.revision,     &event.traceparent, &event.correlation_id,
-        &event.causation_id, &event.tenant_id,   &event.execution_id,
-        &event.metadata,     &event.payload,     &event.source,
-        &event.key,          &event.headers,     NULL};
+    struct text *const texts[] = {&event.id,           &event.type,
+                                  &event.subject,      &event.revision,
+                                  &event.traceparent,  &event.correlation_id,
+                                  &event.causation_id, &event.tenant_id,
+                                  &event.execution_id, &event.metadata,
+                                  &event.payload,      &event.source,
+                                  &event.key,          &event.headers,
+                                  &event.content_type, NULL};
 
     for (size_t i = 0; texts[i] != NULL; i++)
         *texts[i] = arena_copy(arena, *texts[i]);

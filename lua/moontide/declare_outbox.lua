@@ -56,7 +56,7 @@ local function take_columns(d, renamed)
   end
   local names = {}
   d.columns, d.required = {}, {}
-  for name, optional, roles in LAYOUTS[d.layout]:gmatch "([%w_]+)(%??)=?([%w_,]*)" do
+  for name, optional, roles in (LAYOUTS[d.layout] .. " content_type?"):gmatch "([%w_]+)(%??)=?([%w_,]*)" do
     names[#names + 1] = name
     local absent = renamed[name] == false and not ESSENTIAL[name]
     if renamed[name] ~= nil and not absent and not take.is_identifier(renamed[name]) then
@@ -66,13 +66,16 @@ local function take_columns(d, renamed)
       d.columns[role], d.required[role] = renamed[name] or name, optional == "" or renamed[name] ~= nil
     end
   end
+  -- Only on request, because an existing column of this name may mean something else.
+  d.columns.content_type = renamed.content_type or nil
   take.only(d, renamed, names, "columns: ")
 end
 
 ---@param d table
 ---@param spec table
 local function take_table(d, spec)
-  take.only(d, spec, { "table", "layout", "columns", "statuses", "sent_as", "collection", "to", "source" })
+  take.only(d, spec, { "table", "layout", "columns", "statuses", "sent_as", "collection", "to", "source",
+    "content_type" })
   local name = type(spec.table) == "string" and spec.table or ""
   local schema, rest = name:match "^(.-)%.(.*)$"
   if not take.is_identifier(rest or name) or schema and not take.is_identifier(schema) then
@@ -95,7 +98,7 @@ end
 ---@param d table
 ---@param spec table
 local function take_collection(d, spec)
-  take.only(d, spec, { "collection", "broker", "checkpoint", "to", "source" })
+  take.only(d, spec, { "collection", "broker", "checkpoint", "to", "source", "content_type" })
   for _, key in ipairs { "collection", "broker", "checkpoint" } do
     if spec[key] ~= nil and not take.is_text(spec[key], take.NAME_MAX) then
       fail(d, "%s must be a name of 1 to %d characters", key, take.NAME_MAX)
@@ -132,5 +135,10 @@ return function(d, spec)
   if d.name:find "/" then fail(d, "the name must not contain a slash") end
   if spec.collection ~= nil then take_collection(d, spec) else take_table(d, spec) end
   take_to(d, spec.to)
+  local media = spec.content_type
+  if media ~= nil and not (take.is_text(media, 255) and media:find "^[%w.+-]+/[ -~]+$") then
+    fail(d, 'content_type is %s; it must be a media type like "application/avro"', describe(media))
+  end
+  d.content_type = media
   envelope.build(d, spec.source, nil)
 end

@@ -61,6 +61,13 @@ describe("a MongoDB outbox #conda", function()
       {"status": "published", "attempts": 1, "claim_token": None, "published_at": {"$type": "date"}})]])
   end)
 
+  it("sends binary payloads with the declared content type, and documents as JSON", function()
+    out:declare("stdout:", "", ('moontide.outbox "shop" { collection = %q, to = "out", content_type = "a/avro" }')
+      :format(collection))
+    insert [[doc("a1", payload=bytes([0, 255, 10])), doc("a2")]]
+    assert.matches('"a/avro","data_base64":"AP8K".*"application/json","data":{', out:run().out)
+  end)
+
   it("converts BSON values", function()
     insert [[doc("a1", event_id=uuid.UUID(int=255), occurred_at=datetime(2024, 5, 6), payload='{"n":  "a1"}'),
       doc("a2", event_id=bson.ObjectId("ab" * 12), payload={"big": 2**53 + 1, "text": "é"})]]

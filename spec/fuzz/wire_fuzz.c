@@ -61,22 +61,23 @@ static void resolve(const char *rest)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    static const char *const names[16] = {"ce-id",
-                                          "ce_type",
-                                          "ce-time",
-                                          "ce_hlc",
-                                          "content-type",
-                                          "webhook-id",
-                                          "webhook-timestamp",
-                                          "webhook-signature",
-                                          "svix-id",
-                                          "svix-timestamp",
-                                          "svix-signature",
-                                          "stripe-signature",
-                                          "x-hub-signature-256",
-                                          "x-shopify-hmac-sha256",
-                                          "ce_source",
-                                          "event-id"};
+    static const char *const names[] = {"ce-id",
+                                        "ce_type",
+                                        "ce-time",
+                                        "ce_hlc",
+                                        "content-type",
+                                        "webhook-id",
+                                        "webhook-timestamp",
+                                        "webhook-signature",
+                                        "svix-id",
+                                        "svix-timestamp",
+                                        "svix-signature",
+                                        "stripe-signature",
+                                        "x-hub-signature-256",
+                                        "x-shopify-hmac-sha256",
+                                        "ce_source",
+                                        "event-id",
+                                        "forze_hlc"};
     struct text rest = {(const char *)data, size}, line;
     struct arena arena = ARENA_EMPTY;
     struct wire_header headers[HEADERS_MAX];
@@ -88,11 +89,15 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     while (message.header_count < HEADERS_MAX &&
            (line = next_line(&rest, &arena)).len > 0)
         headers[message.header_count++] = (struct wire_header){
-            text_of(names[line.data[0] & 15]), {line.data + 1, line.len - 1}};
+            text_of(names[line.data[0] == '~' ? 16 : line.data[0] & 15]),
+            {line.data + 1, line.len - 1}};
     if (cloudevent_decode(&message, &arena, &event, &diag) == STATUS_OK) {
         round_trip(&event, CLOUDEVENT_STRUCTURED, &arena);
         round_trip(&event, CLOUDEVENT_HEADERS, &arena);
         round_trip(&event, CLOUDEVENT_RAW, &arena);
+        event.content_type = wire_header(&message, "content-type");
+        if (cloudevent_check_content(&event) == NULL)
+            round_trip(&event, CLOUDEVENT_STRUCTURED, &arena);
     }
     for (enum webhook_scheme scheme = 0; scheme <= WEBHOOK_SHOPIFY; scheme++)
         if (webhook_verify(scheme, "whsec_b2xkb2xkb2xkb2xkb2xkb2xk", &message,

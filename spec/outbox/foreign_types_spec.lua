@@ -47,6 +47,42 @@ dialect.each(function(database)
     assert.equal(3, count "sent_at")
   end)
 
+  describe("with payloads of bytes", function()
+    local function sent()
+      local found = {}
+      for _, m in ipairs(rig:relay()) do found[m.type] = { m.body, m.content_type, m.payload } end
+      return found
+    end
+
+    before_each(function()
+      create(("id INT, type TEXT, payload %s, content_type TEXT, sent_at BOOLEAN")
+        :format(postgres and "BYTEA" or "BLOB"), (([[(1, 'Bytes', @00ff0a00', NULL, FALSE),
+        (2, 'Json', @37', 'application/a+JSON; v=2', FALSE), (3, 'Empty', NULL, 'application/protobuf', FALSE),
+        (4, 'Broken', @ff', 'text/json', FALSE), (5, 'Header', @ff', 'a/b
+        c: d', FALSE)]]):gsub("@", postgres and "'\\x" or "x'")))
+    end)
+
+    it("sends each row with its own content type, or else the declared one", function()
+      declare [[layout = "sent_at", content_type = "application/avro",
+        columns = { event_id = "id", aggregate_id = false, content_type = "content_type" }]]
+      assert.same({ Bytes = { "\0\255\n\0", "application/avro" }, Json = { "7", "application/a+JSON; v=2", 7 },
+        Empty = { "", "application/protobuf" } }, sent())
+      local errors = rig:query "SELECT last_error FROM MOONTIDE_OUTBOX_CLAIMS WHERE status = 'parked' ORDER BY row_id"
+      assert.matches("not valid JSON", errors[1].last_error)
+      assert.matches("printable ASCII", errors[2].last_error)
+    end)
+
+    it("parks them until the content type is declared", function()
+      declare(SENT_AT)
+      local first = sent()
+      assert.same({ "7", nil, 7 }, first.Json)
+      assert.is_nil(first.Bytes)
+      declare(SENT_AT .. 'content_type = "application/avro"')
+      rig.host:call("outbox.retry", { from = "legacy", all = true })
+      assert.same({ "\0\255\n\0", "application/avro" }, sent().Bytes)
+    end)
+  end)
+
   it("writes a numeric marker in the declared unit", function()
     declare(SENT_AT)
     create("id INT, type TEXT, payload TEXT, sent_at BIGINT NOT NULL", "(1, 'A', '1', 0)")

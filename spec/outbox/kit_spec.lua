@@ -60,6 +60,17 @@ dialect.each(function(database)
         :format(near)))
     end)
 
+    it("stamps above the forze_hlc header that an inbox received, also after a restart", function()
+      open(STAGE:gsub("^return {", '%0 moontide.inbox "in" { from = "kafka:in", aggregate = "a" },'), { relay = true })
+      local ms = (os.time() + 200) * 1000LL
+      assert.equal("stored", host:deliver("in", { body = '{"type":"A"}',
+        headers = { id = "m", type = "Said", ce_partitionkey = "k", forze_hlc = ("%015d.00020"):format(ms) } }))
+      rig:reopen()
+      rig:run()
+      assert.equal(1, rig:value(("SELECT count(*) AS value FROM OUTBOX WHERE hlc - %d BETWEEN 21 AND 29")
+        :format(ms * 65536)))
+    end)
+
     it("finds messages after a held backlog, and splits large batches #slow", function()
       open(STAGE)
       rig:append("a", "Said", { type = "Held", times = 11000 })

@@ -19,7 +19,7 @@
 
 struct mongodb {
     mongoc_uri_t *uri;
-    char *outbox_name, *checkpoint_name;
+    char *outbox_name, *checkpoint_name, *content_type;
     mongoc_client_t *client;
     mongoc_collection_t *outbox;
     mongoc_collection_t *checkpoint; /* NULL: none */
@@ -242,7 +242,8 @@ static enum status mongodb_claim(void *self, const struct relay_claim *claim,
     cursor = mongoc_collection_find_with_opts(mongo->outbox, filter, NULL,
                                               NULL);
     while (mongoc_cursor_next(cursor, &document)) {
-        struct relay_row row = mongodb_document_row(document, &mongo->arena);
+        struct relay_row row = mongodb_document_row(
+            document, mongo->content_type, &mongo->arena);
 
         highest = BSON_MAX(highest, row.event.hlc);
         fn(arg, &row);
@@ -297,6 +298,7 @@ static void mongodb_close(void *self)
     mongoc_uri_destroy(mongo->uri);
     bson_free(mongo->outbox_name);
     bson_free(mongo->checkpoint_name);
+    bson_free(mongo->content_type);
     bson_destroy(mongo->unsent);
     arena_free(&mongo->arena);
     mem_free(mongo);
@@ -327,6 +329,7 @@ static enum status mongodb_open(const char *url,
     mongo->uri = uri;
     mongo->outbox_name = bson_strdup(target->name);
     mongo->checkpoint_name = bson_strdup(target->checkpoint);
+    mongo->content_type = bson_strdup(target->content_type);
     mongo->unsent = BCON_NEW("status", "{", "$in", "[", "pending", "processing",
                              "parked", "]", "}");
     if (target->route != NULL)

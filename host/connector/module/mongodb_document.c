@@ -166,16 +166,39 @@ struct relay_candidate mongodb_document_candidate(const bson_t *document,
     return candidate;
 }
 
+/* Returns a binary or string payload as it is, and otherwise TEXT_NONE. */
+static struct text raw_payload(const bson_t *document)
+{
+    const bson_value_t *v;
+    bson_iter_t field;
+
+    if (!bson_iter_init_find(&field, document, "payload"))
+        return TEXT_NONE;
+    v = bson_iter_value(&field);
+    if (v->value_type == BSON_TYPE_UTF8)
+        return (struct text){v->value.v_utf8.str, v->value.v_utf8.len};
+    if (v->value_type != BSON_TYPE_BINARY)
+        return TEXT_NONE;
+    return (struct text){(const char *)v->value.v_binary.data,
+                         v->value.v_binary.data_len};
+}
+
 struct relay_row mongodb_document_row(const bson_t *document,
+                                      const char *content_type,
                                       struct arena *arena)
 {
     int64_t attempts = count_field(document, "attempts");
+    const struct text raw = content_type != NULL ? raw_payload(document)
+                                                 : TEXT_NONE;
     struct relay_row row = {
         .id = row_id(document, arena),
         .attempts = (int)BSON_MIN(attempts, INT32_MAX),
         .event.id = text_field(document, "event_id", arena),
         .event.type = text_field(document, "event_type", arena),
-        .event.payload = text_field(document, "payload", arena),
+        .event.payload = raw.data != NULL
+                             ? raw
+                             : text_field(document, "payload", arena),
+        .event.content_type = text_of(raw.data != NULL ? content_type : NULL),
         .event.traceparent = text_field(document, "traceparent", arena),
         .event.tenant_id = text_field(document, "tenant_id", arena),
         .event.execution_id = text_field(document, "execution_id", arena),
@@ -189,8 +212,8 @@ struct relay_row mongodb_document_row(const bson_t *document,
         row.error = "event_id is missing";
     else if (row.event.type.len == 0)
         row.error = "event_type is missing";
-    else if (json_check(row.event.payload, NULL, NULL) != STATUS_OK)
-        row.error = "payload must be a document, an array or a string of JSON";
+    else
+        row.error = cloudevent_check_content(&row.event);
     return row;
 }
 

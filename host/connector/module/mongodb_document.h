@@ -13,6 +13,7 @@
 struct relay_candidate mongodb_document_candidate(const bson_t *document,
                                                   struct arena *arena);
 struct relay_row mongodb_document_row(const bson_t *document,
+                                      const char *content_type,
                                       struct arena *arena);
 struct collection_counts mongodb_document_counts(const bson_t *summary);
 

@@ -135,7 +135,9 @@ void publish_call_push(lua_State *L, const struct cloudevent *event)
     set_text(L, "tenant_id", event->tenant_id);
     set_text(L, "execution_id", event->execution_id);
     set_text(L, "body", event->payload);
-    set_json(L, "payload", event->payload);
+    set_text(L, "content_type", event->content_type);
+    if (cloudevent_is_json(event))
+        set_json(L, "payload", event->payload);
     set_json(L, "metadata", event->metadata);
     set_json(L, "headers", event->headers);
     set_json(L, "revision", event->revision);

@@ -43,6 +43,7 @@ static void take_outbox(struct declare_build *b)
         .statuses.declared = declare_boolean(b, b->at, "has_statuses"),
         .source = declare_text(b, "message_source"),
         .sent_as = declare_text(b, "sent_as").data,
+        .content_type = declare_text(b, "content_type").data,
         .collection = declare_text(b, "collection").data,
         .broker = declare_text(b, "broker").data,
         .checkpoint = declare_text(b, "checkpoint").data,

@@ -418,7 +418,8 @@ function moontide.saga(name) end
 ---@field type string
 ---@field key? string
 ---@field payload any
----@field body string the payload as JSON text
+---@field body string the payload as JSON text, or its bytes
+---@field content_type? string from another program's outbox; `payload` is nil unless this type is JSON
 ---@field metadata? table
 ---@field revision? integer
 ---@field occurred_at? string
@@ -535,6 +536,7 @@ function moontide.route(name) end
 ---@field columns? table<string, string | false> the table's names for columns of the layout; false if absent
 ---@field statuses? table<"pending" | "processing" | "published" | "parked", string | integer> the table's values
 ---@field source? string the CloudEvents source
+---@field content_type? string the media type of the payloads; default "application/json"
 ---@field sent_as? "seconds" | "milliseconds" | "flag" the meaning of a numeric `sent_at` or `published_at`
 ---@field to string | table<string, string> a publisher, or publishers by route
 

@@ -163,11 +163,67 @@ static void accepts_what_the_services_sign(void **state)
     }
 }
 
+static void reads_a_dotted_stamp_and_ignores_a_malformed_one(void **state)
+{
+    static const struct {
+        const char *text;
+        int64_t stamp;
+    } cases[] = {{"000000000000002.00007", 2 * 65536 + 7},
+                 {"140737488355327.65535", INT64_MAX},
+                 {"140737488355328.0", 0},
+                 {"1.65536", 0},
+                 {"-1.1", 0},
+                 {"1.1.1", 0},
+                 {"1.", 0},
+                 {".1", 0},
+                 {"12", 0}};
+    struct arena arena = ARENA_EMPTY;
+    struct cloudevent event;
+
+    (void)state;
+    for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+        assert_int_equal(
+            decode("forze_hlc", cases[i].text, "1", &arena, &event), STATUS_OK);
+        assert_int_equal(event.hlc, cases[i].stamp);
+    }
+    arena_free(&arena);
+}
+
+static void carries_bytes_in_each_binding(void **state)
+{
+    const struct cloudevent event = {
+        .id = TEXT_LITERAL("m"),
+        .payload = {"\0\xff\n", 3},
+        .content_type = TEXT_LITERAL("application/avro")};
+    struct arena arena = ARENA_EMPTY;
+    struct wire_message wire;
+    struct cloudevent back;
+
+    (void)state;
+    for (enum cloudevent_binding b = 0; b <= CLOUDEVENT_AMQP; b++) {
+        assert_int_equal(cloudevent_encode(&event, b, &arena, &wire, NULL),
+                         STATUS_OK);
+        if (b == CLOUDEVENT_STRUCTURED)
+            assert_non_null(
+                strstr(wire.body.data,
+                       "\"application/avro\",\"data_base64\":\"AP8K\""));
+        else
+            assert_string_equal(wire_header(&wire, "content-type").data,
+                                "application/avro");
+        assert_int_equal(cloudevent_decode(&wire, &arena, &back, NULL),
+                         STATUS_OK);
+        assert_true(text_equal(back.payload, event.payload));
+    }
+    arena_free(&arena);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(reads_each_spelling),
         cmocka_unit_test(refuses_malformed_attributes),
+        cmocka_unit_test(reads_a_dotted_stamp_and_ignores_a_malformed_one),
+        cmocka_unit_test(carries_bytes_in_each_binding),
         cmocka_unit_test(accepts_only_recent_matching_signatures),
         cmocka_unit_test(accepts_what_the_services_sign),
     };

@@ -4,7 +4,8 @@
 SELECT c.row_id, c.attempts, @as_text(f.event_id), @as_text(f.event_type),
        f.payload, f.occurred_at, @as_text(f.tenant_id),
        @as_text(f.execution_id), @as_text(f.correlation_id),
-       @as_text(f.causation_id), @as_text(f.traceparent), NULL, f.hlc
+       @as_text(f.causation_id), @as_text(f.traceparent), NULL, f.hlc,
+       @as_text(f.content_type)
   FROM ${outbox_table} AS f
   JOIN ${outbox_claims_table} AS c
     ON c.outbox_name = ?1::text AND c.row_id = @as_text(f.id)

@@ -9,4 +9,4 @@ UPDATE ${outbox_table}
        END <= ?3::timestamptz
 RETURNING id::text, attempts, event_id::text, event_type, payload, occurred_at,
        tenant_id::text, execution_id::text, correlation_id::text,
-       causation_id::text, traceparent, metadata, hlc
+       causation_id::text, traceparent, metadata, hlc, NULL::text
