@@ -18,6 +18,8 @@ CAST = re.compile(LITERAL + r"|(::\w+(?:\[\])?)")
 DEFINITION = re.compile(r"(parent|casts|inherit_schema|from_mysql|@\w+)(?:\((.*?)\))? *= *(.*)")
 FILE_NAMES = {"statement": r"(?!(count|none)$)[a-z][a-z0-9_]*", "schema": r"\d\d-[a-z][a-z0-9-]*"}
 FILE_NAMES["touch"] = FILE_NAMES["statement"]
+LOCK = re.compile(r"\b(FOR UPDATE|LOCK IN SHARE MODE)\b", re.IGNORECASE)
+UNNEEDED = "mysql/touch/unneeded.txt"
 
 
 class SqlError(Exception):
@@ -160,6 +162,17 @@ class Sources:
             found += [f"sql/{at}/statement/{name}.sql: unused" for at in texts.keys() - used]
         return found
 
+    def untouched(self, root: Path) -> list[str]:
+        """Lists the locking statements that have neither a touch nor a reason to lack one."""
+        mysql = Dialect(root, "mysql")
+        locking = {name for name in self.statements
+                   if LOCK.search(" ".join(tokens(self.statement(mysql, name) or "")))}
+        needed = locking - self.touches.keys()
+        listed = set(re.findall(r"(?m)^(\w+): +\S", (root / UNNEEDED).read_text("utf-8")))
+        return [f"sql/mysql/touch/{name}.sql: missing; add it, or give a reason in sql/{UNNEEDED}"
+                for name in sorted(needed - listed)] \
+            + [f"sql/{UNNEEDED}: remove {name}" for name in sorted(listed - needed)]
+
 
 def c_row(name: str, text: str | None) -> str:
     if text is None:
@@ -216,8 +229,8 @@ def main() -> None:
     if options.out:
         write_if_changed(options.out / "sql_files.c", tables)
         write_if_changed(options.out / "sql_statements.h", c_header(sources))
-    elif redundant := sources.redundant():
-        raise SqlError("\n".join(redundant))
+    elif problems := sources.redundant() + sources.untouched(options.root):
+        raise SqlError("\n".join(problems))
 
 
 if __name__ == "__main__":
