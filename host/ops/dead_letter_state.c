@@ -162,6 +162,21 @@ static bool takes_association(const struct table *t, const struct db_value *row)
     return true;
 }
 
+/* Digests have no aggregate id, which keeps out those of other senders'
+ * commands. A reader of the spec could test guesses of their secrets. */
+static bool takes_command(const struct table *t, const struct db_value *row)
+{
+    const struct selection *s = t->of;
+    const char *reason = s->letter->reason;
+    struct text id = cell_named(t, row, "id");
+    struct text stream = cell_named(t, row, "aggregate_id");
+
+    return map_get(&s->known, id) == 0 ||
+           (stream.len > 0 && map_get(&s->known, stream) == 0) ||
+           (id.len > 0 &&
+            memmem(reason, strlen(reason), id.data, id.len) != NULL);
+}
+
 /*
  * A value from the message or its state selects a row if it matches any column
  * of a key. Values from other tables' rows must match a whole key, as foreign
@@ -180,8 +195,7 @@ static bool is_wanted(const struct table *t, const struct db_value *row)
     if (t->choice == ROWS_ASSOCIATED)
         return takes_association(t, row);
     if (t->choice == ROWS_RESULTS)
-        return map_get(&s->known, cell_named(t, row, "id")) == 0 ||
-               map_get(&s->known, cell_named(t, row, "aggregate_id")) == 0;
+        return takes_command(t, row);
     for (size_t i = 0; i < t->shape.ncolumns; i++) {
         const struct db_shape_column *c = &t->shape.columns[i];
         struct text value = text_of_cell(&row[i], digits);
@@ -551,6 +565,7 @@ static enum status write_previous(struct selection *s, struct buffer *out,
 static enum status write_events(struct selection *s, struct buffer *out,
                                 struct diag *diag)
 {
+    const struct names *names = &s->app->settings->names;
     struct dead_letter_events events = {
         .call = s->call,
         .notes = s->notes,
@@ -569,8 +584,11 @@ static enum status write_events(struct selection *s, struct buffer *out,
     buffer_append_string(out, "  },\n");
     if (status != STATUS_OK || !mentions(s, "command_id"))
         return status;
-    return add_table(s, s->app->db,
-                     s->app->settings->names.table[TABLE_COMMAND_RESULTS],
+    status = add_table(s, s->app->db, names->table[TABLE_COMMAND_RESULTS],
+                       ROWS_RESULTS, diag);
+    if (status != STATUS_OK || !script_is_strict(s->app->script))
+        return status;
+    return add_table(s, s->app->db, names->table[TABLE_COMMAND_DIGESTS],
                      ROWS_RESULTS, diag);
 }
 

@@ -5,7 +5,7 @@ local testing = require "moontide.testing"
 
 local encode = moontide.json.encode
 
-local RESULTS = "SELECT id FROM COMMAND_RESULTS WHERE aggregate_type = ?"
+local RESULTS = "SELECT id FROM COMMAND_RESULTS WHERE instr(aggregate_type, ?) = 1"
 local LATE_ATTEMPT = 99 -- no planned failure of an attempt is left
 
 ---@class model.Tools
@@ -108,8 +108,8 @@ end
 ---@return string exported
 ---@return string real
 function Tools:reproduce(consumer, id)
-  local related = moontide.array() -- the handlers compute the ids of their decisions
-  for i, row in ipairs(self.host:query(RESULTS, consumer .. "_decision")) do related[i] = row.id end
+  local related = moontide.array() -- the handlers compute the ids of their commands
+  for i, row in ipairs(self.host:query(RESULTS, consumer .. "_")) do related[i] = row.id end
   local spec = self.host:call("dead-letters.export", { id = id, related = related }).spec
   local letter = assert(loadstring("return " .. spec:match "local letter = (.-\n}\n)"))()
   local scratch = testing.host { app = self:case_folder(consumer), database = "sqlite::memory:" }

@@ -207,6 +207,18 @@ dialect.each(function(database)
       assert.not_matches("other", reproduces { reason = "booked 2" })
     end)
 
+    it("reproduces a reused command id, without the digests of other commands", function()
+      app:configure "strict = true, on_error = 'dead_letter_key', retry = { attempts = 1 }"
+      script = [[return { m.aggregate "u" { apply = { Poked = function() end },
+          commands = { poke = function() return m.event("Poked", {}) end } },
+        m.listener "it" { start = "beginning", on = { Go = function(e, ctx)
+          ctx:dispatch("u", "a", "poke", { n = BUG and e.payload.n or 1 },
+            { command_id = "00000000-0000-4000-8000-00000000000" .. e.payload.id })
+        end } } }]]
+      run('a Go {"id":1,"n":1}', 'a Go {"id":2,"n":1}', 'a Go {"id":2,"n":2}')
+      assert.equal(1, select(2, reproduces():gsub("digest", "")))
+    end)
+
     it("includes the steps of an orchestrated saga", function()
       script = [[return { m.publisher "out" { to = function() end },
         m.saga "it" { start = "beginning", id = function(e) return e.key end, starts = { "Go" }, steps = {
