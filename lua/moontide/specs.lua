@@ -1,6 +1,7 @@
 -- Runs busted in this process, for `moontide test`: returns a function that
 -- takes its options, reads busted's from the global `arg` and gives the exit code.
 local coverage = require "moontide.coverage"
+local databases = require "moontide.testing_databases"
 local specs_probe = require "moontide.specs_probe"
 
 -- Adds the scripts' stack trace and prints to the message of a failure, so that
@@ -72,6 +73,7 @@ return function(options)
   local call = assert(loadstring("local run = ...; run({ standalone = false })", "@moontide test"))
   local good, problem = pcall(call, runner)
   io.stdout:flush()
+  databases.drop_all()
   local unwritten = options.coverage and count.tests > 0
     and coverage.report(probe, options.scripts, options.coverage, chooses_a_format(given) and io.stderr or io.stdout)
   if unwritten then

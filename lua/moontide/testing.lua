@@ -8,9 +8,11 @@
 --   host:close()
 local moontide = require "moontide" -- first: it refuses a Lua that is none of ours
 local core = require "moontide.core"
+local databases = require "moontide.testing_databases"
 local folding = require "moontide.testing_project"
 local mocks = require "moontide.testing_mocks"
 local reader = require "moontide.testing_config"
+local selecting = require "moontide.testing_select"
 local support = require "moontide.testing_support"
 
 local copy, merge, configuration, nearest = reader.copy, reader.merge, reader.read, reader.nearest
@@ -24,9 +26,6 @@ Host.__index = Host
 for _, part in ipairs { "host", "command", "operations" } do
   for name, method in pairs(require("moontide.testing_" .. part)) do Host[name] = method end
 end
-
--- URLs of the databases that were made here and are dropped with their host.
-local made = {}
 
 -- Whether the file in DATABASE_URL was checked, and the values of `configure`.
 local checked, configured = false, reader.configured
@@ -70,16 +69,16 @@ local function fresh_database(settings)
   if url == nil or url == "" then return "sqlite::memory:" end
   local fresh, scratch = core.scratch(url), os.getenv "MOONTIDE_TEST_SCRATCH"
   if fresh ~= url then
-    made[fresh] = core.drop_scratch
+    databases.add(fresh, core.drop_scratch)
   elseif scratch == "true" or scratch ~= "false" and type(settings.test) == "table" and settings.test.scratch then
     local path = os.tmpname()
     fresh = "sqlite:" .. path
-    made[fresh] = function()
+    databases.add(fresh, function()
       for _, suffix in ipairs { "", "-wal", "-shm" } do
         os.remove(path .. suffix)
         os.remove(path .. ".calls.db" .. suffix)
       end
-    end
+    end)
   end
   return fresh
 end
@@ -123,6 +122,7 @@ function testing.host(options)
     database = settings.database,
     frozen = now ~= nil,
   }, Host)
+  databases.use(host.database, host.core)
   warn_if_used(host)
   if now ~= nil then
     host.core:freeze(now)
@@ -133,9 +133,7 @@ end
 
 function Host:close()
   self.core:close()
-  local drop = made[self.database]
-  made[self.database] = nil
-  if drop then drop(self.database) end
+  databases.drop(self.database)
 end
 
 --- stream(aggregate, id, events): the events with their stream, for project.
@@ -200,6 +198,14 @@ testing.saga = require "moontide.testing_saga" {
 -- something), check (a function of the saga and its outcome), only (a part of
 -- the scenarios' names); all others are configuration keys.
 testing.walk_failures = require "moontide.walk_failures" { saga = testing.saga }
+
+for name, kinds in pairs {
+  given = { aggregate = true, decision = true }, project = { projection = true },
+  prove = { projection = true, sql_projection = true, saga = true },
+  saga = { saga = true }, walk_failures = { saga = true },
+} do
+  testing[name] = selecting(testing[name], kinds)
+end
 
 require "moontide.assertions" () -- for assert.dead_lettered and its like
 

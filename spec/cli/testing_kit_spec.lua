@@ -1,6 +1,7 @@
 -- The testing kit as an application's specs use it, through `moontide test`.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
+local process = require "spec.support.process"
 
 local MEMBERS = [[
 local moontide = require "moontide"
@@ -69,6 +70,46 @@ dialect.each(function(database)
           assert.matches("^" .. here .. text, why)
         end
         host:close()
+      end)]]
+    end)
+
+    it("drops the databases of hosts that failed to open or stayed open", function()
+      app:configure "test = { scratch = true }"
+      passes [[it("leaves two databases", function()
+        local open, failed = testing.host(), testing.database()
+        open:append("member", "M-1", { joined })
+        open:run()
+        assert.is_false(pcall(testing.host, { database = failed, batch = -1 }))
+        local file = assert(io.open("urls", "w"))
+        file:write(open.database, " ", failed)
+        file:close()
+      end)]]
+      local open, failed = process.read_file(app:file "urls"):match "(%S+) (%S+)"
+      for _, url in ipairs { open, failed } do
+        if database.name == "sqlite" then
+          assert.is_nil(io.open(url:match "^sqlite:(.*)"))
+        else
+          assert.equal(0, app:count(("information_schema.schemata WHERE lower(schema_name) = '%s'")
+            :format(assert(url:match ".*(moontide_scratch_%x+)"))))
+        end
+      end
+    end)
+
+    it("selects the declaration under test from the list of a script", function()
+      app:write("handlers/club.lua", [[local m = require "moontide"
+        return { m.event_type "member.Came" {},
+          { m.aggregate "door" { apply = { ["*"] = function() end },
+            commands = { open = function() return m.reject "locked" end } } },
+          m.projection "visits" { on = { ["member.Came"] = function(state) state.came = true end } },
+          m.saga "stay" { id = m.by "id", starts = { "Booked" }, on = { Booked = function() end } } }]])
+      passes [[it("selects", function()
+        local club, events = require "handlers.club", testing.stream("member", "M-1", { came })
+        testing.given(club):when("open"):rejects "locked"
+        assert.same({ ["M-1"] = { came = true } }, testing.project(club, events))
+        testing.saga(club, { database = "sqlite::memory:" }):close()
+        assert.error_matches(function() testing.prove({ club }, events) end,
+          "pass list[1][3] for 'visits' or list[1][4] for 'stay'", 1, true)
+        assert.error_matches(function() testing.given "door" end, "instead of its name")
       end)]]
     end)
 
