@@ -52,13 +52,16 @@ static enum status add_list(struct read_model_where *where, const char *list,
                               "--where: '%.200s' is not a JSON array of single "
                               "values, such as [\"a\", \"b\"]",
                               list);
-    /* An empty or padded item would silently match other rows than meant. */
+    /* An empty or padded item, or SQL's ('a','b'), would silently match other
+     * rows than meant. */
     for (size_t len;; list += len + 1) {
         len = strcspn(list, ",");
-        if (len == 0 || list[0] == ' ' || list[len - 1] == ' ')
-            return diag_set(diag, STATUS_USAGE,
-                            "--where: write the values of `in` as a,b without "
-                            "spaces or empty items, or as a JSON array");
+        if (len == 0 || strchr(" ('\"{", list[0]) != NULL ||
+            list[len - 1] == ' ')
+            return diag_set(
+                diag, STATUS_USAGE,
+                "--where: write the values of `in` as a,b without "
+                "spaces, quotes, brackets or empty items, or as a JSON array");
         add_value(where, (struct text){list, len}, arena);
         if (list[len] == '\0')
             return STATUS_OK;

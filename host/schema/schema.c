@@ -349,6 +349,12 @@ static enum status apply_scripts(struct db *db, const struct names *names,
         if (!is_needed(scripts[i].text, tables))
             continue;
         status = fill_each(scripts[i].text, names, apply_one, db, diag);
+        if (status != STATUS_OK && diag != NULL && diag->denied)
+            return diag_wrap(
+                diag,
+                "grant this user CREATE, or let the database's owner run "
+                "`moontide schema upgrade`: schema script \"%s\"",
+                scripts[i].name);
         if (status != STATUS_OK)
             return diag_wrap(diag, "schema script \"%s\"", scripts[i].name);
     }

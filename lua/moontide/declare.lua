@@ -174,9 +174,9 @@ local function check_start(d, start)
 end
 
 local RESERVED = {
-  read_model_id = "every query table already has a column with that name",
-  message_id = "every query table already has a column with that name",
-  state = "every query table already has a column with that name",
+  read_model_id = "every query table already has a column with that name; choose another name",
+  message_id = "every query table already has a column with that name; choose another name",
+  state = "every query table already has a column with that name; choose another name",
   key = "key is reserved for the read model's key in `moontide read`; choose another name",
 }
 

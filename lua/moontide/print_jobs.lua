@@ -62,7 +62,8 @@ end
 return {
   documents = { payload = true, metadata = true },
   list = function(out, page)
-    out:rows(page.jobs, COLUMNS, out.argument "status" and "no jobs" or "no jobs; --status done lists completed ones")
+    out:rows(page.jobs, COLUMNS, out.argument "text" and "no jobs have this text; --payload searches payloads"
+      or out.argument "status" and "no jobs" or "no jobs; --status done lists completed ones")
     out:rest(page, page.jobs)
   end,
   show = function(out, page) out:records(page.jobs, FIELDS) end,

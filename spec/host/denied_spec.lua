@@ -41,6 +41,12 @@ dialect.servers(function(database)
 
     after_each(function() app:close() end)
 
+    it("is reported with its remedy if the host must create its tables", function()
+      start('m.projection "p" { on = { Other = function() end } }', "seen")
+      app:configure 'schema = { prefix = "other_" }'
+      assert.matches("grant this user CREATE, or .* `moontide schema upgrade`", run().err)
+    end)
+
     it("stalls the consumer if the host's own statement needs it", function()
       start([[m.projection "p" { topic = true, on_error = "skip", retry = { attempts = 1 },
         on = { ["thing.Happened"] = function(state) state.n = 1 end } }]], "READ_MODEL_CAPTURE_RECORDS")

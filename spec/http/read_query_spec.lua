@@ -71,6 +71,7 @@ dialect.each(function(database)
 
     it("refuses a condition that it cannot read", function()
       for _, where in ipairs { "n^=1", "n in 1,x", "n in 1, 2", "name in ", "n in [1", "n in [[1]]", "n ^= 1",
+        "name in (Al,al)", "name in 'Al','al'", 'name in "Al"', "name in {Al}",
         'name in ["\\u0000"]', "n in 1" .. (",1"):rep(1000) } do
         assert.equal(400, get(where).code, where)
       end

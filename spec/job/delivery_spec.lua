@@ -86,6 +86,7 @@ dialect.each(function(database)
       local job = rig.host:jobs()[1]
       assert.is_true(job.created_at < job.last_attempt_at and job.failed_at ~= nil and job.next_attempt_at == nil)
       assert.matches("listener 'bad' has 1 failed job", rig.app:moontide("status").out)
+      assert.matches("--payload searches payloads", rig.app:moontide("jobs", "--text", '"n"').err, 1, true)
       assert.matches('spec.lua:%d+: no.*{"n":"a1"}', rig.app:ok("jobs", "show", job.id))
       rig.declare 'typed "Said", listen("bad", {})'
       assert.equal("1 job queued\n", rig.app:ok("jobs", "retry", "--all"))

@@ -45,6 +45,13 @@ dialect.each(function(database)
 
   after_each(function() app:close() end)
 
+  it("names the likely cause of a missing secret", function()
+    app:configure((CONFIG:gsub('"s3cret"', 'env "SPEC_UNSET"'):gsub("attempts = 50", "attempts = 1")))
+    declare 'listen("mail", {}, call)'
+    say "a"
+    assert.matches("not set; check its spelling and its environment variable", app:moontide("run", "--until-idle").err)
+  end)
+
   it("keeps other consumers and the API working while listeners wait, within their concurrency", function()
     app:configure(CONFIG .. LONG_LEASE)
     declare [[listen("mail", { concurrency = 3 }, call),

@@ -84,7 +84,8 @@ static const char *secret(lua_State *L, const struct http_options *options,
     /* The error omits the given name, in case the script passed the secret
      * itself. */
     luaL_error(L, "ctx:http: bearer and secret_headers take names from "
-                  "`secrets` in moontide.conf.lua, and this name is not set");
+                  "`secrets` in moontide.conf.lua, and this name is not set; "
+                  "check its spelling and its environment variable");
     return "";
 }
 

@@ -246,7 +246,7 @@ static void every_wrong_field_is_named(void **state)
                    "keep it in the state without declaring it");
     expect_refused(ON ", fields = { State = t.text() }",
                    "projection \"p\": fields.State: every query table already "
-                   "has a column with that name");
+                   "has a column with that name; choose another name");
     expect_refused(ON ", fields = { key = t.text() }",
                    "projection \"p\": fields.key: key is reserved for the read "
                    "model's key in `moontide read`; choose another name");
