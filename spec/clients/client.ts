@@ -33,6 +33,17 @@ const event = page.data?.events[0] as components["schemas"]["DeclaredEvent"];
 expect(event.type === "cart.Added" && event.payload.quantity, 2);
 expect((await api.GET("/v1/status")).data?.consumers.length, 2);
 
+const query = { where: ["key^=T-", "quantity in 2,3"], count: true, limit: 1 };
+const second = await api.POST("/v1/commands/shop.cart/{id}/add", { params: { path: { id: "T-2" } }, body: item });
+const listed = await api.GET("/v1/read-models/carts", {
+  params: { query: { ...query, wait: second.response.headers.get("Moontide-Position") ?? "", timeout: "60s" } },
+});
+const total: number | undefined = listed.data?.total;
+expect(`${listed.data?.read_models.map((cart) => cart.key)} of ${total}`, "T-1 of 2");
+for (const where of [["key^=X", "quantity in 2,3"], ["key^=T-", "quantity in 3,4"]]) {
+  expect((await api.GET("/v1/read-models/carts", { params: { query: { ...query, where } } })).data?.total, 0);
+}
+
 export async function mistakes(): Promise<void> {
   // @ts-expect-error a misspelt command
   await api.POST("/v1/commands/shop.cart/{id}/ad", { params, body: item });
@@ -44,6 +55,8 @@ export async function mistakes(): Promise<void> {
   await api.POST("/v1/commands/shop.cart/{id}/add", { params, body: { ...item, size: "huge" } });
   // @ts-expect-error a misspelt projection
   await api.GET("/v1/read-models/cart");
+  // @ts-expect-error a flag as text
+  await api.GET("/v1/read-models/carts", { params: { query: { count: "yes" } } });
   // @ts-expect-error a misspelt event type
   await api.POST("/v1/events", { body: { ...stream, type: "cart.Aded", payload: item } });
   // @ts-expect-error a wrong payload
