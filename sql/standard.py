@@ -12,6 +12,11 @@ FOREIGN = re.compile(r"\b(json_\w+|pragma_\w+|sqlite_\w+|strftime|julianday|prin
 NOW = r"strftime\('[^']*', 'now', "
 LIST = r"json_each\((\?\d+)\)"
 VALUE = r"(?:[^(),]|\([^()]*\))+"
+NESTED = r"\((?:[^()]|\([^()]*\))*\)"
+EQUAL = r"[\w.]+ = (?:\?\d+(?:::\w+)?|'\w+'|\w+\.item\d|l\.listener)"
+FIXED = rf"{EQUAL}(?: AND {EQUAL})*"
+# Columns that follow others in the index of a large table.
+KEYS = "aggregate_id|read_model_key|row_id|saga_id|topic_position|value"
 
 STATEMENT_RULES: list[Rule] = [
     (r"(?<=[(\s])\+(?=[a-z])", ""),  # SQLite's hint against an index
@@ -20,6 +25,9 @@ STATEMENT_RULES: list[Rule] = [
     # The engines use no index for a list of pairs.
     (rf"\((\w+), \w+\) IN \( ?SELECT \w+\.value, \w+\.value FROM {LIST}",
      r"@in_list(\1, \2, text) AND \g<0>"),
+    # H2 would prefer the index of a filter to the index that gives the order.
+    (r"(?<=IS NULL OR )@in_list\((aggregate_type|partition_key),[^)]*\)",
+     r"CASE WHEN \g<0> THEN 1 END = 1"),
     (NOW + r"\((\?\d+) / 1000000.0\) \|\| ' seconds'\)",
      r"CAST(DATEADD('millisecond', \1 / 1000, @now) AS TIMESTAMP(6))"),
     (NOW + r"'(\d+) seconds'\)", r"(@now + INTERVAL '\1' SECOND)"),
@@ -32,7 +40,6 @@ STATEMENT_RULES: list[Rule] = [
     (r"(\?\d+) % ([\w.]+)", r"MOD(\1, \2)"),
     (r" IS NOT (\?\d+)", r" IS DISTINCT FROM \1"),
     (r"(EXISTS \((?:[^()]|\([^()]*\))*\)) = ", r"(\1) = "),
-    (r"(VALUES |\), )\(('[^']*'),", r"\1(CAST(\2 AS VARCHAR(255)),"),  # see finish
     (r"\bunresolved = 1", "unresolved"),
     (r"(coalesce\([\w.]+ > @now), 0\)", r"\1, FALSE)"),
     (r"\bNULL::text\b", "CAST(NULL AS VARCHAR(1))"),
@@ -113,16 +120,49 @@ def merge(text: str) -> str:
     return f"{text} WHEN NOT MATCHED THEN INSERT ({columns}) VALUES ({values})"
 
 
+def ordered(text: str) -> str:
+    """Starts an ORDER BY with the fixed columns. The engines otherwise sort all matching rows."""
+    def extend(match: re.Match[str]) -> str:
+        fixed, rest, order = match.groups()
+        if re.search(r" (OR|GROUP|UNION) ", re.sub(NESTED, "", rest)):
+            return match[0]
+        direction = " DESC" * order.endswith(" DESC")
+        leading = "".join(f"{name}{direction}, " for name in re.findall(r"([\w.]+) = ", fixed))
+        return f"WHERE {fixed}{rest} ORDER BY {leading}{order} LIMIT"
+
+    if "SELECT DISTINCT" in text:
+        return text
+    return re.sub(rf"WHERE ({FIXED})((?: AND (?:[^()]|{NESTED})*?)??) ORDER BY ([\w., ]+?) LIMIT",
+                  extend, text)
+
+
+def keyed(text: str) -> str:
+    """Joins a list of keys. For `a = ?1 AND b IN list`, the engines search an index only by a."""
+    match = re.fullmatch(
+        rf"(SELECT .*? FROM|DELETE FROM|UPDATE) (\S+(?: AS \w+)?)( SET [^()]*| JOIN [^()]*)? "
+        rf"WHERE ({FIXED}) AND @in_list\(((?:\w+\.)?(?:{KEYS})), (\?\d+), \w+\)(.*)", text)
+    if not match or match[1].count("(") != match[1].count(")") \
+            or " OR " in re.sub(NESTED, "", match[7]):
+        return text
+    verb, table, more, fixed, column, keys, rest = match.groups("")
+    listed = f"(SELECT DISTINCT item FROM UNNEST({keys}) AS items (item)) AS listed"
+    same = f"{fixed} AND {column} = listed.item"
+    if verb.startswith("SELECT"):
+        # H2 keeps the order of an outer join.
+        return f"{verb} {listed} LEFT JOIN {table} ON {same}{more} WHERE {column} IS NOT NULL{rest}"
+    return f"MERGE INTO {table} USING {listed} ON {same}{rest} WHEN MATCHED THEN {verb[:6]}{more}"
+
+
 def statement(text: str) -> str:
     text = " ".join(re.sub(r"--.*", "", text).split()).rstrip(";")
-    return merge(unnest(apply(STATEMENT_RULES, text))) + "\n"
+    return keyed(ordered(merge(unnest(apply(STATEMENT_RULES, text))))) + "\n"
 
 
 def finish(name: str, text: str) -> str:
     """Takes an expanded statement. The bridge answers UNPORTED with an error that names it."""
     if FOREIGN.search(re.sub(r"--.*", "", text)):
         return f"UNPORTED {name}\n"
-    # HSQLDB pads the shorter of two literals.
+    # A source on HSQLDB may pad the shorter of two literals.
     return re.sub(r"\b(THEN|ELSE) ('[^']*')(?! \|\|)", r"\1 CAST(\2 AS VARCHAR(255))", text)
 
 

@@ -1,3 +1,4 @@
-UPDATE ${partition_ownership_table} SET instance_id = NULL
- WHERE instance_id = ?1 AND (consumer_type, consumer_name, partition_no) IN (
-       SELECT * FROM UNNEST(?2, ?3, ?4) AS p (kind, name, part))
+MERGE INTO ${partition_ownership_table} AS o
+USING (SELECT * FROM UNNEST(?2, ?3, ?4) AS items (kind, name, part)) AS p
+   ON o.consumer_type = p.kind AND o.consumer_name = p.name AND o.partition_no = p.part
+ WHEN MATCHED AND o.instance_id = ?1 THEN UPDATE SET instance_id = NULL
