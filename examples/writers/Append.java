@@ -31,11 +31,25 @@ public class Append {
         return Integer.toUnsignedLong(hash);
     }
 
+    /** An archive removes the events of a closed stream, but keeps its row in this table. */
+    static void checkOpen(Connection db, String aggregateType, String aggregateId) throws SQLException {
+        try (PreparedStatement query = db.prepareStatement(
+                 "SELECT 1 FROM MOONTIDE_CLOSED_STREAMS WHERE aggregate_type = ? AND aggregate_id = ?")) {
+            query.setString(1, aggregateType);
+            query.setString(2, aggregateId);
+            if (query.executeQuery().next())
+                throw new SQLException("stream " + aggregateId + " is closed");
+        }
+    }
+
     static void append(Connection db, String aggregateType, String aggregateId, String type, String json)
         throws SQLException {
         Object[] values = {UUID.randomUUID().toString(), aggregateType, aggregateId, type, json,
                            LocalDateTime.now(ZoneOffset.UTC), aggregateType, aggregateId, hash(aggregateId)};
 
+        if (type.equals("stream.Closed"))
+            throw new SQLException("close a stream through Moontide");
+        checkOpen(db, aggregateType, aggregateId);
         try (Statement counter = db.createStatement(); PreparedStatement insert = db.prepareStatement("""
             INSERT INTO EVENT_STORE (id, aggregate_type, aggregate_id, event_type, payload, occurred_at,
                                      sequence_no, partition_key, global_position)

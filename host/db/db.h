@@ -97,8 +97,10 @@ enum db_can {
     DB_CAN_UNDO_DDL = 1 << 7,
     /* Even DB_WAIT_NONE waits long enough to complete a deadlock. */
     DB_ALWAYS_WAITS = 1 << 8,
-    DB_READS_NO_JSON = 1 << 12,   /* statements need lists instead */
-    DB_SWAPS_NO_TABLES = 1 << 13, /* two tables cannot be renamed atomically */
+    DB_READS_NO_JSON = 1 << 12,    /* statements need lists instead */
+    DB_SWAPS_NO_TABLES = 1 << 13,  /* two tables cannot be renamed atomically */
+    DB_SORTS_UTF16 = 1 << 14,      /* U+10000 sorts before U+E000 */
+    DB_RENAMES_BY_ALTER = 1 << 15, /* ALTER COLUMN a RENAME TO b */
 };
 
 /** Opens a connection. UNAVAILABLE if the database cannot be reached, BUSY if

@@ -117,7 +117,7 @@ dialect.each(function(database)
             on_error = "dead_letter", retry = { attempts = %d, delay = "50ms", jitter = 0 },
             limits = { time = "300ms", memory = "16MiB" }, log = { level = "info", format = "logfmt" },]])
             :format(jit, folder == "granted" and [[grants = { "os", "ffi" },]] or "", ATTEMPTS)
-            .. (database.name ~= "sqlite" and " workers = 2" or "") }
+            .. (not database.one_writer and " workers = 2" or "") }
           for _, case in ipairs(cases) do
             app:write("handlers/" .. case.name .. ".lua", HANDLER:format(case.name, case.body))
           end

@@ -513,7 +513,7 @@ dialect.each(function(database)
 
   describe("concurrent operator subcommands", function()
     local world = set_up(database)
-    local file = database.name == "sqlite"
+    local file = database.one_writer
 
     after_each(function() world.stop() end)
 

@@ -28,7 +28,7 @@ end
 local function totals(factor, fields) return TOTALS:format(fields or "", factor or "") end
 
 dialect.each(function(database)
-  local workers = (database.name == "sqlite" or database.jdbc) and "1" or "3"
+  local workers = database.one_writer and "1" or "3"
 
   describe("a running host", function()
     local app, host, append

@@ -203,7 +203,7 @@ dialect.each(function(database)
       assert.equal(TOPIC, app:json("unsubscribe", "seen").unread_topic)
     end)
 
-    if database.name ~= "sqlite" then
+    if not database.one_writer then
       -- SQLite has only one write lock, for the whole file
       it("that another session has locked are not waited for indefinitely", function()
         start(ALONE)

@@ -77,7 +77,7 @@ dialect.each(function(database)
     end)
 
     it("is logged by a host with workers at startup, and when a reload removes the declaration", function()
-      app:configure("partitions = 4, workers = " .. ((database.name == "sqlite" or database.jdbc) and 1 or 2))
+      app:configure("partitions = 4, workers = " .. (database.one_writer and 1 or 2))
       local host = await.running(app, "run")
       local function said(times)
         process.wait_until(function() return select(2, host:err():gsub("no script of this host", "")) == times end, 60,

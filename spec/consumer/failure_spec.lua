@@ -356,8 +356,8 @@ dialect.each(function(database)
       { "is nested too deeply", ("'%s%s'"):format(("["):rep(3000), ("]"):rep(3000)), ("["):rep(3000), true },
       { "is cut off", [['{"n":1,']], [["payload":"{\"n\":1,"]], database.keeps_broken_json },
       { "is empty", "''", [["payload":""]], database.keeps_broken_json },
-      { "is no UTF-8", database:text_of_bytes "7b2261223a22ff227d", [["payload_hex":"7b2261223a22ff227d"]],
-        database.keeps_broken_text },
+      database.text_of_bytes and { "is no UTF-8", database:text_of_bytes "7b2261223a22ff227d",
+        [["payload_hex":"7b2261223a22ff227d"]], database.keeps_broken_text },
     } do
       local change = ("UPDATE EVENT_STORE SET payload = %s WHERE global_position = 2"):format(case[2])
 

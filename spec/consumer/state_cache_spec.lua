@@ -175,7 +175,7 @@ dialect.each(function(database)
       end)
     end)
 
-    if database.name == "sqlite" then return end -- a busy host holds its only write lock
+    if database.one_writer then return end -- a busy host holds its only write lock
 
     it("continues from the result of rebuild --key", function()
       while_busy(function()

@@ -36,7 +36,7 @@ local WORK = {
       postgres = "SELECT moontide_enqueue(%s);",
       mysql = "CALL moontide_enqueue(%s);",
       sqlite = "INSERT INTO MOONTIDE_JOB_REQUESTS (event_type, payload, options) VALUES (%s);",
-    })[database.name]:format [['Said', '{"n": "x"}', NULL]])
+    })[database.jdbc and "sqlite" or database.name]:format [['Said', '{"n": "x"}', NULL]])
   end },
 }
 

@@ -83,7 +83,7 @@ dialect.each(function(database)
       append(50)
       applied(50)
       -- the dead host's rows are an hour ahead; the live one rewrites its own
-      local later = LATER[database.name]
+      local later = LATER[database.name] or "%s + INTERVAL '1' HOUR"
       first:signal "STOP"
       app.db:execute(("UPDATE PARTITION_INSTANCES SET last_heartbeat = %s, expires_at = %s"):format(
         later:format "last_heartbeat", later:format "expires_at"))

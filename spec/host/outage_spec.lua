@@ -12,7 +12,7 @@ local function most_lines(seconds) return 3 + 50 * seconds / 60 end
 dialect.each(function(database)
   describe("a host whose database is unavailable", function()
     local app
-    local file = database.name == "sqlite"
+    local file = database.one_writer
 
     before_each(function()
       app = application.new {

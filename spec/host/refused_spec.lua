@@ -24,7 +24,7 @@ local FULL = {
 dialect.each(function(database)
   describe("a host that its database refuses", function()
     local app, host
-    local file = database.name == "sqlite"
+    local file = database.one_writer
 
     before_each(function()
       app = application.new { database = database, config = CONFIG .. (file and 1 or 2) }

@@ -39,7 +39,7 @@ local FIELDS = "fields = { n = m.types.integer() }"
 dialect.each(function(database)
   describe("a rolling deployment", function()
     local app, hosts
-    local WORKERS = (database.name == "sqlite" or database.jdbc) and 1 or 2
+    local WORKERS = database.one_writer and 1 or 2
 
     before_each(function()
       app, hosts = application.new { database = database, config = CONFIG }, {}

@@ -35,7 +35,7 @@ local TABLES = { "p1", "p2", "p3", "grouped" }
 dialect.each(function(database)
   describe("projections that have caught up", function()
     local app, host, appended
-    local WORKERS = database.name == "sqlite" and 1 or 2
+    local WORKERS = database.one_writer and 1 or 2
 
     local function number(sql) return tonumber(app.db:value(sql)) end
 
@@ -193,7 +193,7 @@ dialect.each(function(database)
         JOIN CONSUMER_UNDELIVERED_MESSAGES u ON u.consumer_id = c.id")
     end)
 
-    if database.name == "sqlite" then return end -- it has one lock, and one worker
+    if database.one_writer then return end -- it has one lock, and one worker
 
     it("continue while one of them waits for a lock, which uses no attempt", function()
       start()

@@ -139,7 +139,7 @@ dialect.each(function(database)
         hears(host)
         -- with a locked file, no program can append, so the heartbeat is what fails
         local held = app.db:hold(database.lock_checkpoints)
-        if database.name ~= "sqlite" then append() end
+        if not database.one_writer then append() end
         await.state(host, "a lock timeout", function() -- only the log shows it, as a conflict or as an error
           return await.lines(host, "; running it again") + await.outages(host) > 0
         end)

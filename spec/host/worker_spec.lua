@@ -44,7 +44,7 @@ local PATIENT = 'partitions = 12, retry = { attempts = 1000, delay = "10ms", fac
 
 dialect.each(function(database)
   local app
-  local several = database.name ~= "sqlite" -- one worker there
+  local several = not database.one_writer -- one worker there
 
   before_each(function()
     app = application.new {

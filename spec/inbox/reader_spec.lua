@@ -80,7 +80,7 @@ dialect.each(function(database)
     it("lets a deadline fire once it has caught up #slow", function()
       start_saga()
       app:configure(server:config() .. 'clock_offset = "2h", inbox = { wait = "1h" },')
-      app:start("run", "--workers", (database.name == "sqlite" or database.jdbc) and "1" or "3")
+      app:start("run", "--workers", database.one_writer and "1" or "3")
       process.wait_until(function() return ended_by "TimedOut" == 1 end, 60, "the timeout")
     end)
 

@@ -24,6 +24,7 @@ local BLOCKS = {
   console = function(app, text)
     for command, lines in text:gmatch "%$ ([^\n]*)([^$]*)" do
       local output = run(app, command)
+      if app.db.jdbc then lines, output = lines:lower(), output:lower() end -- its names are in upper case
       for part in lines:gsub(" ?%.%.%. ?", "\n"):gmatch "[^\n]+" do assert.matches(part, output, 1, true) end
     end
   end,

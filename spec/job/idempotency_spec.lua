@@ -120,6 +120,6 @@ dialect.each(function(database)
   it("records each action of a service once, or reports that it could not", function() check(database, 24, 1) end)
 
   it("does so with many orders and several workers #slow", function()
-    check(database, 300, database.name == "sqlite" and 1 or 2)
+    check(database, 300, database.one_writer and 1 or 2)
   end)
 end)

@@ -4,7 +4,7 @@ local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 
 dialect.each(function(database)
-  if database.name == "sqlite" then return end -- it has no row locks
+  if database.one_writer then return end -- it has no row locks
   local app
 
   local function credit(ids)

@@ -143,7 +143,7 @@ dialect.each(function(database)
     assert.equal("x y", rig.noted "a")
   end)
 
-  if database.name ~= "sqlite" then
+  if not database.one_writer then
     it("neither waits for an open transaction nor skips its request", function()
       rig = jobs.rig(database, 'typed "Said", listen("a", {})')
       local open = rig.app.db:hold("BEGIN; " .. call "slow")

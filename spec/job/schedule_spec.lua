@@ -267,7 +267,7 @@ dialect.each(function(database)
     assert.same({}, rig.host:schedules())
   end)
 
-  if database.name ~= "sqlite" then
+  if not database.one_writer then
     it("runs other schedules and jobs while an emit waits for a lock #slow", function()
       rig = jobs.rig(database, with(schedule("locked", 'every = "1s"'), schedule("free", 'every = "1s"'),
         [[listen("now", { delivery = "sync" }, function(_, ctx, n)

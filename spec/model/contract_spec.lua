@@ -101,7 +101,7 @@ dialect.each(function(database)
     app:ok("emit", { stdin = '{"type":"Due","payload":{"amount":1200}}' })
     amount "t.decimal(12, 2)"
     assert.matches("column amount .* has a different type", app:fails(78, "run", "--until-idle"))
-    assert.matches("RENAME COLUMN", app:ok("jobs", "migration"))
+    assert.matches(database.name == "hsqldb" and "RENAME TO" or "RENAME COLUMN", app:ok("jobs", "migration"))
   end)
 
   it("refuses a typed event from a writer without its declaration", function()

@@ -92,7 +92,7 @@ dialect.each(function(database)
       api:stop()
     end)
 
-    if database.sql_dialect == "sqlite" then return end
+    if database.one_writer then return end
 
     -- The slow writer has the lower position. A check for events after the highest position seen would miss it.
     it("waits for a slow writer, although a later position has committed", function()

@@ -296,7 +296,7 @@ dialect.each(function(database)
       assert.same({ "completed", 1, {} }, { show "steps".outcome, show "asks".data.replies, show "asks".deadlines })
     end)
 
-    if database.name ~= "sqlite" then
+    if not database.one_writer then
       local function run_workers()
         rig.host:close()
         rig.host = nil

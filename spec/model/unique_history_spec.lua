@@ -80,7 +80,7 @@ dialect.each(function(database)
       check(states)
     end)
 
-    if database.name == "sqlite" then return end
+    if database.one_writer then return end
 
     it("is applied in order by three workers", function()
       local events, states = history()

@@ -101,6 +101,7 @@ dialect.each(function(database)
       for _, group in ipairs { "all", database.name } do
         for _, column in ipairs(family[group] or {}) do
           if database.oracle and column == "UUID" then column = "CHAR(36)" end -- MySQL has no UUID type
+          if database.name == "hsqldb" then column = ({ FLOAT4 = "REAL", JSON = "CLOB" })[column] or column end
           it(("is invisible for %s (seed %d)"):format(column, seeded.seed), function()
             local random = seeded.new()
             local function value(round)

@@ -94,7 +94,7 @@ dialect.each(function(database)
         postgres = "SELECT n_tup_ins + n_tup_upd AS n FROM pg_stat_xact_user_tables WHERE relid = 'cells'::regclass",
         mysql = ("SELECT variable_value AS n FROM %s "):format(database.session_status)
           .. "WHERE variable_name = 'HANDLER_WRITE'",
-      })[database.name]
+      })[database.name] or database.skip "needs a count of the written rows"
       -- a trigger cannot count here, because it turns merging off
       start { handlers = ([[
         local function written(ctx) return tonumber(ctx:query(%q)[1].n) end

@@ -41,6 +41,8 @@ local TYPES = {
   postgres = { DOCUMENT = "JSONB", MOMENT = "TIMESTAMP" },
   sqlite = { DOCUMENT = "TEXT", MOMENT = "TEXT", UUID = "TEXT" },
   mysql = { DOCUMENT = "JSON", MOMENT = "DATETIME(6)", UUID = "CHAR(36)" },
+  h2 = { DOCUMENT = "CLOB", MOMENT = "TIMESTAMP" },
+  hsqldb = { DOCUMENT = "CLOB", MOMENT = "TIMESTAMP" },
 }
 
 dialect.each(function(database)
@@ -167,6 +169,8 @@ dialect.each(function(database)
     elseif refuses then
       rig.app.db:command(("ALTER TABLE legacy_out ADD CONSTRAINT frozen CHECK (NOT (%s))")
         :format(condition:gsub("%u%u%u%.", "")))
+    elseif database.jdbc then
+      database.skip "needs a trigger"
     else
       rig.app.db:command(("CREATE TRIGGER obstacle BEFORE UPDATE ON legacy_out FOR EACH ROW "
         .. "SET NEW.%s = IF(%s, OLD.%s, NEW.%s)")
@@ -205,7 +209,7 @@ dialect.each(function(database)
     end)
   end
 
-  if database.name ~= "sqlite" then
+  if not database.one_writer then
     it("continues past a row that another transaction has locked #slow", function()
       open("sent_at", '"out"')
       for n = 1, 4 do insert(n, n) end

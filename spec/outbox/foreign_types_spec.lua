@@ -16,8 +16,13 @@ dialect.each(function(database)
   end
 
   local function create(columns, rows, name)
-    name = name or (postgres and '"Sent"' or "Sent")
+    name = name or ((postgres or database.jdbc) and '"Sent"' or "Sent")
     rig.app.db:command(("CREATE TABLE %s (%s)"):format(name, columns))
+    if database.name == "hsqldb" and columns:find "payload %u*BLOB" then -- it does not convert text to bytes
+      rows = rows:gsub("(%(%d+, '%w+', )'(.-)'", function(start, text)
+        return ("%sx'%s'"):format(start, text:gsub(".", function(byte) return ("%02x"):format(byte:byte()) end))
+      end)
+    end
     rig.app.db:command(("INSERT INTO %s VALUES %s"):format(name, rows))
   end
 
@@ -107,7 +112,7 @@ dialect.each(function(database)
       local enum = "ENUM ('NEW', 'SENT', 'DEAD')"
       if postgres then rig.app.db:command("CREATE TYPE state AS " .. enum) end
       create(("id INT, event_type TEXT, payload TEXT, status %s, attempts INT, last_error VARCHAR(4) NOT NULL")
-        :format(({ postgres = "state", sqlite = "TEXT" })[database.name] or enum),
+        :format(({ postgres = "state", sqlite = "TEXT", hsqldb = "TEXT" })[database.name] or enum),
         "(1, 'A', '1', 'NEW', NULL, ''), (2, 'B', '1', 'NEW', NULL, ''), (3, 'C', '1', 'SENT', NULL, '')")
       declare(STATUS)
       assert.error_matches(relay, "does not use the default status values")

@@ -31,7 +31,7 @@ dialect.each(function(database)
       app.shop:execute "ALTER TABLE events ADD is_deleted INT; ALTER TABLE events ADD version INT"
       columns 'sequence = "version"'
       for _, said in ipairs { run(), (app:ok "status") } do
-        assert.matches("the column is_deleted is ignored", said)
+        assert.matches("the column is_deleted is ignored", database.jdbc and said:lower() or said)
         assert.matches("within a stream is not checked", said)
       end
       columns 'archived = "is_deleted"'

@@ -27,7 +27,7 @@ dialect.each(function(database)
     it("passes a sound store, warns of an ignored column, and fails for a missing one", function()
       assert.same({ 0, "" }, { plan() })
       app.shop:execute "ALTER TABLE events ADD tenant_id VARCHAR(9)"
-      assert.matches("^0 source%-warning: .*tenant_id is ignored", ("%d %s"):format(plan()))
+      assert.matches("^0 source%-warning: .*tenant_id is ignored", ("%d %s"):format(plan()):lower())
       app:declare(app.fields:gsub('"body"', '"content"') .. app.rule)
       assert.matches("^3 source: .*content", ("%d %s"):format(plan()))
     end)

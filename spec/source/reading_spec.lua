@@ -60,12 +60,12 @@ dialect.each(function(database)
       app:add { { "A", 1 }, { "A", 2 }, { "A", 3 } }
       app:drain()
       app.shop:execute "DELETE FROM events WHERE seq = 3"
-      if not database.oracle then app:drain() end -- MySQL caches the next auto-increment value
+      if not (database.oracle or database.jdbc) then app:drain() end -- their next auto-increment value is unknown
       app.shop:execute(({
         sqlite = "UPDATE sqlite_sequence SET seq = 2",
         postgres = "SELECT setval('events_seq_seq', 2)",
         mysql = "ALTER TABLE events AUTO_INCREMENT = 3",
-      })[source.kind(database)])
+      })[source.kind(database)] or "ALTER TABLE events ALTER COLUMN seq RESTART WITH 3")
       assert.matches("MISSING_HISTORY: table:shop was restored", app:moontide("run", "--until-idle").err)
       assert.matches("table:shop was restored from an older copy", app:moontide("status").out)
       app:add { { "A", 4 }, { "A", 5 } }

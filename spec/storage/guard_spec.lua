@@ -12,6 +12,10 @@ return moontide.projection "things" {
 
 -- Statements that make a column merge values, by the collation's name.
 local MERGING = {
+  h2 = { IGNORECASE = { "ALTER TABLE EVENT_STORE ALTER COLUMN aggregate_id SET DATA TYPE VARCHAR_IGNORECASE(510)" } },
+  hsqldb = {
+    IGNORECASE = { "ALTER TABLE EVENT_STORE ALTER COLUMN aggregate_id SET DATA TYPE VARCHAR_IGNORECASE(510)" },
+  },
   sqlite = {
     NOCASE = { [[CREATE TABLE other (id, aggregate_id TEXT NOT NULL COLLATE NOCASE, aggregate_type, sequence_no,
         event_type, event_revision, payload, metadata, occurred_at, partition_key, global_position,

@@ -28,6 +28,7 @@ local UNSAFE = {
     { "SET FILES WRITE DELAY TRUE", "SET FILES WRITE DELAY FALSE" },
     { "SET FILES LOG FALSE", "SET FILES LOG TRUE" },
     { "SET DATABASE TRANSACTION CONTROL LOCKS", "SET DATABASE TRANSACTION CONTROL MVCC" },
+    { "SET DATABASE SQL CHARACTER LITERAL TRUE", "SET DATABASE SQL CHARACTER LITERAL FALSE" },
     { "SET DATABASE COLLATION SQL_TEXT PAD SPACE", "SET DATABASE COLLATION SQL_TEXT NO PAD" },
   },
 }
@@ -84,6 +85,32 @@ dialect.jdbc(function(database)
     end)
   end
 
+  if database.name == "hsqldb" then
+    it("refuses an account that cannot interrupt its statements", function()
+      app.db:execute "CREATE USER plain PASSWORD ''"
+      local refused = app:moontide("status", "--database", app.db.url .. ";user=PLAIN")
+      app.db:execute "DROP USER plain"
+      assert.matches('GRANT DBA TO "PLAIN"', refused.err)
+      assert.not_matches("run SET", refused.err)
+    end)
+  end
+
+  it("interrupts a statement at the time limit, and fails only its message", function()
+    app:configure 'limits = { time = "2s" }, on_error = "dead_letter"'
+    append("a", database:endless())
+    append "b"
+    app:moontide("run", "--until-idle")
+    assert.matches("^timeout", app.db:value "SELECT failure_reason FROM CONSUMER_UNDELIVERED_MESSAGES")
+    assert.equal("b", app.db:value "SELECT id FROM notes")
+  end)
+
+  it("adds a decimal that a script gives as text", function()
+    app:write("handlers/notes.lua", (HANDLER:gsub("%(%?%)", "(5 + ?)")))
+    append "1.25"
+    app:ok("run", "--until-idle")
+    assert.equal("6.25", app.db:value "SELECT id FROM notes")
+  end)
+
   it("says in one line what to install", function()
     local jar = ("MOONTIDE_%s_JAR"):format(database.name:upper())
     for package, env in pairs {
@@ -102,20 +129,31 @@ dialect.jdbc(function(database)
     app:write("spec/notes_spec.lua", [[
       it("projects", function()
         local host = require("moontide.testing").host { app = "." }
-        host:append { { aggregate_type = "Spec", aggregate_id = "a", type = "spec.Put", payload = {} } }
+        host:append("Spec", "a", { { type = "spec.Put", payload = {} } })
         host:run()
         assert.same({ { id = "a" } }, host:query "SELECT id FROM notes")
       end)]])
     app:ok("test", { env = { DATABASE_URL = url } })
   end)
 
-  it("delivers the events of the Java writer, which shares the streams and positions", function()
-    append "a"
+  local function append_from_java()
     local variable = ("MOONTIDE_%s_JAR"):format(database.name:upper())
-    local written = app:exec("java", "-XX:TieredStopAtLevel=1",
+    return app:exec("java", "-XX:TieredStopAtLevel=1",
       "-cp", os.getenv(variable) or ("/usr/share/java/%s.jar"):format(database.name),
       folder.source "examples/writers/Append.java", "spec.thing", "a", "spec.Put", "{}",
       { env = { DATABASE_URL = app.db.url } })
+  end
+
+  it("refuses the Java writer's event for a closed stream #slow", function()
+    app:write("handlers/thing.lua", 'return require("moontide").aggregate "spec.thing" { closes = true, apply = {} }')
+    append "a"
+    app:append { { aggregate_id = "a", type = "stream.Closed" } }
+    assert.matches("stream a is closed", append_from_java().err)
+  end)
+
+  it("delivers the events of the Java writer, which shares the streams and positions", function()
+    append "a"
+    local written = append_from_java()
     assert(written.code == 0, written.err)
     append "a"
     app:ok("run", "--until-idle")

@@ -100,7 +100,8 @@ dialect.each(function(database)
   it("names every column whose type cannot work", function()
     create("(\n    position +)%u+", "%1TEXT", "(\n    high_water_mark +)%u+", "%1REAL")
     local err = app:fails(3, "run", "--until-idle"):lower()
-    assert.matches("consumer_checkpoints%.position is text instead of %a*int", err)
+    assert.matches("consumer_checkpoints%.position is " .. (database.jdbc and "varchar%b()" or "text")
+      .. " instead of %a*int", err)
     assert.matches("high_water_mark_store%.high_water_mark is [%a ]+ instead of %a*int", err)
     assert.equal(0, app:count "CONSUMERS")
   end)
@@ -108,6 +109,8 @@ dialect.each(function(database)
   it("warns of a column that can alter values, and runs", function()
     if database.name == "sqlite" then -- a STRICT table takes no other type names
       create("(\n    payload +)TEXT(.-%)) STRICT;", "%1JSON%2;")
+    elseif database.jdbc then
+      create("(\n    payload +)%u+%b()", "%1VARCHAR(65535)")
     else
       create("(\n    payload +)%u+", database.name == "postgres" and "%1JSONB" or "%1TEXT")
     end

@@ -82,7 +82,7 @@ function backlog.new(database)
       ("INSERT INTO MOONTIDE_INBOX_LETTERS VALUES ('%s', '%s', '%s', 'cannot map k%d', 1, '%s')")
         :format(id, id, i % 2 == 1 and "hooks" or "other", i, at),
       ("INSERT INTO MOONTIDE_INBOX_PARTS VALUES ('%s', 0, 'body', %s)")
-        :format(id, database.name == "sqlite" and "x'', x'78'" or "'', 'x'"),
+        :format(id, (database.name == "sqlite" or database.jdbc) and "x'', x'78'" or "'', 'x'"),
       ("INSERT INTO MOONTIDE_JOB_REQUESTS (id, event_type, payload, status, requested_at) "
         .. [[VALUES ('%s', '%s', '{"n": 1}', '%s', '%s')]]):format(id, i < 3 and "JobA" or "JobB", status, at),
       ("INSERT INTO MOONTIDE_OUTBOX_CLAIMS (outbox_name, row_id, publisher_name, status, attempts) "

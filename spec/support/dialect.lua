@@ -17,6 +17,7 @@ local dialect = {}
 local KNOWN = { sqlite = sqlite, postgres = postgres.postgres, mysql = mysql, h2 = jdbc.h2, hsqldb = jdbc.hsqldb }
 for name, database in pairs(KNOWN) do
   database.sql_dialect = name -- its folder in sql/, and its name for --dialect
+  database.one_writer = name == "sqlite" or jdbc[name] ~= nil
   for word, value in pairs(own_words[name] or jdbc_words[name]) do database[word] = value end
 end
 KNOWN.pooled = postgres.pooled -- inherits PostgreSQL's syntax helpers

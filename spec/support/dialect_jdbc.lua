@@ -17,7 +17,10 @@ end
 
 local function run(url, sql)
   local session = jdbc_session.open(url)
-  local ok, rows = pcall(session.run, session, sql)
+  local undone = sql:match "^(.*)ROLLBACK;$"
+  if undone then session:begin(true) end
+  local ok, rows = pcall(session.run, session, undone or sql)
+  if undone then session:rollback() end
   session:close()
   if not ok then error(rows, 3) end
   return rows
@@ -33,7 +36,8 @@ end
 
 -- The bridge runs the statements of one text in one transaction.
 local function portable(sql)
-  sql = sql:gsub("RENAME COLUMN (%S+) TO", "ALTER COLUMN %1 RENAME TO")
+  sql = sql:gsub("RENAME COLUMN ([%w_]+) TO", "ALTER COLUMN %1 RENAME TO")
+    :gsub("(CREATE TABLE %S+ AS) (SELECT [^;]*)", "%1 (%2) WITH DATA")
   return (sql:gsub("%f[%w]BEGIN ?%u*;", ""):gsub("%f[%w]COMMIT;?", ""):gsub("'(%d+%-%d+%-%d+)T([%d:.]+)Z'", "'%1 %2'"))
 end
 

@@ -68,7 +68,9 @@ local function text_of(rows, i)
     return ffi.string(out)
   end
   local text = C.db_get_text(rows, i)
-  return ffi.string(text.data, text.len)
+  text = ffi.string(text.data, text.len)
+  if not text:find "^as hex:" then return text end
+  return (text:sub(#"as hex:" + 1):gsub(".", function(byte) return ("%02X"):format(byte:byte()) end))
 end
 
 local ID = "00000000-0000-7000-8000-000000000001"

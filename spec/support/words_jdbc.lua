@@ -50,6 +50,9 @@ local function common()
     return words.mysql.literal(nil, kind, text)
   end
 
+  -- HSQLDB cannot convert text to UTF-8, so jdbc_session converts a text with this prefix.
+  function jdbc.hex(_, column) return ("('as hex:' || %s)"):format(column) end
+
   function jdbc:count_to(n)
     return ("SELECT max(seq + 0) AS m FROM %s AS s"):format(self:series(1, n))
   end
@@ -73,8 +76,6 @@ end
 function hsqldb.series(_, first, last)
   return ("(SELECT seq FROM UNNEST(SEQUENCE_ARRAY(%d, %d, 1)) AS numbers (seq))"):format(first, last)
 end
-
-function h2.hex(_, column) return ("upper(RAWTOHEX(STRINGTOUTF8(%s)))"):format(column) end
 
 function h2:indexes(name)
   return self:query(([[

@@ -22,11 +22,12 @@ enum {
     OPEN_UNLOCKED = 8
 };
 
-#define ABILITIES (DB_SENDS_ALL | DB_READS_NO_JSON | DB_SWAPS_NO_TABLES)
+#define ABILITIES                                                              \
+    (DB_SENDS_ALL | DB_READS_NO_JSON | DB_SWAPS_NO_TABLES | DB_SORTS_UTF16)
 
 static const struct db_dialect DIALECTS[] = {
     {.name = "h2", .can = ABILITIES},
-    {.name = "hsqldb", .can = ABILITIES},
+    {.name = "hsqldb", .can = ABILITIES | DB_RENAMES_BY_ALTER},
 };
 
 static const struct db_dialect *dialect_of(const char *url)

@@ -115,9 +115,20 @@ static enum status add_comparison(struct query *q,
     return STATUS_OK;
 }
 
+/* Returns the next character in the database's order, or 0 after the last. */
+static uint32_t code_after(uint32_t code, bool utf16)
+{
+    if (code == 0xD7FF) /* the surrogates follow */
+        return utf16 ? 0x10000 : 0xE000;
+    if (code == 0x10FFFF)
+        return utf16 ? 0xE000 : 0;
+    return utf16 && code == 0xFFFF ? 0 : code + 1;
+}
+
 /* Returns the first text after all that start with the prefix, or NULL if there
  * is none. The prefix is valid UTF-8. */
-static const char *text_after(const char *prefix, struct arena *arena)
+static const char *text_after(const char *prefix, bool utf16,
+                              struct arena *arena)
 {
     const size_t chars = text_utf8_length(text_of(prefix));
     char *next = arena_alloc_zero(arena, strlen(prefix) + 5);
@@ -133,8 +144,8 @@ static const char *text_after(const char *prefix, struct arena *arena)
 
         for (size_t i = 1; i < size; i++)
             code = code << 6 | (last[i] & 0x3FU);
-        code = code == 0xD7FF ? 0xE000 : code + 1; /* past the surrogates */
-        if (code > 0x10FFFF)
+        code = code_after(code, utf16);
+        if (code == 0)
             continue;
         memcpy(next, prefix, at);
         size = code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
@@ -146,7 +157,7 @@ static const char *text_after(const char *prefix, struct arena *arena)
     return NULL;
 }
 
-/* Text columns sort by code point, so a range can use their index. */
+/* Text columns sort by character, so a range can use their index. */
 static enum status add_prefix(struct query *q,
                               const struct declaration_field *field,
                               const char *prefix, struct diag *diag)
@@ -163,7 +174,8 @@ static enum status add_prefix(struct query *q,
     print_column(q->db, field, &q->sql);
     buffer_append_string(&q->sql, " >= ?");
     add_param(q, db_string(prefix));
-    after = text_after(prefix, &q->arena);
+    after = text_after(prefix, (db_abilities(q->db) & DB_SORTS_UTF16) != 0,
+                       &q->arena);
     if (after != NULL) {
         buffer_append_string(&q->sql, " AND ");
         print_column(q->db, field, &q->sql);
@@ -195,11 +207,15 @@ static enum status add_conditions(struct query *q, struct diag *diag)
                             "the conditions have more than %d values",
                             VALUES_MAX);
         buffer_append_string(&q->sql, i == 0 ? " WHERE (" : " AND (");
+        /* Not every database evaluates IS NOT TRUE correctly. */
+        if (where->compare[0] == '!')
+            buffer_append_string(&q->sql, "CASE WHEN ");
         status = strcmp(where->compare, READ_MODEL_PREFIX) == 0
                      ? add_prefix(q, field, where->values[0], diag)
                      : add_comparison(q, field, where, diag);
-        buffer_append_string(&q->sql,
-                             where->compare[0] == '!' ? ") IS NOT TRUE" : ")");
+        buffer_append_string(&q->sql, where->compare[0] == '!'
+                                          ? " THEN 1 ELSE 0 END = 0)"
+                                          : ")");
     }
     if (request->key != NULL) {
         buffer_append_string(&q->sql,

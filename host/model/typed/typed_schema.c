@@ -126,7 +126,10 @@ static void compare_columns(struct comparison *c, const struct db_shape *wanted,
                  column->name, wanted->name,
                  old != NULL ? "has a different type" : "is missing");
         if (old != NULL)
-            buffer_printf(c->sql, "ALTER TABLE %s RENAME COLUMN %s TO %s;\n",
+            buffer_printf(c->sql,
+                          (db_abilities(c->env->db) & DB_RENAMES_BY_ALTER) != 0
+                              ? "ALTER TABLE %s ALTER COLUMN %s RENAME TO %s;\n"
+                              : "ALTER TABLE %s RENAME COLUMN %s TO %s;\n",
                           c->table, name,
                           spare_name(c, wanted, actual, column->name));
         add_column(c, column);

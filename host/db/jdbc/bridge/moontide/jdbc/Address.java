@@ -42,7 +42,8 @@ final class Address {
                 rest.append(';').append(parts[i]);
         }
         if (embedded)
-            rest.append(engine == Engine.H2 ? ";DB_CLOSE_DELAY=-1" : ";hsqldb.tx=mvcc;sql.pad_space=false");
+            rest.append(engine == Engine.H2 ? ";DB_CLOSE_DELAY=-1"
+                                            : ";hsqldb.tx=mvcc;sql.pad_space=false;sql.char_literal=false");
         url = rest.toString();
     }
 

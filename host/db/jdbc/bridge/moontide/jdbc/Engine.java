@@ -23,11 +23,21 @@ enum Engine {
         List<String> corrections(Connection db, boolean durable) throws SQLException {
             Map<String, String> settings = pairs(db,
                 "SELECT setting_name, setting_value FROM information_schema.settings"
-                + " UNION ALL SELECT 'PATH', DATABASE_PATH()");
+                + " UNION ALL SELECT 'PATH', DATABASE_PATH() UNION ALL SELECT 'RELEASE', H2VERSION()");
             List<String> found = new ArrayList<>();
+            String release = settings.get("RELEASE");
+            boolean stored = durable && settings.get("PATH") != null;
 
-            if (durable && settings.get("PATH") != null && !"0".equals(settings.get("WRITE_DELAY")))
-                found.add("a write delay loses commits when the server is killed: run SET WRITE_DELAY 0");
+            if (stored && release.startsWith("2.1."))
+                finishRecovery(db, settings);
+            // After a crash, 2.5.252 misses the commits that it wrote into reused space.
+            if (stored && !List.of("2.1.214", "2.4.240").contains(release)
+                && !"false".equalsIgnoreCase(settings.get("REUSE_SPACE")))
+                found.add("H2 " + release + " may lose commits when the server is killed: use H2 2.4.240, or add "
+                    + ";REUSE_SPACE=FALSE to the URL and restart the server");
+            if (stored && !"0".equals(settings.get("WRITE_DELAY")))
+                found.add("a write delay loses commits when the server is killed: run SET WRITE_DELAY 0, and add "
+                    + ";WRITE_DELAY=0 to the URL");
             if (!"REGULAR".equalsIgnoreCase(settings.getOrDefault("MODE", "REGULAR")))
                 found.add("a compatibility mode changes how values compare: run SET MODE REGULAR");
             if (!"OFF".equals(settings.getOrDefault("COLLATION", "OFF"))
@@ -36,6 +46,25 @@ enum Engine {
             if (!db.getMetaData().storesUpperCaseIdentifiers())
                 found.add("names must be stored in upper case: remove DATABASE_TO_LOWER and DATABASE_TO_UPPER");
             return found;
+        }
+
+        /**
+         * After a crash, the file's last five versions can list space that was overwritten. If the database closes
+         * before they are replaced, it next opens without its latest commits. Each change of a setting writes a version.
+         */
+        private void finishRecovery(Connection db, Map<String, String> settings) throws SQLException {
+            final int versions = 12, writesPerVersion = 2;
+
+            if (Long.parseLong(settings.getOrDefault("info.FILE_WRITE", "0")) >= versions * writesPerVersion)
+                return;
+            try (Statement statement = db.createStatement()) {
+                for (int i = 1; i <= versions; i++)
+                    statement.execute("SET RETENTION_TIME " + (Long.parseLong(settings.get("RETENTION_TIME")) ^ i % 2)
+                        + "; COMMIT; CHECKPOINT");
+            } catch (SQLException failure) {
+                if (classify(failure.getSQLState(), failure.getErrorCode()) != Kind.DENIED && !db.isReadOnly())
+                    throw failure;
+            }
         }
 
         @Override
@@ -69,6 +98,10 @@ enum Engine {
                 "SELECT property_name, property_value FROM information_schema.system_properties");
             List<String> found = new ArrayList<>();
 
+            // Other accounts cannot see all settings either.
+            if (!pairs(db, "SELECT role_name, '' FROM information_schema.enabled_roles").containsKey("DBA"))
+                return List.of("only an administrator can interrupt a statement: run GRANT DBA TO \""
+                    + db.getMetaData().getUserName() + '"');
             if (durable && !"false".equals(settings.get("hsqldb.write_delay")))
                 found.add("a write delay loses commits when the server is killed: run SET FILES WRITE DELAY FALSE");
             if (durable && "false".equals(settings.get("hsqldb.log_data")))
@@ -78,7 +111,21 @@ enum Engine {
             if (!pairs(db, "SELECT 'equal', 'yes' FROM (VALUES (0)) WHERE CAST('x' AS VARCHAR(2)) IN "
                            + "(CAST('x ' AS VARCHAR(2)), CAST('X' AS VARCHAR(2)))").isEmpty())
                 found.add("the collation treats different keys as equal: run SET DATABASE COLLATION SQL_TEXT NO PAD");
+            if (!"false".equals(settings.get("sql.char_literal")))
+                found.add("CASE and UNION would pad text with spaces: run SET DATABASE SQL CHARACTER LITERAL FALSE");
             return found;
+        }
+
+        /** A statement's `cancel` waits for the statement to end, and then closes the session. */
+        @Override
+        Canceller canceller(Connection db, Connector connector) throws SQLException {
+            String id = pairs(db, "VALUES ('id', SESSION_ID())").get("id");
+
+            return running -> {
+                try (Connection other = connector.connect(); Statement statement = other.createStatement()) {
+                    statement.execute("ALTER SESSION " + id + " END STATEMENT");
+                }
+            };
         }
 
         @Override
@@ -99,6 +146,14 @@ enum Engine {
         }
     };
 
+    interface Connector {
+        Connection connect() throws SQLException, Failure;
+    }
+
+    interface Canceller {
+        void cancel(Statement running) throws SQLException, Failure;
+    }
+
     final String driver;
     /** The isolation level that gives a transaction one snapshot. */
     final int snapshot;
@@ -111,8 +166,16 @@ enum Engine {
     /** The statements that start a session. */
     abstract List<String> setup(long lockWaitMs);
 
-    /** The unsafe settings, each with its correction. `durable` adds those that lose commits. */
+    /**
+     * The unsafe settings, each with its correction. `durable` adds those that lose commits, and finishes H2's recovery
+     * from a crash.
+     */
     abstract List<String> corrections(Connection db, boolean durable) throws SQLException;
+
+    /** Interrupts a statement of `db` from another thread, and keeps its transaction. */
+    Canceller canceller(Connection db, Connector connector) throws SQLException {
+        return Statement::cancel;
+    }
 
     abstract boolean meansMissingTable(String state);
 

@@ -140,6 +140,7 @@ final class Session {
             case 'S' -> {
                 long depth = wire.number();
 
+                lock.relock();
                 savepoints.put(depth, db.setSavepoint("S" + depth));
             }
             case 'U' -> {
@@ -179,7 +180,7 @@ final class Session {
             throw new Failure(Kind.CONFIG, "an embedded database works only in specs, because each process would open "
                 + "its own; start a server and use jdbc:h2:tcp://HOST/NAME or jdbc:hsqldb:hsql://HOST/NAME");
         Connection opened = address.connect(jar, Math.max(1, lockWaitUs / 1000));
-        statements = new Statements(opened, clock);
+        statements = new Statements(opened, clock, engine.canceller(opened, () -> address.connect(jar, 1)));
         lock = new WriteLock(address, opened, statements, clock);
         db = opened;
         List<String> unsafe = (flags & FOREIGN) != 0 ? List.of() : engine.corrections(db, !address.embedded);
@@ -316,6 +317,7 @@ final class Session {
     private long runBulk(List<Sql> parts, List<Object[]> rows) throws SQLException, Failure {
         List<Object[]> rest = rows;
 
+        lock.relock();
         for (Sql part : parts)
             rest = statements.runEach(part, rest);
         return rows.size() - rest.size();
@@ -330,6 +332,7 @@ final class Session {
                 runCommand(part);
                 continue;
             }
+            lock.relock();
             Statement statement = statements.run(part, values);
             try (ResultSet rows = statement.getResultSet()) {
                 if (rows == null)
@@ -342,15 +345,8 @@ final class Session {
     }
 
     private void runCommand(Sql part) throws SQLException, Failure {
-        if (mode == Mode.SCHEMA)
-            lock.lease();
-        db.commit();
+        lock.commitForCommand();
         savepoints.clear();
-        try {
-            statements.command(part.command());
-        } finally {
-            if (mode == Mode.SCHEMA)
-                lock.lease();
-        }
+        statements.command(part.command());
     }
 }

@@ -3,9 +3,11 @@ package moontide.jdbc;
 import java.math.BigDecimal;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** One statement as tokens. The engine gets only these tokens, so it runs what Guard has checked. */
 final class Sql {
@@ -19,6 +21,9 @@ final class Sql {
     private static final Set<String> AFTER_COLUMNS = Set.of("FROM", ")", "WHERE", "UNION", "EXCEPT", "INTERSECT",
         "ORDER", "LIMIT");
     private static final Set<String> ARITHMETIC = Set.of("+", "-", "*", "/", "||");
+    private static final Set<String> NUMERIC = Set.of("+", "-", "*", "/");
+    private static final Pattern DECIMAL = Pattern.compile("[-+]?\\d+(\\.\\d+)?");
+    private static final Pattern LOWER_NAME = Pattern.compile("\"[a-z0-9_]+\"");
 
     private record Token(String text, String word, boolean spaced) {}
 
@@ -26,6 +31,8 @@ final class Sql {
     record Translation(String text, int[] order) {}
 
     private final List<Token> tokens = new ArrayList<>();
+    /** The indexes of the parameters in arithmetic. */
+    private final List<Integer> operands = new ArrayList<>();
 
     /**
      * Splits at semicolons. A quoted name in lower case means the unquoted name, as on other databases. With `exact`,
@@ -41,7 +48,7 @@ final class Sql {
             boolean blank = token.isBlank() || token.startsWith("--") || token.startsWith("/*");
             boolean qualified = text.startsWith(".", at - 1) || text.startsWith(".", end);
 
-            if (!(exact && qualified) && token.matches("\"[a-z0-9_]+\""))
+            if (!(exact && qualified) && token.charAt(0) == '"' && LOWER_NAME.matcher(token).matches())
                 token = word;
             if (token.equals(";"))
                 statements.add(new Sql());
@@ -51,6 +58,8 @@ final class Sql {
         }
         statements.removeIf(statement -> statement.tokens.isEmpty());
         statements.forEach(Sql::addMissingFrom);
+        statements.forEach(Sql::putDefaultsFirst);
+        statements.forEach(Sql::findOperands);
         return statements;
     }
 
@@ -67,6 +76,50 @@ final class Sql {
             if (!word(at).equals("FROM"))
                 tokens.add(at, new Token("FROM (VALUES (0)) AS moontide_row (moontide_zero) ", "FROM", true));
         }
+    }
+
+    /** HSQLDB refuses NOT NULL before DEFAULT, so it moves to the end of the column. */
+    private void putDefaultsFirst() {
+        for (int i = 0; i < size(); i++) {
+            if (!word(i).equals("NOT") || !word(i + 1).equals("NULL") || !word(i + 2).equals("DEFAULT"))
+                continue;
+            int at = i;
+
+            for (int depth = 0; at < size() && (depth > 0 || !Set.of(",", ")").contains(word(at))); at++)
+                depth += word(at).equals("(") ? 1 : word(at).equals(")") ? -1 : 0;
+            tokens.set(i, new Token("NOT", "NOT", true));
+            Collections.rotate(tokens.subList(i, at), -2);
+        }
+    }
+
+    /** The number of a parameter token, or -1. */
+    private int parameter(int i) {
+        String word = word(i);
+
+        return word.startsWith("?") && word.length() > 1 && word.length() < 8 ? Integer.parseInt(word.substring(1)) : -1;
+    }
+
+    private void findOperands() {
+        for (int i = 0; i < size(); i++) {
+            if (parameter(i) < 1)
+                continue;
+            int before = i - 1;
+
+            while (word(before).equals("COALESCE") || word(before).equals("("))
+                before--;
+            if ((NUMERIC.contains(word(before)) || NUMERIC.contains(word(i + 1))) && !word(i + 1).equals("||"))
+                operands.add(parameter(i) - 1);
+        }
+    }
+
+    /** Scripts give decimals as text. HSQLDB would take a `+` with text as a concatenation. */
+    Object[] withDecimals(Object[] row) {
+        Object[] result = operands.isEmpty() ? row : row.clone();
+
+        for (int i : operands)
+            if (i < row.length && row[i] instanceof String text && DECIMAL.matcher(text).matches())
+                result[i] = new BigDecimal(text);
+        return result;
     }
 
     private static boolean isName(char c) {
@@ -95,7 +148,7 @@ final class Sql {
         } else if (isName(c) || c == '?') {
             while (end < text.length() && (c == '?' ? Character.isDigit(text.charAt(end)) : isName(text.charAt(end))))
                 end++;
-        } else {
+        } else if (c != ' ') {
             for (String pair : List.of("<=", ">=", "<>", "!=", "||", "//"))
                 if (text.startsWith(pair, at))
                     end++;
@@ -181,7 +234,7 @@ final class Sql {
                 out.append(text);
                 continue;
             }
-            int number = text.equals(NOW) ? 0 : text.matches("\\?\\d{1,6}") ? Integer.parseInt(text.substring(1)) : -1;
+            int number = text.equals(NOW) ? 0 : parameter(i);
             if (number < 0 || number > types.length)
                 throw new Failure(Failure.Kind.MALFORMED, "the parameter " + text + " has no value");
             String type = number == 0 ? "TIMESTAMP(6)" : types[number - 1];

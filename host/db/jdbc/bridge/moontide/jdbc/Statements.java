@@ -28,12 +28,14 @@ final class Statements {
 
     private final Connection db;
     private final Clock clock;
+    private final Engine.Canceller canceller;
     private final Map<Key, Plan> plans = new LinkedHashMap<>(16, 0.75f, true);
     private volatile Statement running;
 
-    Statements(Connection db, Clock clock) {
+    Statements(Connection db, Clock clock, Engine.Canceller canceller) {
         this.db = db;
         this.clock = clock;
+        this.canceller = canceller;
     }
 
     /** Interrupts the running statement. Another thread calls it. */
@@ -42,8 +44,8 @@ final class Statements {
 
         try {
             if (statement != null)
-                statement.cancel();
-        } catch (SQLException | RuntimeException failure) {
+                canceller.cancel(statement);
+        } catch (SQLException | Failure | RuntimeException failure) {
             // The statement has ended, or the connection is lost and its thread reports that.
         }
     }
@@ -159,7 +161,9 @@ final class Statements {
     }
 
     /** Returns the statement, which holds the result. */
-    Statement run(Sql sql, Object... row) throws SQLException, Failure {
+    Statement run(Sql sql, Object... given) throws SQLException, Failure {
+        Object[] row = sql.withDecimals(given);
+
         return attempt(sql, typesOf(row), plan -> {
             bind(plan, row);
             plan.statement.execute();
@@ -168,8 +172,8 @@ final class Statements {
     }
 
     /** Runs the statement for each row, and returns the rows that it did not find. */
-    List<Object[]> runEach(Sql sql, List<Object[]> rows) throws SQLException, Failure {
-        List<Object[]> missed = new ArrayList<>();
+    List<Object[]> runEach(Sql sql, List<Object[]> given) throws SQLException, Failure {
+        List<Object[]> rows = given.stream().map(sql::withDecimals).toList(), missed = new ArrayList<>();
 
         if (!sql.writes()) {
             for (Object[] row : rows)

@@ -16,7 +16,7 @@ import moontide.jdbc.Failure.Kind;
  */
 final class WriteLock {
     static final String TABLE = "MOONTIDE_WRITE_LOCK";
-    private static final long LEASE_US = 15_000_000, POLL_MS = 10;
+    private static final long LEASE_US = 15_000_000, RENEW_US = 1_000_000, POLL_MS = 10;
     /** The engines do not serve waiting sessions in order, so those of one bridge queue here first. */
     private static final Map<String, Semaphore> QUEUES = new ConcurrentHashMap<>();
 
@@ -33,7 +33,8 @@ final class WriteLock {
     private final Clock clock;
     private final Semaphore queue;
     private final AtomicBoolean queued = new AtomicBoolean();
-    private boolean leased;
+    private boolean leased, locked;
+    private long leasedAtUs;
 
     WriteLock(Address address, Connection db, Statements statements, Clock clock) throws Failure {
         this.db = db;
@@ -93,7 +94,22 @@ final class WriteLock {
     void lease() throws SQLException, Failure {
         if (statements.run(lease, id, Wire.time(clock.nowUs() + LEASE_US), leased ? id : null).getUpdateCount() != 1)
             throw new Failure(Kind.CONFLICT, "another program took the schema lock during a slow statement");
-        leased = true;
+        leased = locked = true;
+        leasedAtUs = Clock.monotonicUs();
+    }
+
+    /** Commits before DDL. Until `relock`, only the lease keeps other writers out. */
+    void commitForCommand() throws SQLException, Failure {
+        if (leased && Clock.monotonicUs() - leasedAtUs > RENEW_US)
+            lease();
+        db.commit();
+        locked = false;
+    }
+
+    /** Locks the row again if DDL has released it. */
+    void relock() throws SQLException, Failure {
+        if (leased && !locked)
+            lease();
     }
 
     /** Call it after the transaction has ended. */
