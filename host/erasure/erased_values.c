@@ -3,6 +3,7 @@
 #include "erasure/json_splice.h"
 
 #include <ctype.h>
+#include <strings.h>
 
 #define REDACTED     TEXT_LITERAL("***")
 #define SHORTEST     3   /* bytes of a searched value */
@@ -128,6 +129,14 @@ struct db_value erased_values_param(const struct erased_values *values)
     return db_texts(needles, values->count);
 }
 
+/* In JSON, the letter of an escape such as \n is not a part of the word. */
+static bool is_word(struct text text, const char *at, size_t len)
+{
+    return (at == text.data || !isalnum((unsigned char)at[-1]) ||
+            (at - text.data >= 2 && at[-2] == '\\')) &&
+           (at + len == text_end(text) || !isalnum((unsigned char)at[len]));
+}
+
 const char *erased_values_locate(struct text text, struct text value,
                                  bool whole)
 {
@@ -135,10 +144,7 @@ const char *erased_values_locate(struct text text, struct text value,
 
     for (; at != NULL && at < end; at++) {
         at = memmem(at, (size_t)(end - at), value.data, value.len);
-        if (at == NULL || !whole)
-            return at;
-        if ((at == text.data || !isalnum((unsigned char)at[-1])) &&
-            (at + value.len == end || !isalnum((unsigned char)at[value.len])))
+        if (at == NULL || !whole || is_word(text, at, value.len))
             return at;
     }
     return NULL;
@@ -160,6 +166,21 @@ bool erased_values_any(const struct erased_values *values, struct text text)
     for (size_t i = 0; i < values->count; i++)
         if (erased_values_holds(values, i, text))
             return true;
+    return false;
+}
+
+bool erased_values_any_case(const struct erased_values *values,
+                            struct text text)
+{
+    for (size_t i = 0; i < values->count; i++) {
+        const struct text value = values->items[i];
+
+        for (size_t at = 0; at + value.len <= text.len; at++)
+            if (strncasecmp(text.data + at, value.data, value.len) == 0 &&
+                (value.len >= DISTINCTIVE ||
+                 is_word(text, text.data + at, value.len)))
+                return true;
+    }
     return false;
 }
 

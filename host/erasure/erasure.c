@@ -4,12 +4,14 @@
 #include "base/system.h"
 #include "erasure/erasure_announce.h"
 #include "erasure/erasure_applied.h"
+#include "erasure/erasure_calls.h"
 #include "erasure/erasure_copies.h"
 #include "erasure/erasure_events.h"
 #include "erasure/erasure_fence.h"
 #include "erasure/erasure_former.h"
 #include "erasure/erasure_indexes.h"
 #include "erasure/erasure_letters.h"
+#include "erasure/erasure_namesakes.h"
 #include "erasure/erasure_projections.h"
 #include "erasure/erasure_rights.h"
 #include "erasure/erasure_statistics.h"
@@ -33,6 +35,7 @@ struct run {
     struct erasure_report attempt; /* of the latest transaction */
     struct erasure_subject subject;
     struct erased_values values;
+    struct erasure_namesakes namesakes;
     struct erasure_request former;  /* the row before this run */
     enum erasure_state reached;     /* by the latest turn that wrote */
     struct erasure_request written; /* by that turn */
@@ -83,14 +86,27 @@ static enum status split_subject(struct run *r, struct diag *diag)
                     other.data != NULL ? "=VALUE" : "");
 }
 
+/* The longest part that every spelling of the subject has. */
+static struct text common_part(const struct erasure_subject *subject, bool uuid)
+{
+    struct text best = TEXT_LITERAL("");
+
+    if (!uuid && subject->as_tag.kind == CANONICAL_NONE)
+        return erased_values_plain(subject->value);
+    for (const char *at = subject->value.data; uuid && *at != '\0'; at++)
+        if (strspn(at, "-0123456789") > best.len)
+            best = (struct text){at, strspn(at, "-0123456789")};
+    return best;
+}
+
 /* Clients write UUIDs in either case, and UUID columns return lower case. */
 static void list_spellings(struct erasure_subject *subject, struct arena *arena)
 {
     struct uuid ignored;
+    const bool uuid = uuid_parse(subject->value, &ignored);
 
     subject->spellings[subject->nspellings++] = subject->value;
-    for (int upper = 0; upper < 2 && uuid_parse(subject->value, &ignored);
-         upper++) {
+    for (int upper = 0; upper < 2 && uuid; upper++) {
         char *text = arena_alloc_zero(arena, subject->value.len + 1);
 
         for (size_t i = 0; i < subject->value.len; i++)
@@ -99,8 +115,10 @@ static void list_spellings(struct erasure_subject *subject, struct arena *arena)
         if (!text_equal(text_of(text), subject->value))
             subject->spellings[subject->nspellings++] = text_of(text);
     }
-    for (size_t i = 0; i < subject->nspellings; i++)
-        subject->plain[i] = erased_values_plain(subject->spellings[i]);
+    if (!uuid && subject->as_tag.kind != CANONICAL_NONE &&
+        !text_equal(subject->as_tag.canonical, subject->value))
+        subject->spellings[subject->nspellings++] = subject->as_tag.canonical;
+    subject->plain = common_part(subject, uuid);
 }
 
 /* Typed events have no tags, so their fields give the kind. */
@@ -129,8 +147,8 @@ void erasure_complete_subject(struct erasure_subject *subject,
                                        0x41, 0xd7}};
     struct uuid of_tag;
 
-    list_spellings(subject, arena);
     take_kind(subject, script_event_types(script), arena);
+    list_spellings(subject, arena);
     of_tag = uuid_v5(&space, subject->tag);
     subject->id = uuid_v5(&of_tag, subject->value);
     for (size_t i = 0; i < PERSONAL_TOKEN_LEN / 2; i++)
@@ -252,18 +270,27 @@ static enum status erase_rest(struct erasure_work *work, struct diag *diag)
 {
     static enum status (*const steps[])(struct erasure_work *,
                                         struct diag *) = {
-        erasure_undeclared_report,      erasure_streams_check,
-        erasure_fence_survey,           erasure_projections_update,
-        erasure_former_redact,          erasure_fence_wait,
-        erasure_streams_drop_snapshots, erasure_letters_rewrite,
-        erasure_copies_redact,          erasure_texts_redact,
-        erasure_tags_replace,
+        erasure_calls_warn,        erasure_namesakes_update,
+        erasure_undeclared_report, erasure_streams_check,
+        erasure_fence_survey,      erasure_projections_update,
+        erasure_former_redact,     erasure_fence_wait,
+        erasure_namesakes_update,  erasure_streams_drop_snapshots,
+        erasure_letters_rewrite,   erasure_copies_redact,
+        erasure_texts_redact,      erasure_tags_replace,
     };
     enum status status = STATUS_OK;
 
     for (size_t i = 0;
          status == STATUS_OK && i < sizeof(steps) / sizeof(steps[0]); i++)
         status = steps[i](work, diag);
+    if (status == STATUS_OK && erasure_namesakes_missed(work)) {
+        db_rollback(work->app->db);
+        status = erasure_namesakes_read(work, diag);
+        return status != STATUS_OK
+                   ? status
+                   : diag_set(diag, STATUS_CONFLICT,
+                              "further erased values were found");
+    }
     return status == STATUS_OK ? erasure_work_check_stop(work, diag) : status;
 }
 
@@ -276,6 +303,7 @@ static enum status erase(struct run *r, bool *keep, struct diag *diag)
         .subject = &r->subject,
         .report = report,
         .values = &r->values,
+        .namesakes = &r->namesakes,
         .takes_new = r->turn == 0 && !r->resumes,
         .takes_echoes = r->turn > 0,
         .takes_caused = r->resumes && r->former.state != ERASURE_DONE,
@@ -437,6 +465,7 @@ enum status erasure_run(struct application *app,
     if (status != STATUS_OK && !order->dry_run)
         diag_append(diag, "; the request is recorded, so finish it with "
                           "`moontide forget --resume`");
+    erasure_namesakes_free(&r.namesakes);
     erased_values_free(&r.values);
     return status;
 }

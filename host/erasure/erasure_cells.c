@@ -14,6 +14,8 @@ struct row {
     int64_t item;
     bool names; /* it names the subject under its tag */
     bool holds; /* it holds an erased value */
+    bool open;  /* a value is not known to be a namesake's too */
+    bool own;   /* a value is known to be the subject's */
 };
 
 struct search {
@@ -91,22 +93,15 @@ static enum status take_row(void *arg, struct db_rows *cells, struct diag *diag)
 static void print_cell(struct erasure_work *work, const char *column, bool raw,
                        struct buffer *out)
 {
-    struct buffer name = BUFFER_EMPTY;
-    struct text sql;
-    const char *open, *close;
+    const struct text sql = raw ? TEXT_LITERAL("SELECT ?1")
+                                : catalog_raw(db_dialect(work->app->db),
+                                              SQL_ERASURE_CELL);
+    const char *start = sql.data + strlen("SELECT ");
+    const char *parameter = memmem(sql.data, sql.len, "?1", 2);
 
-    db_print_name(work->app->db, column, &name);
-    if (raw) {
-        buffer_printf(out, "(%s)", name.data);
-    } else {
-        /* Removes the quotes of the statement's literal. */
-        sql = erasure_work_sql(work, SQL_ERASURE_CELL, name.data).text;
-        open = memchr(sql.data, '\'', sql.len);
-        close = open + 1 + name.len;
-        buffer_printf(out, "(%.*s%s%.*s)", (int)(open - sql.data), sql.data,
-                      name.data, (int)(text_end(sql) - close - 1), close + 1);
-    }
-    buffer_free(&name);
+    buffer_append(out, start, (size_t)(parameter - start));
+    db_print_name(work->app->db, column, out);
+    buffer_append(out, parameter + 2, (size_t)(text_end(sql) - parameter - 2));
 }
 
 static enum status read_rows(struct search *s, struct diag *diag)
@@ -138,11 +133,10 @@ static enum status read_rows(struct search *s, struct diag *diag)
 
 /* Returns the cell's new text, or TEXT_NONE for NULL. */
 static struct text redact(const struct search *s, size_t index,
-                          struct text text)
+                          struct text text, const struct erasure_matches *found)
 {
     const struct erased_values *values = s->work->values;
     const struct db_shape_column *column = &s->columns[index];
-    struct diag ignored;
 
     if (column->kind > DB_KIND_DOCUMENT)
         return column->not_null || map_get(&values->known, text) == MAP_ABSENT
@@ -150,10 +144,7 @@ static struct text redact(const struct search *s, size_t index,
                    : TEXT_NONE;
     if (column->unique)
         return column->not_null ? text : TEXT_NONE;
-    return is_document(s, column->name) &&
-                   json_check(text, NULL, &ignored) == STATUS_OK
-               ? erased_values_redact_json(values, text)
-               : erased_values_redact(values, text);
+    return found->redacted;
 }
 
 static enum status write_cell(const struct search *s, const struct row *row,
@@ -180,6 +171,7 @@ static enum status write_cell(const struct search *s, const struct row *row,
 }
 
 static enum status redact_row(const struct search *s, struct row *row,
+                              const struct erasure_owners *owners,
                               struct diag *diag)
 {
     bool written = false;
@@ -188,11 +180,16 @@ static enum status redact_row(const struct search *s, struct row *row,
     row->holds = false;
     for (size_t i = 0; status == STATUS_OK && i < s->ncolumns; i++) {
         const struct text text = row->texts[i];
+        const bool json = is_document(s, s->columns[i].name);
+        struct erasure_matches found = erasure_owners_match(owners, text, json);
 
-        if (!erased_values_any(s->work->values, text))
-            continue;
-        row->texts[i] = redact(s, i, text);
-        row->holds |= erased_values_any(s->work->values, row->texts[i]);
+        if (found.own && s->writable) {
+            row->texts[i] = redact(s, i, text, &found);
+            found = erasure_owners_match(owners, row->texts[i], json);
+        }
+        row->own |= found.own;
+        row->open |= found.own || found.unknown;
+        row->holds |= row->open || found.shared;
         if (text_equal(row->texts[i], text))
             continue;
         status = write_cell(s, row, i, diag);
@@ -215,8 +212,7 @@ static bool may_derive(const struct search *s, const struct row *row)
     return false;
 }
 
-static const char *reason_of(const struct search *s, const struct row *row,
-                             bool own)
+static const char *reason_of(const struct search *s, const struct row *row)
 {
     struct buffer text = BUFFER_EMPTY;
     const char *reason;
@@ -226,7 +222,7 @@ static const char *reason_of(const struct search *s, const struct row *row,
                "there, or drop the table";
     buffer_printf(&text, "%s; drop the %s",
                   !row->holds ? "no script declares this data of the subject"
-                  : !own      ? "it holds an erased value, but may be another "
+                  : !row->own ? "it holds an erased value, but may be another "
                                 "person's"
                   : s->writable || s->cells->read_only
                       ? "an erased value cannot be redacted"
@@ -239,21 +235,21 @@ static const char *reason_of(const struct search *s, const struct row *row,
     return reason;
 }
 
-static void report_row(struct search *s, const struct row *row, bool own)
+static void report_row(struct search *s, const struct row *row)
 {
     struct erasure_work *work = s->work;
     const struct erasure_cells *cells = s->cells;
     const struct erasure_entry entry = {.place = cells->layout->place,
                                         .table = cells->shape.name,
                                         .name = cells->name,
-                                        .reason = reason_of(s, row, own),
+                                        .reason = reason_of(s, row),
                                         .count = 1,
                                         .advisory = !row->holds};
 
     if (!cells->kept)
         erasure_report_add(work->report, &work->report->remaining, &entry,
                            erased_values_redact(work->values, row->owner));
-    work->partial |= row->holds && !cells->alien;
+    work->partial |= row->open && !cells->alien;
     if (!row->holds || s->remembered++ >= ERASURE_RECALL_ROWS)
         return;
     for (size_t i = 0; i < s->ncolumns; i++)
@@ -266,20 +262,26 @@ static enum status treat_row(struct search *s, struct row *row,
                              struct diag *diag)
 {
     const struct erasure_cells *cells = s->cells;
-    enum erasure_owner owner = OWNER_SUBJECT;
-    enum status status = row->names
-                             ? STATUS_OK
-                             : erasure_owners_of(s->work, cells->name,
-                                                 row->owner, &owner, diag);
-    const bool own = owner == OWNER_SUBJECT;
+    struct erasure_owners owners = erasure_owners_new(s->work);
+    enum status status = erasure_owners_add_key(&owners, cells->name,
+                                                row->owner, diag);
 
-    if (status == STATUS_OK && own && row->holds && s->writable)
-        status = redact_row(s, row, diag);
+    owners.own |= row->names;
+    for (size_t i = 0; status == STATUS_OK && i < s->ncolumns; i++)
+        if (is_document(s, s->columns[i].name))
+            erasure_owners_add_json(&owners, row->texts[i]);
+        else if (strcasecmp(s->columns[i].name, s->work->subject->tag.data) ==
+                     0 &&
+                 !row->names)
+            status = erasure_owners_add_key(&owners, NULL, row->texts[i], diag);
     /* A declared table shows that the subject's events reach no other row. */
-    if (owner == OWNER_UNKNOWN && (cells->name != NULL || cells->alien))
+    if (status != STATUS_OK || (!owners.own && !owners.linked &&
+                                (cells->name != NULL || cells->alien)))
         return status;
-    if (row->holds || (own && !cells->alien && may_derive(s, row)))
-        report_row(s, row, own);
+    status = redact_row(s, row, &owners, diag);
+    if (row->holds || ((owners.own || owners.mentions) && !cells->alien &&
+                       may_derive(s, row)))
+        report_row(s, row);
     return status;
 }
 

@@ -25,14 +25,14 @@ static struct presence presence_of(struct text json, struct text path)
 }
 
 static size_t parts_of(struct erasure_work *work, const struct message *event,
-                       struct event_part **parts)
+                       struct arena *arena, struct event_part **parts)
 {
     struct diag ignored; /* the rewrite reports such an event */
     size_t count = 0;
 
     return json_check(event->payload, NULL, &ignored) == STATUS_OK &&
-                   script_event_parts(work->app->script, event, &work->arena,
-                                      parts, &count, &ignored) == STATUS_OK
+                   script_event_parts(work->app->script, event, arena, parts,
+                                      &count, &ignored) == STATUS_OK
                ? count
                : 0;
 }
@@ -51,7 +51,7 @@ bool erasure_checks_is_orphan(struct erasure_work *work,
                               const struct message *event)
 {
     struct event_part *parts = NULL;
-    const size_t count = parts_of(work, event, &parts);
+    const size_t count = parts_of(work, event, &work->arena, &parts);
 
     for (size_t p = 0; p < count; p++) {
         const struct event_personal *rule = rule_of(work, parts[p].type);
@@ -66,6 +66,95 @@ bool erasure_checks_is_orphan(struct erasure_work *work,
     return false;
 }
 
+struct people {
+    struct erased_values *personal;
+    struct erasure_names ids;
+};
+
+static void add_person(struct people *p, struct text id)
+{
+    struct arena *arena = p->personal->arena;
+
+    if (id.len == 0)
+        return;
+    p->ids.items = arena_grow(arena, p->ids.items, p->ids.count,
+                              sizeof(*p->ids.items));
+    p->ids.items[p->ids.count++] = arena_string(arena, id);
+}
+
+static void take_person(void *arg, struct json_value value)
+{
+    struct buffer id = BUFFER_EMPTY;
+
+    if (value.kind == JSON_STRING)
+        json_decode_string(value, &id);
+    else if (value.kind == JSON_NUMBER)
+        buffer_append_text(&id, value.raw);
+    else if (value.kind == JSON_ARRAY)
+        json_splice_children(value, take_person, arg);
+    add_person(arg, buffer_text(&id));
+    buffer_free(&id);
+}
+
+static void take_personal(void *arg, struct json_value value)
+{
+    erased_values_add_json(arg, value, TEXT_NONE);
+}
+
+static void add_members(struct erased_values *personal, struct text json,
+                        const struct personal_members *members)
+{
+    struct diag ignored;
+
+    if (json.data == NULL || json_check(json, NULL, &ignored) != STATUS_OK)
+        return;
+    for (size_t i = 0; i < members->count; i++)
+        json_splice_find(json_first(json), members->items[i].path,
+                         take_personal, personal);
+}
+
+struct erasure_names erasure_checks_people(struct erasure_work *work,
+                                           const struct message *event,
+                                           struct erased_values *personal)
+{
+    struct people people = {.personal = personal};
+    struct event_part *parts = NULL;
+    const size_t count = parts_of(work, event, personal->arena, &parts);
+
+    for (size_t p = 0; p < count; p++) {
+        const struct event_personal *rule = rule_of(work, parts[p].type);
+
+        if (rule == NULL)
+            continue;
+        if (rule->stream)
+            add_person(&people, event->key);
+        else
+            json_splice_find(json_first(parts[p].payload), rule->member,
+                             take_person, &people);
+        add_members(personal, parts[p].payload, &rule->erase);
+        add_members(personal, event->metadata, &rule->metadata);
+    }
+    return people.ids;
+}
+
+bool erasure_checks_concerns(struct erasure_work *work,
+                             const struct message *event)
+{
+    struct arena scratch = ARENA_EMPTY;
+    struct erased_values removed = {.arena = &scratch};
+    struct message after;
+    struct diag ignored;
+    bool concerns;
+    const enum status status = event_rewrite(work->app->script, work->subject,
+                                             event, &after, &concerns, &removed,
+                                             &ignored);
+
+    erased_values_free(&removed);
+    arena_free(&scratch);
+    return status != STATUS_OK || concerns ||
+           event_rewrite_is_subject(work->subject, event->key);
+}
+
 /* The map knows a declared member by its address. */
 static struct text name_of(const struct personal_member *const *member)
 {
@@ -75,7 +164,7 @@ static struct text name_of(const struct personal_member *const *member)
 void erasure_checks_note(struct erasure_work *work, const struct message *event)
 {
     struct event_part *parts = NULL;
-    const size_t count = parts_of(work, event, &parts);
+    const size_t count = parts_of(work, event, &work->arena, &parts);
 
     for (size_t p = 0; p < count; p++) {
         const struct event_personal *rule = rule_of(work, parts[p].type);

@@ -21,4 +21,14 @@ void erasure_checks_warn(struct erasure_work *work);
 /** Reports the keys of the subject's events that hold an erased value. */
 void erasure_checks_keys(struct erasure_work *work);
 
+/** Whether the event has the subject as its key, or may be the subject's. */
+bool erasure_checks_concerns(struct erasure_work *work,
+                             const struct message *event);
+
+/** Returns the event's subjects, and adds its personal values to `personal`.
+ * Both use the arena of `personal`. */
+struct erasure_names erasure_checks_people(struct erasure_work *work,
+                                           const struct message *event,
+                                           struct erased_values *personal);
+
 #endif

@@ -1,11 +1,13 @@
 #include "erasure/erasure_copies.h"
 
+#include "consumer/store/message_copy.h"
+#include "erasure/erasure_namesakes.h"
 #include "erasure/erasure_origins.h"
+#include "erasure/erasure_owners.h"
 #include "erasure/erasure_recall.h"
-#include "erasure/erasure_streams.h"
-#include "erasure/json_splice.h"
 #include "model/aggregate/aggregate.h"
 #include "model/aggregate/command_results.h"
+#include "model/typed/typed_store.h"
 #include "schema/rights.h"
 #include "sql_statements.h"
 
@@ -291,60 +293,71 @@ static bool may_hold_data(const struct place *place, const struct copy *copy)
     return holds;
 }
 
-static bool is_json(const struct place *place, size_t column, struct text text)
+static enum status find_owners(const struct search *s, const struct copy *copy,
+                               struct erasure_owners *owners, struct diag *diag)
 {
+    struct erasure_work *work = s->work;
+    const struct place *place = s->place;
+    struct text links[LINKS_MAX];
+    struct message message = {.payload = TEXT_NONE};
     struct diag ignored;
-
-    return place->columns[column].treatment == DOCUMENT && text.len > 0 &&
-           json_check(text, NULL, &ignored) == STATUS_OK;
-}
-
-struct naming {
-    struct text subject;
-    bool found;
-};
-
-static void take_name(void *arg, struct json_value leaf)
-{
-    struct naming *n = arg;
-
-    n->found |= leaf.kind == JSON_STRING &&
-                text_equal((struct text){leaf.raw.data + 1, leaf.raw.len - 2},
-                           n->subject);
-}
-
-/* A value such as a city also occurs in the rows of other people. A row without
- * a stream, such as the rejection of a decision, belongs to nobody. */
-static enum status is_own(const struct search *s, const struct copy *copy,
-                          bool *own, struct diag *diag)
-{
-    struct naming naming = {s->work->subject->value, false};
+    bool caused = false; /* by a namesake's event */
     enum status status = STATUS_OK;
 
-    if (is_json(s->place, 0, copy->columns[0]))
-        json_splice_leaves(json_first(copy->columns[0]), take_name, &naming);
-    *own = s->place->nlinks == 0 || naming.found ||
-           (s->place->table == TABLE_COMMAND_RESULTS &&
-            text_equal(copy->links[0], aggregate_decision(copy->name).id)) ||
-           origin_of(s, copy) != ORIGIN_NONE;
-    for (size_t i = 0; status == STATUS_OK && !*own && i < LINKS_MAX; i++)
-        if (copy->links[i].data != NULL)
-            status = erasure_streams_owns(s->work, copy->links[i], own, diag);
+    memcpy(links, copy->links, sizeof(links));
+    if (place->table == TABLE_UNDELIVERED &&
+        message_copy_read(copy->columns[1], &work->arena, &message, &ignored) ==
+            STATUS_OK)
+        links[1] = typed_store_id(&work->arena, &message.id);
+    for (size_t i = 0; status == STATUS_OK && i < LINKS_MAX; i++) {
+        status = erasure_owners_add_key(owners, NULL, links[i], diag);
+        caused |= erasure_namesakes_find(work->namesakes, NAMESAKE_EVENT,
+                                         links[i], owners->others);
+    }
+    if (caused && !owners->alone) /* both may use the same ordering key */
+        owners->own = owners->linked = false;
+    if (place->owner == OF_SAGA)
+        (void)erasure_namesakes_find(work->namesakes, copy->name, links[0],
+                                     owners->others);
+    if (origin_of(s, copy) != ORIGIN_NONE) {
+        owners->own = true;
+        owners->alone |= place->owner == OF_MESSAGE;
+    }
+    erasure_owners_add_json(owners, message.payload.data != NULL
+                                        ? message.payload
+                                        : copy->columns[0]);
+    /* A row without a stream, such as the rejection of a decision, belongs to
+     * nobody. */
+    owners->presumed = place->nlinks == 0 || owners->mentions ||
+                       (place->table == TABLE_COMMAND_RESULTS &&
+                        text_equal(links[0],
+                                   aggregate_decision(copy->name).id));
     return status;
 }
 
-/* Returns why a column must stay as it is, or NULL. */
-static const char *reason_to_keep(const struct search *s,
-                                  const struct copy *copy, size_t column,
-                                  bool own)
+/* The names of a rejection's members are no data. */
+static bool is_only_name(const struct search *s, struct text text)
 {
-    const enum treatment treatment = s->place->columns[column].treatment;
+    struct diag ignored;
 
+    return s->place->table == TABLE_COMMAND_RESULTS &&
+           json_check(text, NULL, &ignored) == STATUS_OK &&
+           !erased_values_in_json(s->work->values, text);
+}
+
+/* Returns why a value stays in a column, or NULL. */
+static const char *reason_to_keep(const struct search *s,
+                                  enum treatment treatment,
+                                  const struct erasure_matches *found)
+{
     if (treatment == KEY)
         return "the value is a key, which stays until its row is deleted";
-    if (treatment == KEEP || !copy->finished)
+    if (treatment == KEEP)
         return s->place->reason;
-    if (!own)
+    if (found->fixed)
+        return "the value names a JSON member or is part of a number; it stays "
+               "until its row is deleted";
+    if (found->shared || found->unknown)
         return "it holds an erased value, but may be another person's; if it "
                "is not, delete the row";
     return NULL;
@@ -361,43 +374,40 @@ static enum status redact_row(struct search *s, const struct copy *copy,
                                   .count = 1};
     const enum erasure_origin origin = origin_of(s, copy);
     struct uuid id = {{0}};
-    bool written = false, own = false;
-    enum status status = is_own(s, copy, &own, diag);
+    struct erasure_owners owners = erasure_owners_new(work);
+    bool written = false;
+    enum status status = find_owners(s, copy, &owners, diag);
 
     (void)uuid_parse(copy->id, &id);
     for (size_t i = 0; status == STATUS_OK && i < COLUMNS_MAX; i++) {
         const struct text text = copy->columns[i];
-        struct text redacted;
+        enum treatment treatment = place->columns[i].treatment;
+        const struct erasure_matches found = erasure_owners_match(
+            &owners, text, treatment == DOCUMENT || treatment == KEEP);
         const char *reason;
 
-        if (!erased_values_any(work->values, text))
+        if (!(found.own || found.shared || found.unknown) ||
+            is_only_name(s, text))
             continue;
-        redacted = is_json(place, i, text)
-                       ? erased_values_redact_json(work->values, text)
-                       : erased_values_redact(work->values, text);
-        /* The names of a rejection's members are no data. */
-        if (place->table == TABLE_COMMAND_RESULTS && text_equal(redacted, text))
-            continue;
-        reason = reason_to_keep(s, copy, i, own);
-        if (reason == NULL && !text_equal(redacted, text)) {
+        if (treatment > KEEP && !copy->finished)
+            treatment = KEEP;
+        if (treatment > KEEP && !text_equal(found.redacted, text)) {
             status = erasure_work_update(
                 work, s->table, place->key != NULL ? place->key : "id", id,
-                place->columns[i].name, redacted, diag);
+                place->columns[i].name, found.redacted, diag);
             written = true;
         }
-        if (reason == NULL && is_json(place, i, text) &&
-            erased_values_any(work->values, redacted))
-            reason = "the value names a JSON member or is part of a number; "
-                     "it stays until its row is deleted";
+        reason = reason_to_keep(s, treatment, &found);
         if (reason == NULL)
             continue;
+        /* No later run could tell a shared value from the namesake's. */
+        work->partial |= treatment <= KEEP || found.fixed || found.unknown;
         entry.reason = reason;
         if (s->remembered < ERASURE_RECALL_ROWS)
             erasure_recall_keep(work, words_of(s, copy), text);
     }
     erasure_work_erased(work, place->word, s->table, entry.name, written);
     if (entry.reason != NULL) {
-        work->partial = true;
         s->remembered++;
     } else if (origin != ORIGIN_NONE && may_hold_data(place, copy)) {
         entry.reason = DERIVED;
@@ -426,10 +436,9 @@ static enum status redact_table(struct search *s, struct diag *diag)
  * often the id of unrelated aggregates too, so it needs the subject's events.
  */
 static enum status redact_rejections(struct erasure_work *work,
-                                     struct diag *diag)
+                                     struct text subject, struct diag *diag)
 {
     struct application *app = work->app;
-    const struct text subject = work->subject->value;
     const struct erasure_topic *topic = erasure_work_topic(work,
                                                            TOPIC_EVENT_STORE);
     struct text *types = arena_alloc(&work->arena,
@@ -456,7 +465,8 @@ static enum status redact_rejections(struct erasure_work *work,
 
 /* A digest cannot be searched, so every digest that may cover the subject's
  * data is deleted. */
-static enum status delete_digests(struct erasure_work *work, struct diag *diag)
+static enum status delete_digests(struct erasure_work *work,
+                                  struct text subject, struct diag *diag)
 {
     struct application *app = work->app;
     const char *table = app->settings->names.table[TABLE_COMMAND_DIGESTS];
@@ -482,7 +492,7 @@ static enum status delete_digests(struct erasure_work *work, struct diag *diag)
     }
     buffer_free(&event);
     status = db_execute(app->db, catalog_sql(app->catalog, SQL_ERASURE_DIGESTS),
-                        (struct db_value[]){db_text_value(work->subject->value),
+                        (struct db_value[]){db_text_value(subject),
                                             db_texts(events, topic->count)},
                         2, &count, diag);
     erasure_work_erased(work, "command-results", table, NULL, count);
@@ -494,10 +504,14 @@ enum status erasure_copies_redact(struct erasure_work *work, struct diag *diag)
     struct erasure_origins origins = {.work = work};
     enum status status = erasure_origins_find(&origins, diag);
 
-    if (status == STATUS_OK && work->takes_new)
-        status = redact_rejections(work, diag);
-    if (status == STATUS_OK && work->takes_new)
-        status = delete_digests(work, diag);
+    for (size_t i = 0; i < work->subject->nspellings; i++) {
+        const struct text subject = work->subject->spellings[i];
+
+        if (status == STATUS_OK && work->takes_new)
+            status = redact_rejections(work, subject, diag);
+        if (status == STATUS_OK && (work->takes_new || work->fresh > 0))
+            status = delete_digests(work, subject, diag);
+    }
     if (status == STATUS_OK)
         status = each_table(&origins, redact_table, diag);
     erasure_origins_free(&origins);

@@ -28,8 +28,7 @@ static enum status take_request(void *arg, struct db_rows *row,
 enum status erasure_enqueued_read(struct erasure_work *work, struct diag *diag)
 {
     struct application *app = work->app;
-    const struct db_value subject = db_texts(work->subject->plain,
-                                             work->subject->nspellings);
+    const struct db_value subject = db_texts(&work->subject->plain, 1);
     bool exists = false;
     enum status status = erasure_work_has_table(
         work, app->settings->names.table[TABLE_JOB_REQUESTS], &exists, diag);

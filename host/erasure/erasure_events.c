@@ -4,6 +4,7 @@
 #include "app/typed_events.h"
 #include "db/shape.h"
 #include "erasure/erasure_checks.h"
+#include "erasure/erasure_due.h"
 #include "erasure/erasure_enqueued.h"
 #include "erasure/erasure_indexes.h"
 #include "erasure/erasure_recall.h"
@@ -15,10 +16,6 @@
 #include "topic/erased_events.h"
 
 #include <stdlib.h>
-
-/* A line "events ID" of the request names an event that is still due. */
-#define DUE     "events"
-#define DUE_ALL "all"
 
 /* Events that may be the subject's. */
 struct candidates {
@@ -75,25 +72,6 @@ static enum status read_known(struct candidates *c, struct diag *diag)
     if (status != STATUS_OK || !c->work->takes_caused)
         return status;
     return erased_events_find(app->db, table, ids, c->count, c->caused, diag);
-}
-
-static bool was_due(const struct erasure_work *work, struct text id)
-{
-    const char *lines = work->request.copies.data, *line;
-
-    while ((line = erasure_work_next_line(&lines, DUE)) != NULL) {
-        const struct text due = {line, strcspn(line, "\n")};
-
-        if (text_equal(due, id) || text_equal(due, TEXT_LITERAL(DUE_ALL)))
-            return true;
-    }
-    return false;
-}
-
-static void keep_due(struct erasure_work *work, const char *id)
-{
-    buffer_printf(&work->copies, DUE " %s\n", id);
-    work->partial = true;
 }
 
 static bool add_link(struct erasure_work *work, struct text link)
@@ -153,7 +131,7 @@ static void report_orphan(struct candidates *c, size_t index, bool due)
         return;
     erasure_report_add(work->report, &work->report->remaining, &entry,
                        c->ids[index]);
-    keep_due(work, c->ids[index].data);
+    erasure_due_keep(work, c->ids[index], event->type);
 }
 
 static enum status record(struct erasure_work *work, const struct uuid *id,
@@ -175,7 +153,7 @@ static enum status take(struct candidates *c, size_t index,
     struct erasure_work *work = c->work;
     const struct message *event = &c->items[index];
     const bool due = c->known[index] || work->takes_new || c->caused[index] ||
-                     was_due(work, c->ids[index]);
+                     erasure_due_has(work, c->ids[index]);
     struct erased_values removed = {.arena = &work->arena};
     struct diag cause;
     enum status status;
@@ -196,7 +174,7 @@ static enum status take(struct candidates *c, size_t index,
                               "an event of revision %d cannot be erased: %s",
                               event->revision, cause.message);
     if (status != STATUS_OK && due)
-        keep_due(work, c->ids[index].data);
+        erasure_due_keep(work, c->ids[index], event->type);
     if (!*taken)
         return STATUS_OK;
     erasure_checks_note(work, event);
@@ -249,7 +227,7 @@ static enum status rewrite_store(struct erasure_work *work, struct diag *diag)
     struct candidates c = {.work = work};
     struct message *events = NULL;
     size_t count = 0;
-    const bool all_due = work->takes_new || was_due(work, TEXT_NONE);
+    const bool all_due = erasure_due_in_store(work);
     enum status status = archived_streams_hold(work->app->db,
                                                work->app->catalog, diag);
 
@@ -259,7 +237,7 @@ static enum status rewrite_store(struct erasure_work *work, struct diag *diag)
         erasure_work_obstacle(work, "events", TOPIC_EVENT_STORE, "%s",
                               diag->message);
         if (all_due)
-            keep_due(work, DUE_ALL);
+            erasure_due_keep_all(work);
         status = STATUS_OK;
     }
     for (size_t i = 0; i < count; i++)
@@ -283,11 +261,26 @@ static enum status take_captured(void *arg, struct db_rows *row,
                                  struct diag *diag)
 {
     struct candidates *c = arg;
-    const struct message message = erasure_work_message(c->work, row);
+    struct erasure_work *work = c->work;
+    struct message message = {
+        .key = db_get_text(row, 2),
+        .type = db_get_text(row, 3),
+        .revision = (int)db_get_int64(row, 4),
+        .payload = db_get_text(row, 5),
+        .metadata = db_is_null(row, 6) ? TEXT_NONE : db_get_text(row, 6),
+        .id = db_get_uuid(row, 1),
+        .occurred_at = db_get_timestamp(row, 7),
+        .sequence = MESSAGE_NO_SEQUENCE};
 
-    (void)diag;
-    add_candidate(c, &message);
-    return STATUS_OK;
+    /* The statement selects other people's events too. An event that has the id
+     * in another member may lack its subject. */
+    if (erased_values_locate(message.payload, work->subject->value, true) !=
+            NULL ||
+        erasure_checks_concerns(work, &message)) {
+        message = erasure_work_message(work, row);
+        add_candidate(c, &message);
+    }
+    return erasure_work_check_stop(work, diag);
 }
 
 static enum status rewrite_captured(struct erasure_work *work,
@@ -297,8 +290,7 @@ static enum status rewrite_captured(struct erasure_work *work,
     struct erasure_topic *topic = erasure_work_topic(work, TOPIC_EVENT_CAPTURE);
     const struct erasure_subject *subject = work->subject;
     const struct db_value params[] = {
-        db_texts(work->types, work->ntypes),
-        db_texts(subject->plain, subject->nspellings),
+        db_texts(work->types, work->ntypes), db_texts(&subject->plain, 1),
         db_texts(subject->spellings, subject->nspellings)};
     struct candidates c = {.work = work};
     enum status status = db_rows_each(
@@ -481,8 +473,8 @@ static enum status rewrite_found(struct erasure_work *work,
                                   "the event %s does not match its fields; see "
                                   "`moontide jobs migration`",
                                   c.ids[i].data);
-            if (work->takes_new || was_due(work, c.ids[i]))
-                keep_due(work, c.ids[i].data);
+            if (work->takes_new || erasure_due_has(work, c.ids[i]))
+                erasure_due_keep(work, c.ids[i], text_of(held.name));
         }
         if (status != STATUS_OK || !taken || !erasure_work_differs(&change))
             continue;
@@ -491,7 +483,7 @@ static enum status rewrite_found(struct erasure_work *work,
                                c.ids[i]);
             /* The job may copy the values into events, and then delete this. */
             erasure_recall_keep(work, held.place, change.before.payload);
-            work->partial = true;
+            erasure_due_keep(work, c.ids[i], text_of(held.name));
             continue;
         }
         status = replace_typed(env, &s->events[i], &change.after, diag);
@@ -561,6 +553,8 @@ enum status erasure_events_rewrite(struct erasure_work *work, struct diag *diag)
             status = rewrite_typed(work, &types->items[i], diag);
     if (status == STATUS_OK && work->takes_new)
         status = erasure_enqueued_read(work, diag);
+    if (!work->takes_new)
+        erasure_due_report_lost(work, types);
     erasure_checks_keys(work);
     erasure_checks_warn(work);
     return status;

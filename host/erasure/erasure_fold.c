@@ -60,7 +60,8 @@ static struct text state_of(const struct folding *f, size_t slot)
 
 /* Gives the erased state to the first unpaired record that holds the state of
  * either side. A later record with that state may be another person's. */
-static void pair_record(struct folding *f, size_t model, bool others)
+static void pair_record(struct folding *f, size_t model,
+                        const struct message *message, bool others)
 {
     struct erasure_change *records = f->fold->records.changes;
     const struct text original = state_of(f, SIDES * model + ORIGINAL);
@@ -82,7 +83,10 @@ static void pair_record(struct folding *f, size_t model, bool others)
             continue;
         records[at].after.payload = last_state(f, model);
         records[at].guessed = false;
-        f->fold->others[at] = others;
+        /* A batch or a compaction may have dropped the record of the message.
+         */
+        f->fold->others[at] = others && text_equal(records[at].before.metadata,
+                                                   message->metadata);
         return;
     }
 }
@@ -104,6 +108,27 @@ static struct message original_of(const struct folding *f,
     return original;
 }
 
+static void note_person(const struct erasure_work *work,
+                        struct erasure_merge *merge,
+                        const struct message *message)
+{
+    const struct event_type *type = event_types_find(
+        script_event_types(work->app->script), message->type);
+    struct text id = message->key;
+    bool added;
+
+    if (type == NULL || !erasure_work_erases(work, type))
+        return;
+    if (!type->personal->stream) {
+        if (!json_find_scalar(message->payload, type->personal->member, &id))
+            return;
+        if (id.data[0] == '"')
+            id = (struct text){id.data + 1, id.len - 2};
+    }
+    if (id.len > 0 && map_get(&merge->people, id) == MAP_ABSENT)
+        (void)map_put(&merge->people, arena_copy(merge->arena, id), 0, &added);
+}
+
 /* Notes what the row has received besides the subject's erased values. Returns
  * whether the message is none of the subject's. */
 static bool note_message(struct folding *f, size_t model,
@@ -115,6 +140,8 @@ static bool note_message(struct folding *f, size_t model,
                             erasure_work_topic(work, f->declaration->source),
                             message->position) == NULL;
 
+    if (others)
+        note_person(work, merge, message);
     merge->sole &= !others || text_equal(message->key, work->subject->value);
     for (size_t i = 0; i < work->values->count; i++)
         if (erased_values_holds(work->values, i, message->payload) ||
@@ -152,7 +179,7 @@ static enum status apply_sides(struct folding *f, size_t model,
                         f->failure.reason);
     f->skipped[model] |= status == STATUS_FAILED;
     if (f->paired && !f->ahead && status == STATUS_OK)
-        pair_record(f, model, others);
+        pair_record(f, model, message, others);
     return status == STATUS_FAILED ? STATUS_OK : status;
 }
 
@@ -359,14 +386,19 @@ static enum status merge_row(struct folding *f, size_t index, struct diag *diag)
     enum status status = compacted ? take_states(f, index, diag) : STATUS_OK;
     struct erasure_merged merged;
 
-    model->sole = merge->shared.count == 0;
+    model->shared = merge->shared.items;
+    model->nshared = merge->shared.count;
     merge->foreign = model->foreign;
     merge->same_code = f->fold->same_code;
     for (size_t i = 0; i < values->count; i++)
         if (map_get(&merge->shared.known, values->items[i]) == MAP_ABSENT)
-            erased_values_add_spelling(model->foreign ? &merge->shared
-                                                      : &merge->own,
-                                       values->items[i]);
+            erased_values_add_spelling(&merge->own, values->items[i]);
+    if (model->foreign) { /* only the values that its messages lack are suspect
+                           */
+        erased_values_free(&merge->shared);
+        merge->shared = merge->own;
+        merge->own = (struct erased_values){.arena = merge->arena};
+    }
     if (status != STATUS_OK || model->stored.data == NULL)
         return status;
     merged = erasure_merge_state(merge, model->stored, compacted);
@@ -379,9 +411,8 @@ static enum status merge_row(struct folding *f, size_t index, struct diag *diag)
     model->state = merged.state;
     if (model->state.data != NULL && !text_equal(model->state, model->stored))
         status = take_fields(f, index, diag);
-    model->unsure = merged.doubtful ||
-                    (merge->blind && !model->foreign &&
-                     !text_equal(model->state, merge->erased));
+    model->unsure = merged.unsure || (merge->blind && !model->foreign &&
+                                      !text_equal(model->state, merge->erased));
     if (model->state.data != NULL)
         model->last = model->state;
     return status;
@@ -426,9 +457,11 @@ static enum status run_once(struct folding *f, struct diag *diag)
     f->merges = mem_alloc(count * sizeof(*f->merges));
     for (size_t i = 0; i < count; i++)
         f->merges[i] = (struct erasure_merge){.arena = arena,
+                                              .subject = f->fold->work->subject,
                                               .own.arena = arena,
                                               .shared.arena = arena,
                                               .sole = true,
+                                              .clean = f->fold->clean,
                                               .blind = f->fold->missed};
     f->ahead = false;
     status = fold_sources(f, diag);

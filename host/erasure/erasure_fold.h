@@ -24,9 +24,10 @@ struct erasure_model {
     /* set by the fold */
     struct text state; /* TEXT_NONE if the read model does not exist */
     struct db_value *fields;
-    struct text last; /* the last state that it had, or "{}" */
-    bool sole;        /* no other data of the row has an erased value */
-    bool unsure;      /* the row may keep data of the subject */
+    struct text last;          /* the last state that it had, or "{}" */
+    const struct text *shared; /* the erased values that its other data has */
+    size_t nshared;
+    bool unsure; /* the row may keep data of the subject */
 };
 
 struct erasure_fold {
@@ -41,6 +42,8 @@ struct erasure_fold {
     struct erasure_topic records;
     bool *others;   /* by record: another subject's message caused it */
     bool missed;    /* an earlier run may have missed the rows */
+    bool clean;     /* an earlier run has erased all that they derive */
+    bool any_key;   /* the topic may have the data under any key */
     bool rewritten; /* the rows and records are erased */
     bool same_code; /* no other code is known to have written the rows */
 };

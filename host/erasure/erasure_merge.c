@@ -1,5 +1,6 @@
 #include "erasure/erasure_merge.h"
 
+#include "erasure/erasure_owners.h"
 #include "erasure/json_splice.h"
 
 #include <strings.h>
@@ -11,8 +12,16 @@ struct member {
     struct json_value stored, original, erased;
 };
 
+/* The people whom the innermost part with an id names. */
+struct scope {
+    const struct erasure_merge *merge;
+    bool subject, other;
+    bool nested; /* an id at the top may be only that of the latest person */
+};
+
 struct merging {
     struct erasure_merge *merge;
+    struct scope scope;
     bool earlier;
     struct arena scratch;
     struct buffer path, out;
@@ -111,10 +120,12 @@ static void learn_leaf(struct merging *m, struct json_value original,
                                    sizeof(*merge->became));
         at = map_put(&merge->steps, arena_copy(merge->arena, name),
                      (int64_t)merge->nbecame++, &added);
+        merge->became[at].kept = false;
     }
     if (added || (!is_same(original, erased) &&
-                  !text_equal(merge->became[at], erased.raw)))
-        merge->became[at] = arena_copy(merge->arena, erased.raw);
+                  !text_equal(merge->became[at].erased, erased.raw)))
+        merge->became[at].erased = arena_copy(merge->arena, erased.raw);
+    merge->became[at].kept |= is_same(original, erased);
     cut(&m->path, len);
 }
 
@@ -160,8 +171,8 @@ void erasure_merge_learn(struct erasure_merge *merge, struct text original,
     merging_free(&m);
 }
 
-static bool recall(struct merging *m, struct json_value stored,
-                   struct text *became)
+static const struct erasure_step *recall(struct merging *m,
+                                         struct json_value stored)
 {
     const size_t len = m->path.len;
     const int64_t at = m->earlier
@@ -169,9 +180,47 @@ static bool recall(struct merging *m, struct json_value stored,
                            : MAP_ABSENT;
 
     cut(&m->path, len);
-    if (at != MAP_ABSENT)
-        *became = m->merge->became[at];
-    return at != MAP_ABSENT;
+    return at != MAP_ABSENT ? &m->merge->became[at] : NULL;
+}
+
+/* --- the parts of a shared row -------------------------------------------- */
+
+static void take_id(void *arg, struct text id, bool tagged)
+{
+    struct scope *s = arg;
+
+    if (event_rewrite_is_subject(s->merge->subject, id))
+        s->subject = true;
+    else
+        s->other |= tagged || map_get(&s->merge->people, id) != MAP_ABSENT;
+}
+
+static void narrow(struct merging *m, struct text name, struct json_value part,
+                   bool nested)
+{
+    struct scope s = {.merge = m->merge, .nested = nested};
+
+    if (!m->merge->sole && !m->merge->foreign)
+        erasure_owners_ids(m->merge->subject, name, part, take_id, &s);
+    if (s.subject || s.other)
+        m->scope = s;
+}
+
+/* Whether a scalar is in another person's part, and owes nothing to the
+ * subject. */
+static bool is_others(struct merging *m, struct member v)
+{
+    const struct erasure_step *step;
+
+    if (!m->scope.other || m->scope.subject)
+        return false;
+    step = recall(m, v.stored);
+    if (step != NULL)
+        return step->kept;
+    return m->scope.nested &&
+           (m->earlier ||
+            (is_same(v.original, v.erased) && !m->merge->blind)) &&
+           !erased_values_any_case(&m->merge->own, v.stored.raw);
 }
 
 /* --- merging -------------------------------------------------------------- */
@@ -205,7 +254,7 @@ static bool is_copy(const struct erasure_merge *merge, struct member v)
 static bool may_derive(const struct erasure_merge *merge, struct member v,
                        struct text redacted)
 {
-    return !merge->foreign && v.stored.kind != JSON_NULL &&
+    return !merge->foreign && !merge->clean && v.stored.kind != JSON_NULL &&
            !text_equal(redacted, TEXT_LITERAL("\"***\"")) &&
            (v.stored.kind == JSON_STRING || v.erased.raw.data == NULL);
 }
@@ -214,32 +263,38 @@ static bool may_derive(const struct erasure_merge *merge, struct member v,
  * shared row, it is more often another person's, which older code wrote. */
 static bool is_subjects(const struct erasure_merge *merge, struct member v)
 {
-    const struct text stored = v.stored.raw;
-
-    for (size_t i = 0; i < merge->own.count; i++) {
-        const struct text value = merge->own.items[i];
-
-        for (size_t at = 0; at + value.len <= stored.len; at++)
-            if (strncasecmp(stored.data + at, value.data, value.len) == 0)
-                return true;
-    }
+    if (erased_values_any_case(&merge->own, v.stored.raw))
+        return true;
     return merge->sole || (merge->blind && v.erased.raw.data != NULL);
 }
 
 static struct text merge_leaf(struct merging *m, struct member v)
 {
     struct erasure_merge *merge = m->merge;
+    const bool own = m->scope.subject && !m->scope.other && m->scope.nested;
+    const struct erasure_step *step = recall(m, v.stored);
     struct text out;
 
-    if (recall(m, v.stored, &out) || (merge->sole && recall(m, ABSENT, &out)))
-        return out;
+    if (step == NULL && merge->sole)
+        step = recall(m, ABSENT);
+    if (step != NULL)
+        return step->erased;
+    if (v.stored.kind == JSON_STRING && is_same(v.original, v.erased) &&
+        event_rewrite_is_subject(
+            merge->subject,
+            (struct text){v.stored.raw.data + 1, v.stored.raw.len - 2}))
+        return v.stored.raw; /* the id stays */
     if (!is_same(v.original, v.erased)) {
-        if (is_copy(merge, v) || (m->earlier && is_subjects(merge, v)))
+        if (is_copy(merge, v) ||
+            (own && erased_values_is(&merge->shared, v.stored)) ||
+            (m->earlier && is_subjects(merge, v)))
             return v.erased.raw;
         conflict(m);
         return v.stored.raw;
     }
     out = erased_values_redact_json(&merge->own, v.stored.raw);
+    if (own)
+        out = erased_values_redact_json(&merge->shared, out);
     /* An earlier run may have redacted the row without its script. */
     if (merge->blind && v.erased.raw.data != NULL &&
         (!text_equal(out, v.stored.raw) ||
@@ -251,9 +306,9 @@ static struct text merge_leaf(struct merging *m, struct member v)
             (m->earlier ? is_subjects(merge, v)
                         : merge->blind && merge->same_code))
             return v.erased.raw;
-        m->result.doubtful = true;
+        m->result.unsure = true;
     }
-    m->result.doubtful |= erased_values_in_json(&merge->shared, out);
+    m->result.unsure |= erased_values_in_json(&merge->shared, out);
     return out;
 }
 
@@ -262,6 +317,7 @@ static void merge_child(struct merging *m, struct text name, struct member v,
                         size_t first)
 {
     const size_t start = m->out.len, len = m->path.len;
+    const struct scope outer = m->scope;
     size_t before;
 
     if (start > first)
@@ -272,7 +328,9 @@ static void merge_child(struct merging *m, struct text name, struct member v,
         enter(&m->path, name);
     }
     before = m->out.len;
+    narrow(m, name, v.stored, true);
     merge_member(m, v);
+    m->scope = outer;
     if (m->out.len == before)
         cut(&m->out, start);
     cut(&m->path, len);
@@ -291,9 +349,9 @@ static void merge_object(struct merging *m, const struct children *s,
         if (v.original.raw.data != NULL && v.erased.raw.data == NULL &&
             erased_values_any(&m->merge->own, name))
             continue; /* the handler names this member after the value */
-        m->result.doubtful |= v.original.raw.data == NULL &&
-                              v.erased.raw.data == NULL &&
-                              erased_values_any(&m->merge->own, name);
+        m->result.unsure |= v.original.raw.data == NULL &&
+                            v.erased.raw.data == NULL &&
+                            erased_values_any(&m->merge->own, name);
         merge_child(m, name, v, first);
     }
     for (size_t i = 0; !m->earlier && i < e->count; i++)
@@ -357,10 +415,18 @@ static bool merge_children(struct merging *m, struct member v)
 /* Appends the member's new value, or nothing to remove it. */
 static void merge_member(struct merging *m, struct member v)
 {
-    if (is_same(v.stored, v.original) || is_same(v.stored, v.erased))
+    const bool scalar = v.stored.kind != JSON_OBJECT &&
+                        v.stored.kind != JSON_ARRAY;
+
+    /* An earlier state may equal the last one only by a namesake's value. */
+    if (!scalar && m->earlier && m->scope.other && !m->scope.subject &&
+        !is_same(v.stored, v.erased) && merge_children(m, v))
+        return;
+    if (scalar && is_others(m, v))
+        buffer_append_text(&m->out, v.stored.raw);
+    else if (is_same(v.stored, v.original) || is_same(v.stored, v.erased))
         buffer_append_text(&m->out, v.erased.raw);
-    else if ((v.stored.kind != JSON_OBJECT && v.stored.kind != JSON_ARRAY) ||
-             !merge_children(m, v))
+    else if (scalar || !merge_children(m, v))
         buffer_append_text(&m->out, merge_leaf(m, v));
 }
 
@@ -372,6 +438,7 @@ struct erasure_merged erasure_merge_state(struct erasure_merge *merge,
 
     if (json_check(stored, NULL, &ignored) != STATUS_OK)
         return (struct erasure_merged){.state = merge->erased};
+    narrow(&m, TEXT_NONE, json_first(stored), false);
     if (merge->original.data == NULL || merge->erased.data != NULL)
         merge_member(&m, (struct member){json_first(stored),
                                          value_of(merge->original),
@@ -387,4 +454,5 @@ void erasure_merge_free(struct erasure_merge *merge)
     erased_values_free(&merge->own);
     erased_values_free(&merge->shared);
     map_free(&merge->steps);
+    map_free(&merge->people);
 }

@@ -9,21 +9,30 @@
 #ifndef HOST_ERASURE_ERASURE_MERGE_H
 #define HOST_ERASURE_ERASURE_MERGE_H
 
-#include "erasure/erased_values.h"
+#include "erasure/event_rewrite.h"
 
-/** What the folds of one read model have shown. Set `arena` and zero the rest.
- */
+/** What the folds have made of one value of a member. */
+struct erasure_step {
+    struct text erased;
+    bool kept; /* the value also occurred unchanged, as another person's */
+};
+
+/** What the folds of one read model have shown. Set the arenas and `subject`,
+ * and zero the rest. */
 struct erasure_merge {
     struct arena *arena;
+    const struct erasure_subject *subject;
+    struct map people; /* the ids of the others whose events were folded */
     /* The erased values, divided by whether other data of the row has them. */
     struct erased_values own, shared;
     struct text original, erased; /* TEXT_NONE if the fold has no state */
     bool sole;                    /* no other person's message was folded */
     bool blind;     /* the row has missed the erasure of its messages */
+    bool clean;     /* an earlier run has erased all that it derives */
     bool foreign;   /* nothing shows that the subject's data reached the row */
     bool same_code; /* no other code is known to have written the row */
     struct map steps; /* path and original value -> index in `became` */
-    struct text *became;
+    struct erasure_step *became;
     size_t nbecame;
 };
 
@@ -32,7 +41,7 @@ struct erasure_merged {
     /* The path of a member that depends on an erased value, and that the
      * original fold does not reproduce. NULL if there is none. */
     const char *conflict;
-    bool doubtful; /* a member stays that may hold the subject's data */
+    bool unsure; /* a member stays that may hold the subject's data */
 };
 
 /** Notes an intermediate state of both folds, for erasing earlier states. */

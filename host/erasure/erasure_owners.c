@@ -1,48 +1,12 @@
 #include "erasure/erasure_owners.h"
 
+#include "erasure/erasure_namesakes.h"
 #include "erasure/erasure_streams.h"
+#include "erasure/json_splice.h"
 
 #include <strings.h>
 
-static struct text name_of(struct erasure_work *work, const char *projection,
-                           struct text key)
-{
-    struct buffer name = BUFFER_EMPTY;
-    struct text copy;
-
-    buffer_append(&name, projection, strlen(projection) + 1);
-    buffer_append_text(&name, key);
-    copy = arena_copy(&work->arena, buffer_text(&name));
-    buffer_free(&name);
-    return copy;
-}
-
-void erasure_owners_note(struct erasure_work *work, const char *projection,
-                         struct text key, enum erasure_owner owner)
-{
-    bool added;
-
-    (void)map_put(&work->owners, name_of(work, projection, key), owner, &added);
-}
-
-enum status erasure_owners_of(struct erasure_work *work, const char *projection,
-                              struct text key, enum erasure_owner *owner,
-                              struct diag *diag)
-{
-    const int64_t noted = projection != NULL
-                              ? map_get(&work->owners,
-                                        name_of(work, projection, key))
-                              : MAP_ABSENT;
-    bool own = false;
-    enum status status;
-
-    *owner = noted != MAP_ABSENT ? (enum erasure_owner)noted : OWNER_UNKNOWN;
-    if (*owner == OWNER_SUBJECT || map_get(&work->links, key) == MAP_ABSENT)
-        return STATUS_OK;
-    status = erasure_streams_owns(work, key, &own, diag);
-    *owner = own ? OWNER_SUBJECT : OWNER_SHARED;
-    return status;
-}
+enum { NOBODY, SUBJECT, NAMESAKE, BOTH };
 
 static bool is_subject(const struct erasure_work *work, struct text value)
 {
@@ -65,4 +29,277 @@ bool erasure_owners_named(const struct erasure_work *work, struct text json)
     if (raw.len >= 2 && raw.data[0] == '"')
         raw = (struct text){raw.data + 1, raw.len - 2};
     return is_subject(work, raw);
+}
+
+struct erasure_owners erasure_owners_new(struct erasure_work *work)
+{
+    return (struct erasure_owners){
+        .work = work,
+        .others = arena_alloc_zero(&work->arena, work->values->count + 1)};
+}
+
+/* --- keys ----------------------------------------------------------------- */
+
+static struct text name_of(struct erasure_work *work, const char *projection,
+                           struct text key, struct text value)
+{
+    struct buffer name = BUFFER_EMPTY;
+    struct text copy;
+
+    buffer_append(&name, projection, strlen(projection) + 1);
+    buffer_append_text(&name, key);
+    buffer_append_char(&name, '\0');
+    buffer_append_text(&name, value);
+    copy = arena_copy(&work->arena, buffer_text(&name));
+    buffer_free(&name);
+    return copy;
+}
+
+void erasure_owners_note(struct erasure_work *work, const char *projection,
+                         struct text key, const struct text *shared,
+                         size_t nshared)
+{
+    bool added;
+
+    (void)map_put(&work->owners, name_of(work, projection, key, TEXT_NONE),
+                  (int64_t)nshared, &added);
+    for (size_t i = 0; i < nshared; i++)
+        (void)map_put(&work->owners, name_of(work, projection, key, shared[i]),
+                      0, &added);
+}
+
+static void add_noted(struct erasure_owners *o, const char *projection,
+                      struct text key)
+{
+    struct erasure_work *work = o->work;
+    const int64_t nshared = map_get(&work->owners,
+                                    name_of(work, projection, key, TEXT_NONE));
+
+    o->own |= nshared != MAP_ABSENT;
+    o->alone |= nshared == 0;
+    for (size_t i = 0; nshared > 0 && i < work->values->count; i++)
+        o->others[i] |= map_get(&work->owners,
+                                name_of(work, projection, key,
+                                        work->values->items[i])) != MAP_ABSENT;
+}
+
+enum status erasure_owners_add_key(struct erasure_owners *o,
+                                   const char *projection, struct text key,
+                                   struct diag *diag)
+{
+    struct erasure_work *work = o->work;
+    const struct erasure_topic *store = erasure_work_topic(work,
+                                                           TOPIC_EVENT_STORE);
+    bool own = false;
+    enum status status;
+
+    if (key.data == NULL)
+        return STATUS_OK;
+    if (projection != NULL)
+        add_noted(o, projection, key);
+    status = erasure_streams_owns(work, key, &own, diag);
+    o->own |= own || is_subject(work, key);
+    o->linked |= map_get(&work->links, key) != MAP_ABSENT;
+    o->alone |= is_subject(work, key);
+    /* Only a stream was checked for the events of other people. */
+    for (size_t i = 0; own && !o->alone && i < store->count; i++)
+        o->alone = text_equal(store->changes[i].before.aggregate_id, key);
+    (void)erasure_namesakes_find(work->namesakes, NAMESAKE_PERSON, key,
+                                 o->others);
+    (void)erasure_namesakes_find(work->namesakes, NAMESAKE_KEY, key, o->others);
+    return status;
+}
+
+/* --- ids in JSON ---------------------------------------------------------- */
+
+static bool is_json(struct text text)
+{
+    struct diag ignored;
+
+    return text.len > 0 && json_check(text, NULL, &ignored) == STATUS_OK;
+}
+
+void erasure_owners_ids(const struct erasure_subject *subject, struct text name,
+                        struct json_value part, erasure_id_fn fn, void *arg)
+{
+    struct buffer scratch = BUFFER_EMPTY, id = BUFFER_EMPTY;
+    struct json_members members;
+
+    if (name.data != NULL)
+        fn(arg, name, false);
+    if (part.kind != JSON_OBJECT)
+        return;
+    members = json_members_of(part);
+    while (json_members_next(&members, &scratch, &name, &part)) {
+        const bool tagged = text_equal(name, subject->tag);
+
+        buffer_clear(&id);
+        if (part.kind == JSON_STRING)
+            json_decode_string(part, &id);
+        else if (part.kind == JSON_NUMBER && tagged) /* others are amounts */
+            buffer_append_text(&id, part.raw);
+        if (id.len > 0)
+            fn(arg, buffer_text(&id), tagged);
+    }
+    buffer_free(&scratch);
+    buffer_free(&id);
+}
+
+static void take_id(void *arg, struct text id, bool tagged)
+{
+    struct erasure_owners *o = arg;
+
+    o->mentions |= is_subject(o->work, id);
+    o->mixed |= tagged && !is_subject(o->work, id);
+    (void)erasure_namesakes_find(o->work->namesakes, NAMESAKE_PERSON, id,
+                                 o->others);
+}
+
+static void add_part(void *arg, struct text name, struct json_value part)
+{
+    struct erasure_owners *o = arg;
+
+    if (name.data == NULL && part.kind == JSON_STRING) /* a list of ids */
+        name = (struct text){part.raw.data + 1, part.raw.len - 2};
+    erasure_owners_ids(o->work->subject, name, part, take_id, o);
+    json_splice_parts(part, add_part, o);
+}
+
+static bool repeats_value(const struct erased_values *values, struct text text)
+{
+    for (size_t i = 0; i < values->count; i++) {
+        const char *at = erased_values_locate(text, values->items[i], false);
+
+        if (at != NULL &&
+            erased_values_holds(
+                values, i,
+                (struct text){at + 1, (size_t)(text_end(text) - at - 1)}))
+            return true;
+    }
+    return false;
+}
+
+void erasure_owners_add_json(struct erasure_owners *o, struct text text)
+{
+    const bool mentioned = o->mentions;
+
+    if (!is_json(text))
+        return;
+    o->mentions = false;
+    json_splice_parts(json_first(text), add_part, o);
+    /* The subject has a part, so another match may be in a namesake's part. */
+    o->mixed |= o->mentions && repeats_value(o->work->values, text);
+    o->mentions |= mentioned;
+    erasure_owners_ids(o->work->subject, TEXT_NONE, json_first(text), take_id,
+                       o);
+    o->own |= erasure_owners_named(o->work, text);
+}
+
+/* --- matching ------------------------------------------------------------- */
+
+/* A part of a text. */
+struct scope {
+    struct erasure_work *work;
+    struct erasure_matches *matches;
+    struct json_splice *splice;
+    unsigned char *whose; /* by erased value */
+    bool divides;         /* its parts may have other owners */
+};
+
+/* Sets the flags for a text, and returns the subject's values. */
+static struct erased_values judge(const struct scope *s, struct text text)
+{
+    const struct erased_values *values = s->work->values;
+    struct erased_values own = {.arena = s->splice->arena};
+
+    for (size_t i = 0; i < values->count; i++) {
+        if (s->whose[i] == SUBJECT)
+            erased_values_add_spelling(&own, values->items[i]);
+        if (!erased_values_holds(values, i, text))
+            continue;
+        s->matches->own |= s->whose[i] == SUBJECT;
+        s->matches->shared |= s->whose[i] == BOTH;
+        s->matches->unknown |= s->whose[i] == NOBODY;
+    }
+    return own;
+}
+
+static void match_part(void *arg, struct text name, struct json_value part);
+
+static void match_value(struct scope *s, struct json_value value)
+{
+    struct erased_values own;
+    struct text redacted;
+
+    if (value.kind == JSON_OBJECT || value.kind == JSON_ARRAY) {
+        json_splice_parts(value, match_part, s);
+        return;
+    }
+    own = judge(s, value.raw);
+    redacted = erased_values_redact_json(&own, value.raw);
+    json_splice_add(s->splice, value.raw, redacted);
+    s->matches->fixed |= erased_values_any(&own, redacted);
+    erased_values_free(&own);
+}
+
+static void match_part(void *arg, struct text name, struct json_value part)
+{
+    const struct scope *outer = arg;
+    const struct erased_values *values = outer->work->values;
+    const bool in_name = erased_values_any(values, name);
+    struct erasure_owners named = {.work = outer->work};
+    struct scope s = *outer;
+
+    /* An escape can hide a value until its string is decoded. */
+    if (!in_name && !erased_values_any(values, part.raw) &&
+        memchr(part.raw.data, '\\', part.raw.len) == NULL)
+        return;
+    named.others = arena_alloc_zero(s.splice->arena, values->count);
+    s.whose = arena_alloc(s.splice->arena, values->count);
+    if (s.divides)
+        erasure_owners_ids(s.work->subject, name, part, take_id, &named);
+    for (size_t i = 0; i < values->count; i++)
+        s.whose[i] = named.others[i]  ? (named.mentions ? BOTH : NAMESAKE)
+                     : named.mentions ? SUBJECT
+                                      : outer->whose[i];
+    if (in_name) {
+        struct erased_values own = judge(&s, name);
+
+        s.matches->fixed |= erased_values_any(&own, name);
+        erased_values_free(&own);
+    }
+    match_value(&s, part);
+}
+
+struct erasure_matches erasure_owners_match(const struct erasure_owners *o,
+                                            struct text text, bool json)
+{
+    struct erasure_work *work = o->work;
+    struct arena scratch = ARENA_EMPTY;
+    struct json_splice splice = {.arena = &scratch};
+    struct erasure_matches matches = {.redacted = text};
+    struct scope s = {work, &matches, &splice, NULL, !o->alone || o->mixed};
+
+    if (!erased_values_any(work->values, text))
+        return matches;
+    work->namesakes->needed |= s.divides;
+    s.whose = arena_alloc(&scratch, work->values->count);
+    for (size_t i = 0; i < work->values->count; i++)
+        if (s.divides && o->others[i])
+            s.whose[i] = o->own || o->linked || o->mentions ? BOTH : NAMESAKE;
+        else
+            s.whose[i] = o->own || o->presumed ? SUBJECT : NOBODY;
+    if (json && is_json(text)) {
+        match_value(&s, json_first(text));
+        text = json_splice_apply(&splice, text);
+    } else {
+        struct erased_values own = judge(&s, text);
+
+        text = erased_values_redact(&own, text);
+        erased_values_free(&own);
+    }
+    if (!text_equal(text, matches.redacted))
+        matches.redacted = arena_copy(&work->arena, text);
+    arena_free(&scratch);
+    return matches;
 }

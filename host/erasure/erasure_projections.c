@@ -18,6 +18,7 @@
 
 #define PLACE  "read-models"
 #define MERGED "merged"
+#define UNSURE "unsure"
 
 /* --- finding the keys ----------------------------------------------------- */
 
@@ -120,39 +121,58 @@ static enum status find_holders(struct erasure_fold *fold, bool scans,
 
 /* --- what a run leaves to the next ---------------------------------------- */
 
+static void keep_line(struct erasure_work *work, const char *word,
+                      const struct consumer_row *row)
+{
+    char rest[UUID_TEXT_LEN + 32];
+
+    (void)snprintf(rest, sizeof(rest), "%s %" PRId64, row->id, row->epoch);
+    erasure_work_keep_line(work, word, text_of(rest));
+}
+
+static bool has_line(const struct erasure_work *work, const char *word,
+                     const struct consumer_row *row)
+{
+    const char *lines = work->request.copies.data, *line;
+
+    while ((line = erasure_work_next_line(&lines, word)) != NULL)
+        if (strncmp(line, row->id, UUID_TEXT_LEN) == 0 &&
+            strtoll(line + UUID_TEXT_LEN, NULL, 10) == row->epoch)
+            return true;
+    return false;
+}
+
 /* A line "merged CONSUMER-ID EPOCH" records that a projection has received the
  * erasure. Without it, the rows may stem from events that are erased by now:
- * after --force, a rollback, or a run with other scripts. */
+ * after --force, a rollback, or a run with other scripts. A line "unsure" adds
+ * that rows were reported. Otherwise a later change of the code raises no
+ * doubt. */
 static void read_missed(struct erasure_fold *fold,
                         const struct consumer_row *row)
 {
-    const char *lines = fold->work->request.copies.data, *line;
+    const struct declaration *d = fold->declaration;
 
-    fold->missed = fold->work->covered;
-    while ((line = erasure_work_next_line(&lines, MERGED)) != NULL)
-        if (strncmp(line, row->id, UUID_TEXT_LEN) == 0)
-            fold->missed &= strtoll(line + UUID_TEXT_LEN, NULL, 10) !=
-                            row->epoch;
-}
+    fold->missed = fold->work->covered && !has_line(fold->work, MERGED, row);
+    fold->clean = has_line(fold->work, MERGED, row) &&
+                  !has_line(fold->work, UNSURE, row);
+    for (size_t s = 0; s < d->nsources; s++) {
+        const struct erasure_topic *source = erasure_work_topic(fold->work,
+                                                                d->sources[s]);
 
-static void keep_merged(struct erasure_work *work, struct text rest)
-{
-    struct buffer line = BUFFER_EMPTY;
-
-    buffer_printf(&line, MERGED " %.*s\n", (int)rest.len, rest.data);
-    if (work->copies.len == 0 || strstr(work->copies.data, line.data) == NULL)
-        buffer_append_text(&work->copies, buffer_text(&line));
-    buffer_free(&line);
+        for (size_t i = 0; i < source->count; i++)
+            fold->clean &= !erasure_work_differs(&source->changes[i]);
+    }
 }
 
 /* The lines of earlier runs hold until further events are erased. */
-static void keep_earlier(struct erasure_work *work)
+static void keep_earlier(struct erasure_work *work, const char *word)
 {
     const char *lines = work->request.copies.data, *line;
 
     while (work->fresh == 0 &&
-           (line = erasure_work_next_line(&lines, MERGED)) != NULL)
-        keep_merged(work, (struct text){line, strcspn(line, "\n")});
+           (line = erasure_work_next_line(&lines, word)) != NULL)
+        erasure_work_keep_line(work, word,
+                               (struct text){line, strcspn(line, "\n")});
 }
 
 static void keep_values(void *arg, struct text key, struct text state)
@@ -176,7 +196,6 @@ static void report_unsure(struct erasure_fold *fold,
                   "hold the subject's data; rebuild these keys",
         .count = 1,
     };
-    char merged[UUID_TEXT_LEN + 32];
     size_t count = 0;
 
     for (size_t i = 0; i < fold->count; i++) {
@@ -190,9 +209,10 @@ static void report_unsure(struct erasure_fold *fold,
             keep_values(fold, model->key, model->state);
     }
     work->partial |= count > 0;
-    (void)snprintf(merged, sizeof(merged), "%s %" PRId64, row->id, row->epoch);
+    if (count > 0)
+        keep_line(work, UNSURE, row);
     if (count == 0 || !fold->missed)
-        keep_merged(work, text_of(merged));
+        keep_line(work, MERGED, row);
 }
 
 /* --- one keyed projection ------------------------------------------------- */
@@ -287,6 +307,7 @@ static enum status rewrite(struct erasure_fold *fold, struct consumer_row *row,
                           diag->message);
     for (size_t i = 0; i < fold->count && i < ERASURE_RECALL_ROWS; i++)
         keep_values(fold, fold->models[i].key, fold->models[i].stored);
+    keep_line(fold->work, UNSURE, row);
     return db_rollback_to(db, diag);
 }
 
@@ -334,6 +355,8 @@ static enum status lock_and_rewrite(struct erasure_fold *fold, bool moves,
 
     if (status != STATUS_OK)
         return status;
+    fold->any_key = fold->declaration->own_key || !row.exists ||
+                    row.epoch > 0 || has_other_code(fold->declaration, &row);
     if (!row.exists)
         return fold->count > 0 || may_miss_keys(fold->work, fold->declaration)
                    ? check_unsubscribed(fold, diag)
@@ -373,9 +396,10 @@ static enum status update_keyed(struct erasure_work *work,
         status = lock_and_rewrite(&fold, search.moves, diag);
     for (size_t i = 0; i < fold.count; i++)
         if (!fold.models[i].foreign)
-            erasure_owners_note(work, d->name, fold.models[i].key,
-                                fold.models[i].sole ? OWNER_SUBJECT
-                                                    : OWNER_SHARED);
+            erasure_owners_note(
+                work, d->name, fold.models[i].key,
+                fold.rewritten ? fold.models[i].shared : work->values->items,
+                fold.rewritten ? fold.models[i].nshared : work->values->count);
     if (status == STATUS_OK)
         status = erasure_records_declared(&fold, diag);
     read_model_table_free(&fold.table);
@@ -471,7 +495,8 @@ enum status erasure_projections_update(struct erasure_work *work,
     bool *done = arena_alloc(&work->arena, count + 1);
     enum status status;
 
-    keep_earlier(work);
+    keep_earlier(work, MERGED);
+    keep_earlier(work, UNSURE);
     status = erasure_records_retired(work, diag);
     for (size_t i = 0; i < count; i++)
         done[i] = !declaration_is_projection(&list[i]);

@@ -1,37 +1,51 @@
 #include "erasure/erasure_records.h"
 
+#include "erasure/erasure_namesakes.h"
 #include "erasure/erasure_owners.h"
 #include "erasure/erasure_recall.h"
 #include "sql_statements.h"
 
 #include <stdlib.h>
 
+struct key {
+    bool names;          /* a message names the subject under its tag */
+    bool reached;        /* by the subject's events */
+    struct text current; /* the state in a declared projection's table */
+};
+
 struct search {
     struct erasure_work *work;
     const char *projection;
-    bool retired;
-    const struct map *folded;
+    const struct erasure_fold *fold; /* NULL if the projection is retired */
     struct erasure_topic *topic;
     struct text *keys;
+    struct key *facts; /* by key */
     size_t nkeys;
-    struct map known; /* key -> whether a message of it names the subject */
+    struct map known; /* key -> index */
     struct erasure_topic records;
+    size_t reported;
 };
 
 static void add_key(struct search *s, struct text key, bool names)
 {
     struct arena *arena = &s->work->arena;
+    const int64_t model = s->fold != NULL ? map_get(&s->fold->keys, key)
+                                          : MAP_ABSENT;
+    const bool reached = model != MAP_ABSENT && !s->fold->models[model].foreign;
+    int64_t at = map_get(&s->known, key);
     bool added;
 
-    if (s->folded != NULL && map_get(s->folded, key) != MAP_ABSENT)
+    if (reached && s->fold->rewritten)
         return;
-    if (map_get(&s->known, key) == MAP_ABSENT) {
+    if (at == MAP_ABSENT) {
         s->keys = arena_grow(arena, s->keys, s->nkeys, sizeof(*s->keys));
-        s->keys[s->nkeys] = arena_copy(arena, key);
-        (void)map_put(&s->known, s->keys[s->nkeys++], false, &added);
+        s->facts = arena_grow(arena, s->facts, s->nkeys, sizeof(*s->facts));
+        at = (int64_t)s->nkeys++;
+        s->keys[at] = arena_copy(arena, key);
+        s->facts[at] = (struct key){.reached = reached};
+        (void)map_put(&s->known, s->keys[at], at, &added);
     }
-    if (names)
-        map_set(&s->known, key, true);
+    s->facts[at].names |= names;
 }
 
 static bool holds(const struct search *s, const struct message *m)
@@ -59,13 +73,11 @@ static enum status take_holder(void *arg, struct db_rows *row,
     const struct message m = {.key = db_get_text(row, 0),
                               .payload = db_get_text(row, 1),
                               .metadata = db_get_text(row, 2)};
-    const bool names = erasure_owners_named(s->work, m.payload);
 
     erasure_records_recall(s->work, s->topic->name, &m);
-    if ((s->retired || names) &&
-        (erased_values_any(s->work->values, m.payload) ||
-         erased_values_any(s->work->values, m.metadata)))
-        add_key(s, m.key, names);
+    if (erased_values_any(s->work->values, m.payload) ||
+        erased_values_any(s->work->values, m.metadata))
+        add_key(s, m.key, erasure_owners_named(s->work, m.payload));
     return erasure_work_check_stop(s->work, diag);
 }
 
@@ -112,33 +124,97 @@ static void report(struct search *s, const struct message *m, size_t index)
 
     erasure_report_add(work->report, &work->report->remaining, &entry,
                        erased_values_redact(work->values, m->key));
-    work->partial = true;
     if (index >= ERASURE_RECALL_ROWS)
         return;
     erasure_recall_keep(work, words, m->payload);
     erasure_recall_keep(work, words, m->metadata);
 }
 
+static enum status take_current(void *arg, size_t index, struct db_rows *row,
+                                struct diag *diag)
+{
+    struct search *s = arg;
+
+    (void)diag;
+    s->facts[index].current = erasure_work_text(s->work, row, 1);
+    return STATUS_OK;
+}
+
+static enum status read_current(struct search *s, struct diag *diag)
+{
+    bool exists = false;
+    const enum status status = erasure_work_has_table(
+        s->work, s->fold->declaration->table, &exists, diag);
+
+    if (status != STATUS_OK || !exists)
+        return status;
+    return db_lookup(s->work->app->db, &s->fold->table.lookup, s->keys,
+                     s->nkeys, take_current, s, diag);
+}
+
+/* The fold has judged the values that the row still has. Returns whether the
+ * state has further values. */
+static bool exceeds_row(struct erasure_owners *owners, struct text state,
+                        struct text current)
+{
+    const struct erased_values *values = owners->work->values;
+    bool exceeds = false;
+
+    for (size_t i = 0; i < values->count; i++)
+        if (erased_values_holds(values, i, current))
+            owners->others[i] = true;
+        else
+            exceeds |= erased_values_holds(values, i, state);
+    return exceeds;
+}
+
+/* A record has the metadata of the message that caused it. */
+static bool has_erased_metadata(const struct erasure_work *work,
+                                const struct message *record)
+{
+    for (const struct erasure_topic *t = work->topics; t != NULL; t = t->next)
+        for (size_t i = 0; i < t->count; i++)
+            if (text_equal(t->changes[i].before.metadata, record->metadata) &&
+                !text_equal(t->changes[i].after.metadata, record->metadata))
+                return true;
+    return false;
+}
+
 static enum status redact_record(struct search *s, size_t index,
                                  struct diag *diag)
 {
-    const struct erased_values *values = s->work->values;
     struct erasure_change *record = &s->records.changes[index];
     struct message *after = &record->after;
-    enum erasure_owner owner = OWNER_SUBJECT;
-    const enum status status = map_get(&s->known, after->key) == true
-                                   ? STATUS_OK
-                                   : erasure_owners_of(s->work, NULL,
-                                                       after->key, &owner,
-                                                       diag);
+    struct erasure_owners owners = erasure_owners_new(s->work);
+    const enum status status = erasure_owners_add_key(&owners, NULL, after->key,
+                                                      diag);
+    const struct key *key = &s->facts[map_get(&s->known, after->key)];
+    const bool caused = has_erased_metadata(s->work, after);
+    struct erasure_matches payload = {.redacted = after->payload},
+                           metadata = {.redacted = after->metadata};
+    bool foreign;
 
-    if (owner != OWNER_SUBJECT) {
-        report(s, after, index);
-        return status;
-    }
-    after->payload = erased_values_redact_json(values, after->payload);
-    after->metadata = erased_values_redact_json(values, after->metadata);
-    erasure_work_add(s->work, s->topic, record);
+    owners.presumed = key->names;
+    owners.linked |= key->reached;
+    erasure_owners_add_json(&owners, after->payload);
+    foreign = s->fold != NULL && !owners.linked && !owners.mentions &&
+              !key->names;
+    if (!foreign || exceeds_row(&owners, after->payload, key->current))
+        payload = erasure_owners_match(&owners, after->payload, true);
+    owners.presumed |= caused;
+    if (!owners.own)
+        (void)erasure_namesakes_find(s->work->namesakes, NAMESAKE_ANY,
+                                     TEXT_NONE, owners.others);
+    if (!foreign || caused)
+        metadata = erasure_owners_match(&owners, after->metadata, true);
+    after->payload = payload.redacted;
+    after->metadata = metadata.redacted;
+    s->work->partial |= payload.unknown || metadata.unknown;
+    if (payload.unknown || metadata.unknown || payload.shared ||
+        metadata.shared)
+        report(s, after, s->reported++);
+    if (erasure_work_differs(record))
+        erasure_work_add(s->work, s->topic, record);
     return status;
 }
 
@@ -150,7 +226,7 @@ static int by_position(const void *a, const void *b)
     return left < right ? -1 : left > right;
 }
 
-static enum status redact_topic(struct search *s, bool scans, struct diag *diag)
+static enum status redact_topic(struct search *s, struct diag *diag)
 {
     struct erasure_work *work = s->work;
     struct application *app = work->app;
@@ -159,20 +235,25 @@ static enum status redact_topic(struct search *s, bool scans, struct diag *diag)
     s->topic = erasure_work_models(work, s->projection);
     s->records.name = s->topic->name;
     if (work->values->count == 0 &&
-        !erasure_recall_has_rows(work, s->topic->name)) {
-        map_free(&s->known);
+        !erasure_recall_has_rows(work, s->topic->name))
         return STATUS_OK;
-    }
-    for (size_t i = 0; i < work->nkeys; i++)
-        add_key(s, work->keys[i], false);
-    if (scans)
+    if (s->fold == NULL || s->fold->any_key ||
+        erasure_recall_has_rows(work, s->topic->name)) {
         status = scan(s, diag);
+    } else {
+        for (size_t i = 0; i < work->nkeys; i++)
+            add_key(s, work->keys[i], false);
+        for (size_t i = 0; i < s->fold->count; i++)
+            add_key(s, s->fold->models[i].key, false);
+    }
     if (status == STATUS_OK && s->nkeys > 0)
         status = db_rows_each(app->db,
                               catalog_sql(app->catalog, SQL_ERASURE_TOPIC),
                               (struct db_value[]){db_string(s->projection),
                                                   db_texts(s->keys, s->nkeys)},
                               2, take_record, s, diag);
+    if (status == STATUS_OK && s->nkeys > 0 && s->fold != NULL)
+        status = read_current(s, diag);
     for (size_t i = 0; status == STATUS_OK && i < s->records.count; i++)
         status = redact_record(s, i, diag);
     map_free(&s->known);
@@ -191,12 +272,9 @@ enum status erasure_records_declared(const struct erasure_fold *fold,
 {
     struct search s = {.work = fold->work,
                        .projection = fold->declaration->name,
-                       .folded = fold->rewritten ? &fold->keys : NULL};
+                       .fold = fold};
 
-    for (size_t i = 0; i < fold->count; i++)
-        if (!fold->models[i].foreign)
-            add_key(&s, fold->models[i].key, false);
-    return redact_topic(&s, fold->declaration->own_key, diag);
+    return redact_topic(&s, diag);
 }
 
 enum status erasure_records_retired(struct erasure_work *work,
@@ -218,10 +296,8 @@ enum status erasure_records_retired(struct erasure_work *work,
             continue;
         d = erasure_work_projection(work, topic);
         if (d == NULL || d->kind != DECLARATION_PROJECTION)
-            status = redact_topic(&(struct search){.work = work,
-                                                   .projection = topic,
-                                                   .retired = true},
-                                  true, diag);
+            status = redact_topic(
+                &(struct search){.work = work, .projection = topic}, diag);
     }
     return status;
 }

@@ -2,12 +2,16 @@
 
 #include "app/tagging.h"
 #include "erasure/erasure_archives.h"
+#include "erasure/erasure_checks.h"
 #include "sql_statements.h"
+#include "topic/event_page.h"
 #include "topic/event_stream.h"
+#include "topic/topic_mark.h"
 
 #include <stdlib.h>
 
 #define PAGE_EVENTS 1000
+#define PAGE_BYTES  ((size_t)8 << 20)
 
 struct search {
     struct erasure_work *work;
@@ -23,6 +27,35 @@ static void add(struct search *s, const struct message *event)
     s->events = arena_grow(&s->work->arena, s->events, s->count,
                            sizeof(*s->events));
     s->events[s->count++] = *event;
+}
+
+enum status erasure_search_all(struct erasure_work *work, const char *topic,
+                               int64_t *after, erasure_event_fn fn, void *arg,
+                               struct diag *diag)
+{
+    struct application *app = work->app;
+    const struct event_filter filter = {.types = work->types,
+                                        .ntypes = work->ntypes};
+    struct event_page page = {.arena = ARENA_EMPTY};
+    struct high_water_mark mark = {.end = 0};
+    enum status status = topic_mark_read(&app->topics, app->db, app->catalog,
+                                         topic, &mark, diag);
+
+    while (status == STATUS_OK && work->ntypes > 0 && *after < mark.end) {
+        const struct event_range range = {*after, mark.end, PAGE_EVENTS,
+                                          PAGE_BYTES};
+
+        status = event_page_read(topics_find(&app->topics, topic), app->db,
+                                 &filter, &range, &page, diag);
+        for (size_t i = 0; status == STATUS_OK && i < page.count; i++)
+            status = fn(arg, &page.messages[i], diag);
+        if (status != STATUS_OK)
+            break;
+        *after = page.through;
+        status = erasure_work_check_stop(work, diag);
+    }
+    event_page_free(&page);
+    return status;
 }
 
 static enum status read_tagged(struct search *s, struct tag_index *index,
@@ -42,14 +75,6 @@ static enum status read_tagged(struct search *s, struct tag_index *index,
         }
     }
     return status;
-}
-
-static bool is_listed(const struct erasure_work *work, struct text type)
-{
-    for (size_t i = 0; i < work->ntypes; i++)
-        if (text_equal(work->types[i], type))
-            return true;
-    return false;
 }
 
 static enum status read_stream(struct search *s, struct text type,
@@ -81,11 +106,23 @@ static enum status read_stream(struct search *s, struct text type,
                                    &count, diag);
         for (size_t i = 0; status == STATUS_OK && i < count; i++) {
             from = page[i].sequence + 1;
-            if (is_listed(work, page[i].type))
+            if (erasure_work_lists(work, page[i].type))
                 add(s, &page[i]);
         }
     }
     return status;
+}
+
+static enum status take_spelled(void *arg, const struct message *event,
+                                struct diag *diag)
+{
+    struct search *s = arg;
+    struct arena *arena = &s->work->arena;
+
+    if (!erasure_checks_concerns(s->work, event))
+        return STATUS_OK;
+    return read_stream(s, arena_copy(arena, event->aggregate_type),
+                       arena_copy(arena, event->aggregate_id), diag);
 }
 
 static enum status take_type(void *arg, struct db_rows *row, struct diag *diag)
@@ -153,6 +190,11 @@ enum status erasure_search_store(struct erasure_work *work, bool with_archives,
                                      ? tag_index_complete(&index, &tag, 1, diag)
                                      : STATUS_OK;
     enum status status = complete == STATUS_REFUSED ? STATUS_OK : complete;
+
+    /* Until the index compares by value, it misses the other spellings. */
+    if (status == STATUS_OK && tag.kind != subject->as_tag.kind)
+        status = erasure_search_all(work, TOPIC_EVENT_STORE, &(int64_t){0},
+                                    take_spelled, &s, diag);
 
     for (size_t i = 0; status == STATUS_OK && tagged && i < subject->nspellings;
          i++) {

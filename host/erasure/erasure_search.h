@@ -13,4 +13,13 @@ enum status erasure_search_store(struct erasure_work *work, bool with_archives,
                                  struct message **events, size_t *count,
                                  struct diag *diag) MUST_CHECK;
 
+typedef enum status (*erasure_event_fn)(void *arg, const struct message *event,
+                                        struct diag *diag);
+
+/** Visits everybody's personal events after a position, and advances it. The
+ * events are borrowed. */
+enum status erasure_search_all(struct erasure_work *work, const char *topic,
+                               int64_t *after, erasure_event_fn fn, void *arg,
+                               struct diag *diag) MUST_CHECK;
+
 #endif

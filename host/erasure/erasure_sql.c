@@ -3,6 +3,7 @@
 #include "consumer/store/checkpoint.h"
 #include "erasure/erasure_announce.h"
 #include "erasure/erasure_applied.h"
+#include "erasure/erasure_checks.h"
 #include "script/call/sql_text.h"
 
 #include <inttypes.h>
@@ -106,6 +107,60 @@ static void report_tables(struct erasure_work *work,
     } while (more);
 }
 
+/* subject.Forgotten has one spelling, and the tables may have another. */
+static enum status check_spelling(struct erasure_work *work,
+                                  const struct declaration *d, struct text id,
+                                  struct diag *diag)
+{
+    const struct erasure_entry entry = {
+        .place = PLACE,
+        .name = d->name,
+        .reason = "its events spell the subject differently; forget these "
+                  "spellings too"};
+    struct erasure_subject other = {.tag = work->subject->tag, .value = id};
+    struct erasure_request request;
+    enum status status;
+
+    erasure_complete_subject(&other, work->app->script, &work->arena);
+    status = erasure_request_lock(work->app, &other, &work->arena, &request,
+                                  diag);
+    if (status == STATUS_OK && request.state < ERASURE_PARTIAL) {
+        erasure_report_add(work->report, &work->report->remaining, &entry, id);
+        work->partial = true;
+    }
+    return status;
+}
+
+static enum status check_spellings(struct erasure_work *work,
+                                   const struct declaration *d,
+                                   struct diag *diag)
+{
+    const struct erasure_topic *topic = erasure_work_topic(work, d->source);
+    struct erased_values personal = {.arena = &work->arena};
+    struct map seen = MAP_EMPTY;
+    enum status status = STATUS_OK;
+    bool added;
+
+    (void)map_put(&seen, work->subject->value, 0, &added);
+    for (size_t i = 0; i < topic->count; i++) {
+        const struct message *event = &topic->changes[i].after;
+        struct erasure_names people = {.count = 0};
+
+        if (erasure_work_reads(d, event))
+            people = erasure_checks_people(work, event, &personal);
+        for (size_t k = 0; status == STATUS_OK && k < people.count; k++) {
+            const struct text id = text_of(people.items[k]);
+
+            (void)map_put(&seen, id, 0, &added);
+            if (added && event_rewrite_is_subject(work->subject, id))
+                status = check_spelling(work, d, id, diag);
+        }
+    }
+    map_free(&seen);
+    erased_values_free(&personal);
+    return status;
+}
+
 static const char *remedy(bool handles, bool current)
 {
     if (!handles)
@@ -169,5 +224,7 @@ enum status erasure_sql_check(struct erasure_work *work,
         buffer_printf(&work->copies, PLACE " %s %s\n",
                       shadow == STATUS_OK ? generation : UNSETTLED, d->name);
     }
-    return STATUS_OK;
+    for (size_t s = 0; status == STATUS_OK && receives && s < d->nsources; s++)
+        status = check_spellings(work, declaration_source(d, s), diag);
+    return status;
 }

@@ -124,6 +124,25 @@ const char *erasure_work_next_line(const char **lines, const char *words)
     return NULL;
 }
 
+void erasure_work_keep_line(struct erasure_work *work, const char *words,
+                            struct text rest)
+{
+    struct buffer line = BUFFER_EMPTY;
+
+    buffer_printf(&line, "%s %.*s\n", words, (int)rest.len, rest.data);
+    if (work->copies.len == 0 || strstr(work->copies.data, line.data) == NULL)
+        buffer_append_text(&work->copies, buffer_text(&line));
+    buffer_free(&line);
+}
+
+bool erasure_work_lists(const struct erasure_work *work, struct text type)
+{
+    for (size_t i = 0; i < work->ntypes; i++)
+        if (text_equal(work->types[i], type))
+            return true;
+    return false;
+}
+
 void erasure_work_remaining(struct erasure_work *work, const char *place,
                             const char *table, const char *name,
                             const char *reason)

@@ -33,6 +33,7 @@ struct erasure_work {
     const struct erasure_subject *subject;
     struct erasure_report *report;
     struct erased_values *values;
+    struct erasure_namesakes *namesakes;
     struct arena arena;
     struct erasure_request request; /* as stored */
     bool repeats;                   /* an earlier run left nothing to do */
@@ -49,6 +50,7 @@ struct erasure_work {
     struct text *keys; /* the subject, and the keys of its events */
     size_t nkeys;
     struct map owners; /* see erasure/erasure_owners.h */
+
     /* The tables that are reported as a whole, and redacted by value. */
     struct erasure_names kept;
     /* The projections and tables that a run with other scripts has covered. */
@@ -106,6 +108,13 @@ enum status erasure_work_link(struct erasure_work *work,
 /** Returns the rest of the next line of request.copies that starts with these
  * words, or NULL. */
 const char *erasure_work_next_line(const char **lines, const char *words);
+
+/** Adds a line to the new value of request.copies, unless it is there. */
+void erasure_work_keep_line(struct erasure_work *work, const char *words,
+                            struct text rest);
+
+/** Whether work->types has the type. */
+bool erasure_work_lists(const struct erasure_work *work, struct text type);
 
 /** Reports a table whose copies cannot be counted. */
 void erasure_work_remaining(struct erasure_work *work, const char *place,

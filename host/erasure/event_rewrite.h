@@ -16,9 +16,11 @@ struct erasure_subject {
     struct text tag, value;
     struct tag
         as_tag; /* both, and the canonical text if it is compared by value */
-    /* The value, and for a UUID also its lower and upper case. */
-    struct text spellings[3], plain[3]; /* plain: see erased_values_plain */
+    /* The value, its canonical text, and for a UUID its upper case. */
+    struct text spellings[3];
     size_t nspellings;
+    struct text
+        plain;      /* JSON with the subject has this text; it may be empty */
     struct uuid id; /* derived from both; the id of its request */
     char token[PERSONAL_TOKEN_LEN + 1];
 };

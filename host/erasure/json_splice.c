@@ -51,6 +51,26 @@ static void visit_leaves(void *arg, struct json_value value)
         visit->fn(visit->arg, value);
 }
 
+void json_splice_parts(struct json_value value,
+                       void (*fn)(void *arg, struct text name,
+                                  struct json_value part),
+                       void *arg)
+{
+    struct buffer scratch = BUFFER_EMPTY;
+    struct text name = TEXT_NONE;
+    struct json_members members;
+    struct json_value part;
+
+    if (value.kind != JSON_OBJECT && value.kind != JSON_ARRAY)
+        return;
+    members = json_members_of(value);
+    while (value.kind == JSON_OBJECT
+               ? json_members_next(&members, &scratch, &name, &part)
+               : json_items_next(&members, &part))
+        fn(arg, name, part);
+    buffer_free(&scratch);
+}
+
 void json_splice_leaves(struct json_value value, json_splice_fn fn, void *arg)
 {
     visit_leaves(&(struct visit){TEXT_NONE, fn, arg}, value);

@@ -14,6 +14,12 @@ typedef void (*json_splice_fn)(void *arg, struct json_value value);
 void json_splice_children(struct json_value value, json_splice_fn fn,
                           void *arg);
 
+/** The same with the names of members. An item's name is TEXT_NONE. */
+void json_splice_parts(struct json_value value,
+                       void (*fn)(void *arg, struct text name,
+                                  struct json_value part),
+                       void *arg);
+
 /** Visits the scalars in a value, or the value itself if it is one. */
 void json_splice_leaves(struct json_value value, json_splice_fn fn, void *arg);
 

@@ -72,7 +72,10 @@ def history(seed: str, length: int) -> list[Step]:
 def leaves(place: Place, value: Any) -> Iterator[tuple[Place, Any]]:
     if isinstance(value, str) and value.startswith("{"):
         value = json.loads(value)
+    if isinstance(value, list):
+        value = {str(index): item for index, item in enumerate(value)}
     if isinstance(value, dict):
+        place = (*place, value.get("customer", ""))
         for name, member in value.items():
             yield from leaves((*place, name), member)
     else:
@@ -80,7 +83,10 @@ def leaves(place: Place, value: Any) -> Iterator[tuple[Place, Any]]:
 
 
 def owner_of(row: dict[str, Any]) -> str:
-    """The customer of an undelivered message."""
+    """The key of a row, or the customer of an undelivered message."""
+    for column in ("read_model_key", "aggregate_id", "saga_id"):
+        if column in row:
+            return str(row[column])
     found = re.search(r"C-\d", row.get("message_copy") or "")
     return found[0] if found else ""
 
@@ -91,9 +97,8 @@ def values(dump: Dump) -> dict[Place, Any]:
     for table, rows in dump.items():
         for row in rows:
             row_id = next((str(row[column]) for column in IDS if column in row), None)
-            owner = row.get("read_model_key") or row.get("aggregate_id") or owner_of(row)
             if row_id is not None:
-                found |= leaves((table, owner, row_id), row)
+                found |= leaves((table, owner_of(row), row_id), row)
     return found
 
 
@@ -110,10 +115,12 @@ def depends(place: Place, value: Any, customer: str) -> bool:
 def judge(before: Dump, reports: dict[str, Any], after: Dump) -> Iterator[str]:
     """Yields the violations of one run, which has a report for each of its subjects."""
     erased = [customer for customer, report in reports.items() if not report["refused"]]
+    # A customer who was forgotten earlier no longer has a claim to the city.
+    gone = {row["subject_value"] for row in before.get("moontide_erasures", []) if erased}
     now = values(after)
     for place, value in values(before).items():
         if (now.get(place) != value and not BOOKKEEPING.match(f"{place[0]}/{place[-1]}")
-                and place[-1] != "failure_reason"
+                and place[-1] != "failure_reason" and not (value == "Paris" and gone & set(place))
                 and not any(depends(place, value, customer) for customer in erased)):
             yield f"{' '.join(place)} changed from {value!r} to {now.get(place)!r}"
     for request in after.get("moontide_erasures", []):
@@ -128,6 +135,9 @@ def judge(before: Dump, reports: dict[str, Any], after: Dump) -> Iterator[str]:
 
 def judge_end(steps: list[Step], dump: Dump) -> Iterator[str]:
     states = {row["subject_value"]: row["state"] for row in dump.get("moontide_erasures", [])}
+    for place, value in values(dump).items():
+        if value == "Paris" and states.keys() & set(place):
+            yield f"all work has ended, but {' '.join(place)} holds the city"
     for step in steps:
         if step[0] == "forget" and states.get(step[1]) != "done":
             yield f"all work has ended, but the request of {step[1]} is {states.get(step[1])}"

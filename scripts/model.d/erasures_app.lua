@@ -14,7 +14,7 @@ local all = {
   moontide.listener "greeter" { start = "beginning", on_error = "dead_letter_key", retry = { attempts = 1 }, on = {
     Named = function(event, ctx)
       local call = { customer = event.payload.customer, name = event.payload.name }
-      ctx:publish("mail", "Hello", call)
+      ctx:publish("mail", "Hello", { customer = call.customer, name = call.name, city = event.payload.city })
       ctx:emit("Called", call, { after = "1h" })
     end } },
   moontide.listener "caller" { delivery = "deferred", on = {
@@ -30,6 +30,20 @@ local all = {
       ctx:emit("Noted", { customer = saga.id, note = saga.state.name })
       saga:complete()
     end } },
+  -- Several customers share each of these sagas.
+  moontide.saga "round" { id = moontide.by "shop", starts = { "Named" },
+    on = { Named = function(saga, event)
+      saga.state[event.payload.customer] = { name = event.payload.name, city = event.payload.city }
+      saga:deadline("over", "1h")
+    end },
+    deadlines = { over = function(saga, _, ctx)
+      ctx:publish("mail", "Round", saga.state)
+      saga:complete()
+    end } },
+  -- The sagas of the other customers never end, and must not delay a request.
+  moontide.saga "member" { id = moontide.by "customer", starts = { "Named" }, on = {
+    Named = function(saga, event) saga.state.city = event.payload.city end,
+    ["subject.Forgotten"] = function(saga) saga:complete() end } },
 }
 
 --- Declares the current version of a keyed projection. `copy` stores the personal members of an event.
@@ -59,7 +73,8 @@ end)
 keyed("shops", { key = moontide.by "shop" }, function(state, payload)
   state.customers = state.customers or {}
   state.customers[payload.customer] = { name = payload.name, city = payload.city }
-  state.name = payload.name
+  state.name, state.visits = payload.name, state.visits or {}
+  table.insert(state.visits, { customer = payload.customer, city = payload.city })
 end)
 
 keyed("notes", { source = "event-capture", key = moontide.by "customer",

@@ -33,11 +33,14 @@ local LISTINGS = {
 local LISTING = LISTINGS[database:sub(1, 6)] or [[SELECT table_name AS name FROM information_schema.tables
   WHERE table_schema = DATABASE() AND table_type = 'BASE TABLE']]
 
+local dumps = 0 -- PostgreSQL refuses a prepared `SELECT *` whose columns have changed, so each dump has its own text
+
 ---@return table<string, table[]>
 local function dump()
   local tables = {}
+  dumps = dumps + 1
   for _, row in ipairs(host:query(LISTING)) do
-    tables[row.name:lower()] = moontide.array(host:query("SELECT * FROM " .. row.name))
+    tables[row.name:lower()] = moontide.array(host:query(("SELECT * FROM %s d%d"):format(row.name, dumps)))
   end
   return tables
 end

@@ -165,18 +165,22 @@ class Session:
                 print(f"pass streams {number}", flush=True)
 
     def check_erasures(self, first: int, last: int) -> None:
-        seed = self.arguments.seed
-        for number in range(first, last + 1):
-            lines = erasures_check.check(self.target, seed, number,
-                                         self.failed < self.arguments.shrink)
-            self.passed += not lines
-            self.failed += bool(lines)
-            if lines:
-                print(f"FAIL erasures {number}", *lines, f"repeat: scripts/model --seed {seed} "
-                      f"--database {self.target.dialect} --erasures {number}",
-                      sep="\n  ", flush=True)
-            else:
-                print(f"pass erasures {number}", flush=True)
+        seed, numbers = self.arguments.seed, range(first, last + 1)
+
+        def check(number: int) -> list[str]:
+            return erasures_check.check(self.target, seed, number,
+                                        self.failed < self.arguments.shrink)
+
+        with concurrent.futures.ThreadPoolExecutor(self.arguments.jobs) as pool:
+            for number, lines in zip(numbers, pool.map(check, numbers)):
+                self.passed += not lines
+                self.failed += bool(lines)
+                if lines:
+                    print(f"FAIL erasures {number}", *lines, f"repeat: scripts/model --seed "
+                          f"{seed} --database {self.target.dialect} --erasures {number}",
+                          sep="\n  ", flush=True)
+                else:
+                    print(f"pass erasures {number}", flush=True)
 
     def check_paths(self) -> None:
         """A change of the product or the kit must not take an optimization out of the check."""

@@ -60,6 +60,21 @@ dialect.each(function(database)
     assert.equal("Berta", rig.host:read("people", "C-1").name)
   end)
 
+  it("deletes the digest of a command that a job sends later", function()
+    rig = erasure.start(database, CALLED .. [[
+      add(moontide.aggregate "card" { apply = { Named = function() end },
+        commands = { name = function(_, args) return moontide.event("Named", args) end } })
+      add(moontide.listener "caller" { delivery = "deferred", on = { Called = function(event, ctx)
+        ctx:dispatch("card", "K-1", "name", event.payload, { command_id = ctx.delivery_id })
+      end } })]], { strict = true })
+    rig.host:emit("Called", { customer = "C-1", name = "Ann" })
+    rig.host:forget "C-1"
+    rig:run()
+    assert.equal(1, rig.app:count "MOONTIDE_COMMAND_DIGESTS")
+    rig.app:ok("forget", "--resume")
+    assert.same({ 0, {} }, { rig.app:count "MOONTIDE_COMMAND_DIGESTS", holders(rig, "Ann") })
+  end)
+
   it("reports a job request of the subject that has values of its own", function()
     rig = erasure.start(database, CALLED .. [[add(moontide.listener "caller" { delivery = "deferred",
       on = { Called = function() end } })]])
@@ -88,6 +103,54 @@ dialect.each(function(database)
     for _ = 1, 2 do assert.same({ "events Billed 2" }, summary(rig.host:forget("C-1").remaining)) end
     erasure.deploy(rig, BILLED)
     assert.is_true(rig.host:forget("C-1").complete)
+  end)
+
+  it("finds a captured event by any spelling of its subject", function()
+    rig = erasure.start(database, [[add(moontide.event_type "Rated" {
+      fields = { customer = t.decimal(6, 2), name = t.text() },
+      personal = { subject = "customer", erase = { name = "" } } })]])
+    rig.host:emit("Rated", { customer = "1.50", name = "Ann" })
+    rig.host:emit("Rated", { customer = "1.05", name = "Bob" })
+    rig.host:emit("Named", { customer = UUID:gsub("C", "c"), name = "Ann" })
+    assert.same({ 1, 1 }, { rig.host:forget("01.500").events, rig.host:forget(UUID).events })
+    assert.same({}, holders(rig, "Ann"))
+  end)
+
+  it("is partial until a SQL projection has received each stored spelling of the subject", function()
+    rig = erasure.start(database, [[add(moontide.sql_projection "labels" { on = { Named = function() end,
+      ["subject.Forgotten"] = function() end } })]])
+    name(rig, UUID, "Ann")
+    rig.host:forget(UUID:lower())
+    rig:run()
+    assert.same({ UUID }, rig.app:json("forget", "--resume").remaining[1].ids)
+    rig.host:forget(UUID)
+    rig:run()
+    rig.app:ok("forget", "--resume")
+    assert.equal(2, rig.app:count "MOONTIDE_ERASURES WHERE state = 'done'")
+  end)
+
+  it("finds a short value after an escape", function()
+    rig = erasure.start(database, [[add(moontide.saga "letter" { id = moontide.by "customer", starts = { "Named" },
+      on = { Named = function(saga, event) saga.state.to = "To:\n" .. event.payload.name; saga:complete() end } })]])
+    name(rig, "C-1", "Ann")
+    rig:run()
+    rig.host:forget "C-1"
+    assert.same({}, holders(rig, "Ann"))
+  end)
+
+  it("warns of the digests of HTTP requests", function()
+    rig = erasure.start(database, [[add(moontide.listener "crm" { start = "beginning", on = {
+      Named = function(event, ctx)
+        if event.key == "C-2" then ctx:update "UPDATE people SET name = name" end -- SQLite uses its second file
+        ctx:http { url = "https://crm.test/", json = event.payload }
+      end } })]], { http = { allow = { "crm.test" } } })
+    rig.host:mock_http("https://", {})
+    for _, customer in ipairs { "C-1", "C-2" } do
+      name(rig, customer, "Ann")
+      rig:run()
+      local file = customer == "C-2" and database.sql_dialect == "sqlite"
+      assert.matches(file and "call%-keys '.calls.db', 1 row" or "call%-keys, 1 row", rig.app:ok("forget", customer))
+    end
   end)
 
   it("redacts a stored outage", function()
@@ -128,17 +191,33 @@ dialect.each(function(database)
     local remaining = rig.host:forget("7").remaining
     assert.equal(before, erasure.dump(rig).command_results)
     assert.equal(1, select(2, erasure.dump(rig).outbox:gsub("Paris", "")))
-    assert.same({ "command-results account 1", "outbox mail 1", "outbox mail 2" }, summary(remaining))
-    assert.same({ false, false, true }, { remaining[1].advisory, remaining[2].advisory, remaining[3].advisory })
+    assert.same({ "command-results account 1", "outbox mail 2" }, summary(remaining))
+    assert.same({ false, true }, { remaining[1].advisory, remaining[2].advisory })
   end)
 
-  it("erases an event that --force has skipped, once it can be read #slow", function()
+  it("stays partial if an event that it has left is archived", function()
+    rig = erasure.start(database, [[add(moontide.aggregate "card" { closes = true,
+        commands = { touch = function() end }, apply = { Moved = function() end } })
+      add(moontide.event_type "Moved" { archive = true, personal = { subject = "customer", erase = { to = "" } } })]])
+    rig.app:append { { aggregate_type = "card", aggregate_id = "C-1", type = "Moved", payload = '{"to":"Ann"}' },
+      { aggregate_type = "card", aggregate_id = "C-1", type = "Moved", payload = '{"to":"Ann"}' },
+      { aggregate_type = "card", aggregate_id = "C-1", type = "stream.Closed", occurred_at = "2020-01-01T00:00:00Z" } }
+    rig.host:forget "C-1"
+    rig.host:close()
+    rig.app:ok("run", "--until-idle")
+    assert.matches("archived 1 stream", rig.app:ok("archive", "--closed-before", "1ms", "--to", "cards"))
+    assert.matches("may be archived", rig.app:expect(1, "forget", "--resume").out)
+  end)
+
+  it("erases an event that --force has skipped, once it can be read", function()
     local MOVED = [[add(moontide.event_type "Moved" { revision = 1, upcast = { [0] = function(p) %s end },
       personal = { subject = "customer", erase = { to = "" } } })]]
     rig = erasure.start(database, MOVED:format "return { customer = p.customer, to = p.to, copy = p.to }")
     rig.app:append { { aggregate_id = "C-1", type = "Moved", revision = 0, payload = '{"customer":"C-1","to":"Ann"}' } }
     rig.app:expect(1, "forget", "C-1", "--force")
     rig.app:expect(1, "forget", "--resume")
+    erasure.deploy(rig, "")
+    for _ = 1, 2 do assert.matches("'Moved': an event was not erased", rig.app:ok("forget", "--resume")) end
     erasure.deploy(rig, MOVED:format "return p")
     rig.app:ok("forget", "--resume")
     assert.same({ "done", {} }, { state(), holders(rig, "Ann") })

@@ -44,10 +44,10 @@ dialect.each(function(database)
     assert.equal("done", state())
   end)
 
-  it("reports another person's row in a retired table until the table is dropped", function()
-    rig = erasure.start(database, (CARDS:format("", NAMED):gsub("topic = true,", "")))
+  it("reports a row of a retired table that may be another person's, until the table is dropped", function()
+    rig = erasure.start(database, (CARDS:format("", (NAMED:gsub("Named", "Opened"))):gsub("topic = true,", "")))
     name(rig, "C-1", "Ann")
-    name(rig, "C-2", "Ann")
+    rig:append("C-2", "Opened", { name = "Ann" })
     rig:run()
     write ""
     rig.app:ok("unsubscribe", "cards")

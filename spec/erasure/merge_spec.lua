@@ -68,12 +68,12 @@ dialect.each(function(database)
   end)
 
   it("reports a member of older code that may be another person's, until its key is rebuilt #slow", function()
-    rig = erasure.start(database, shop "state[p.customer] = p.name")
+    rig = erasure.start(database, shop "state[p.customer:lower()] = p.name")
     order("C-1", "Ann")
     order("C-2", "Ann")
     erasure.deploy(rig, shop "")
     for _ = 1, 2 do assert.same({ "read-models shops 1" }, summary(rig.host:forget("C-1").remaining)) end
-    assert.equal("Ann", rig.host:read("shops", "S")["C-2"])
+    assert.equal("Ann", rig.host:read("shops", "S")["c-2"])
     rig.app:ok("rebuild", "shops", "--key", "S")
     assert.is_true(rig.app:json("forget", "--resume").complete)
   end)
@@ -87,6 +87,15 @@ dialect.each(function(database)
     rig.app:ok("rebuild", "shops", "--key", "S")
     assert.is_true(rig.app:json("forget", "--resume").complete)
     assert.same({}, holders(rig, "ANN"))
+  end)
+
+  it("does not suspect an erased row after a later change of the code", function()
+    rig = erasure.start(database, shop "state.label, state.agent = p.name:upper(), p.agent")
+    order("C-1", "Ann")
+    rig.host:forget "C-1"
+    erasure.deploy(rig, shop "")
+    local report = rig.host:forget "C-1"
+    assert.same({ {}, {} }, { report.erased, report.remaining })
   end)
 
   it("erases or reports the rows that a run with other scripts has missed", function()

@@ -79,6 +79,7 @@ dialect.each(function(database)
       assert.matches("rejected: taken", app:fails(3, register(PARIS)))
       app:ok(register(UTC))
       assert.matches("as a timestamp until no host before 0.4.0 runs", note())
+      assert.equal(2, app:json("forget", "email=" .. MILLIS, "--dry-run").events)
       app:configure 'scripts = "next", strict = true'
       assert.matches("strict = true needs the tag", app:fails(3, register(MILLIS)))
       api:stop()

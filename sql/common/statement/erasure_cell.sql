@@ -1,3 +1,3 @@
--- A value of any type as text, for use as a subquery. A column replaces the
--- literal, which makes the statement valid by itself.
-SELECT @as_text('${read_model_capture_records_table}')
+-- A value of any type as text. The expression becomes a part of other queries.
+-- ?1 replaced by the name of a column
+SELECT @as_text(?1)
