@@ -227,7 +227,9 @@ class Campaign:
     def roll_back(self, rule: Rule) -> None:
         """The kept tables become live again, with the data that they hold."""
         kept = {name for tables in self.holders().values() for name in tables if "__" in name}
-        rule("kept tables hold a marker", len(kept) == len(REBUILT), " ".join(sorted(kept)))
+        kept |= {name for name, rows in self.dump().items() if "__" in name and "***" in rows}
+        rule("kept tables hold a marker or its redaction", len(kept) == len(REBUILT),
+             " ".join(sorted(kept)))
         for option, wanted in (("--rollback --force", ["KEPT"] * len(REBUILT)), ("--finish", [])):
             for name in REBUILT:
                 self.call("rebuild", name, *option.split())

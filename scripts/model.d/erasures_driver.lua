@@ -84,7 +84,7 @@ function steps.append(stream, event_type, payload, metadata)
 end
 
 function steps.run() host:run { failures = true } end
-function steps.relay() host:relay() end
+function steps.relay() host:relay { failures = true } end
 function steps.advance(minutes) host:advance(minutes * 60) end
 function steps.retry() host:retry { all = true } end
 function steps.fail(role) pcall(host.fail, host, name_of(role), "Named") end
