@@ -27,8 +27,9 @@ static void print_result(struct cli *cli, const struct op_call *call)
         add_count(&out, r->new_ids ? "reading" : "repeating", r->repeated,
                   "message");
     if (r->new_ids)
-        buffer_append_string(&out, " at positions that it has passed, with "
-                                   "new ids");
+        buffer_append_string(
+            &out, goes_back ? " at positions that it has passed, with new ids"
+                            : ", with new ids for later rows");
     if (r->undelivered > 0)
         add_count(&out, "and discarding", r->undelivered,
                   "undelivered message");

@@ -35,4 +35,6 @@ class ListenerModel(ReaderModel):
                         and (goes_back or entry.status.startswith("DEAD_LETTER"))]
         self.skipped = {skip for skip in self.skipped if skip[0] < self.position}
         steps.append(["seek", self.name, self.reader.source, goes_back and self.position])
+        if goes_back:  # the repetition must change nothing
+            steps.append(steps[-1])
         return steps + super().act("resume", key)

@@ -82,6 +82,16 @@ dialect.each(function(database)
       end
     end)
 
+    it("gives new ids if only its repetition asks for them", function()
+      start { { "A", 1 } }
+      app:ok("pause", "mails")
+      app:ok("seek", "mails", "0")
+      assert.matches("with new ids for later rows; continue", app:ok("seek", "mails", "0", "--new-ids"))
+      app:ok("resume", "mails")
+      app:drain()
+      assert.same({ "1 1", 2 }, { heard() })
+    end)
+
     it("keeps the gaps before the position, and does not report a row that it reads again", function()
       start({ { "A", 1 }, { "A", 4, at = 4 } }, { rule = 'settle = "50ms"' })
       app:ok("pause", "mails")

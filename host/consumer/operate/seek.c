@@ -33,6 +33,18 @@ static bool goes_back(const struct seek *s)
     return s->order->position < s->result->before;
 }
 
+/* Whether the undelivered messages before the position are skipped. A backward
+ * seek keeps them, and so must its repetition. Only after a restore can such a
+ * seek lead to the topic's end. */
+static bool skips(const struct seek *s)
+{
+    const int64_t to = s->order->position;
+
+    return !goes_back(s) &&
+           (s->lowest < to ||
+            (to == s->readable && s->result->reason != HALT_MISSING_HISTORY));
+}
+
 static enum status refuse(const struct seek *s, const char *why,
                           struct diag *diag)
 {
@@ -120,15 +132,19 @@ static enum status check_archives(struct operation *op, const struct seek *s,
 static enum status check_position(const struct seek *s, struct diag *diag)
 {
     const struct seek_order *o = s->order;
+    const bool repeats = is_type(s, CONSUMER_TYPE_LISTENER) ||
+                         is_type(s, CONSUMER_TYPE_ROUTE);
 
-    if (goes_back(s) && !is_type(s, CONSUMER_TYPE_LISTENER) &&
-        !is_type(s, CONSUMER_TYPE_ROUTE))
+    if (goes_back(s) && !repeats)
         return diag_set(
             diag, STATUS_REFUSED,
             "%s '%s' is at position %lld and cannot go back, "
             "because its states would get messages twice%s",
             o->name.type, o->name.name, (long long)s->result->before,
             is_type(s, CONSUMER_TYPE_SAGA) ? "" : "; rebuild it instead");
+    if (o->new_ids && (!repeats || source_of(s->topic) == NULL))
+        return refuse(
+            s, "is not a listener or route of a source; omit --new-ids", diag);
     if (o->applies_all)
         return refuse(s,
                       "retracts states, so it cannot skip messages; rebuild it "
@@ -192,7 +208,7 @@ static enum status run(struct operation *op, const struct seek *s,
     const struct db_sql *sql = catalog_sql(op->env->catalog, statement);
     const struct db_value params[] = {
         db_string(op->row.id), db_string(s->order->source),
-        db_integer(s->order->position), db_integer(!goes_back(s))};
+        db_integer(s->order->position), db_integer(skips(s))};
     bool found;
 
     return value != NULL
@@ -210,15 +226,16 @@ static enum status judge(struct operation *op, struct seek *s,
     const bool restored = op->row.halt_reason == HALT_MISSING_HISTORY ||
                           s->source.restored_at != 0 ||
                           r->before > s->source.drawn;
-    enum status status = run(op, s, SQL_SEEK_UNDELIVERED_COUNT, 4,
-                             &r->undelivered, diag);
+    enum status status;
 
     r->state = op->row.state;
     r->reason = op->row.halt_reason;
+    status = run(op, s, SQL_SEEK_UNDELIVERED_COUNT, 4, &r->undelivered, diag);
     r->changed = moves || r->undelivered > 0;
-    r->incomplete = r->skipped > 0 || (r->changed && !goes_back(s));
-    r->new_ids = goes_back(s) && source_of(s->topic) != NULL &&
-                 (restored || s->order->new_ids);
+    r->incomplete = r->skipped > 0 || (r->changed && skips(s));
+    r->new_ids = source_of(s->topic) != NULL &&
+                 ((restored && goes_back(s)) || s->order->new_ids);
+    r->changed |= r->new_ids;
     return status;
 }
 
@@ -341,7 +358,9 @@ static enum status move(struct operation *op, void *arg, struct diag *diag)
         status = cut_holes(op, s, diag);
     if (status == STATUS_OK && r->new_ids)
         status = renew_ids(op, s, diag);
-    return status == STATUS_OK && goes_back(s) ? raise_epoch(op, diag) : status;
+    return status == STATUS_OK && (goes_back(s) || r->new_ids)
+               ? raise_epoch(op, diag)
+               : status;
 }
 
 enum status seek_run(const struct operate_env *env,

@@ -60,7 +60,8 @@ static const struct transition table[OPERATOR_ACTIONS][SITUATIONS] = {
             [MISSING_HISTORY] = REFUSED(
                 "is halted with MISSING_HISTORY: unread messages were deleted "
                 "from its topic; use --accept to continue without them and "
-                "mark it as incomplete"),
+                "mark it as incomplete; if a source was restored instead, "
+                "follow `moontide status`"),
             [APPLY_ERROR] = TO(CONSUMER_RUNNING),
             [DECLARATION_CHANGED] = REFUSED(
                 "is halted with DECLARATION_CHANGED: its read models were "
