@@ -93,7 +93,7 @@ enum status source_open(struct source *source, struct diag *diag)
         return status;
     options.mark = stored.mark;
     options.origin = stored.origin;
-    options.doubtful = source->notes.doubtful;
+    options.saw_all = source->notes.saw_all != 0;
     options.anchor = stored.anchor;
     options.anchor.lineage = source->notes.lineage;
     source->borrows = options.place.db != NULL;
@@ -189,7 +189,7 @@ const struct source_state *source_last_state(const struct source *source)
 
 bool source_has_late_rows(const struct source *source)
 {
-    return source->declared.settle_us > 0 || source->report.state.doubtful > 0;
+    return source->declared.text[SOURCE_MARKS] == NULL;
 }
 
 /* --- in a host ------------------------------------------------------------ */

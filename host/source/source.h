@@ -76,16 +76,17 @@ enum status source_read_one(struct source *source,
                             struct arena *arena, struct message *message,
                             bool *found, struct diag *diag) MUST_CHECK;
 
-/** Sets *position to a row whose stream lacks the event before it, or to 0. It
- * checks again the last such row that a host has read. */
-enum status source_find_gap(struct source *source, int64_t *position,
-                            struct diag *diag) MUST_CHECK;
+/** Checks again the last row for which a host has noted this doubt. Sets
+ * *position to 0 if the doubt no longer applies. */
+enum status source_find_doubt(struct source *source, enum source_doubt doubt,
+                              int64_t *position, struct diag *diag) MUST_CHECK;
 
 /** A flawed message whose key or type is unknown may concern any reader. */
 bool source_filter_matches(const struct event_filter *filter,
                            const struct message *message);
 
-/** Whether a row can still appear in a gap below the mark. */
+/** Whether consumers search their gaps for late rows. Every rule for gaps makes
+ * an assumption about the writers, except that of a Moontide store. */
 bool source_has_late_rows(const struct source *source);
 
 /* --- in a host ------------------------------------------------------------ */

@@ -119,7 +119,8 @@ static enum status take_row(void *arg, const struct text *cells,
         row.payload_checked = false;
     }
     entry = add_entry(chunk, row.position);
-    entry->turn = source_order_turn(&row, r->part_index);
+    entry->turn = source_order_turn(&row, r->part->stream);
+    entry->turn.part = r->part_index;
     entry->is_event = source_row_is_event(r->declared, &row);
     if (entry->is_event && r->keeps_rows)
         entry->row = memcpy(arena_alloc(&chunk->arena, sizeof(row)), &row,
@@ -398,11 +399,14 @@ enum status source_chunk_read(struct source_table *table,
     const bool recounts = source_table_may_tear(table) && !request->totals;
     enum status status = source_table_begin(table, diag);
 
-    /* If a row can still commit late, a page must reveal every gap. */
-    r.unfiltered = recounts || ((table->declared->settle_us > 0 ||
-                                 request->range.after < table->doubtful) &&
-                                !request->counting);
     chunk->through = request->range.upto;
+    chunk->shows_gaps = request->gaps_from > 0 &&
+                        (request->gaps_from == 1 ||
+                         request->range.after >= request->gaps_from - 1);
+    if (!chunk->shows_gaps && request->gaps_from > 0 &&
+        request->gaps_from <= chunk->through)
+        chunk->through = request->gaps_from - 1;
+    r.unfiltered = recounts || chunk->shows_gaps;
     for (size_t i = 0; status == STATUS_OK && i < table->nparts; i++) {
         r.part = &table->parts[i];
         r.part_index = i;
@@ -414,7 +418,7 @@ enum status source_chunk_read(struct source_table *table,
     if (status == STATUS_OK && recounts)
         status = check_whole(table, request->range.after, chunk, diag);
     if (status == STATUS_OK && !request->counting && !request->any_order)
-        status = source_order_check(table, &request->range, chunk, diag);
+        status = source_order_check(table, request, chunk, diag);
     if (status == STATUS_OK && r.scan_end > 0 && r.scan_end == chunk->through)
         status = plan_scan(table, chunk->through, request->range.upto, diag);
     source_table_end(table);

@@ -5,8 +5,8 @@
 #ifndef HOST_SOURCE_SOURCE_CHUNK_H
 #define HOST_SOURCE_SOURCE_CHUNK_H
 
+#include "source/source_inspect.h"
 #include "source/source_row.h"
-#include "source/source_table.h"
 #include "topic/event_page.h"
 
 /** The rows to read. The lists and the key only save work: a chunk may hold
@@ -18,6 +18,9 @@ struct source_request {
     struct text key; /* if .data is NULL, all keys */
     bool counting;   /* payloads are not needed */
     bool any_order;  /* a row that is out of order gets no flaw */
+    bool rechecks;   /* the chunk is read for its doubts */
+    /* From this position on, chunks must show their gaps. 0: never. */
+    int64_t gaps_from;
     /* Only chunk.total is needed. If the database cannot filter the types,
      * chunk.through stays at the start of the range. */
     bool totals;
@@ -46,9 +49,10 @@ struct source_chunk {
     struct arena arena;
     struct source_entry *entries; /* by position */
     size_t count, capacity;
-    int64_t through;   /* the chunk has all wanted rows up to this position */
-    int64_t start;     /* the source's start after the rows were read */
-    int64_t after_gap; /* a row whose stream lacks the event before it, or 0 */
+    int64_t through; /* the chunk has all wanted rows up to this position */
+    int64_t start;   /* the source's start after the rows were read */
+    bool shows_gaps; /* a position without an entry has no row */
+    struct source_doubts doubts;
     int64_t total; /* rows of the requested types, up to the limit per table */
 };
 

@@ -16,6 +16,7 @@ const char *const source_role_names[SOURCE_ROLES] = {
     [SOURCE_ARCHIVED] = "archived",
     [SOURCE_SKIPPED] = "skipped",
     [SOURCE_BINARY_PAYLOAD] = "binary_payload",
+    [SOURCE_STREAM] = "stream",
 };
 
 const char *const source_text_names[SOURCE_TEXTS] = {

@@ -26,6 +26,7 @@ enum source_role {
     SOURCE_ARCHIVED,
     SOURCE_SKIPPED,
     SOURCE_BINARY_PAYLOAD, /* replaces the payload unless it is NULL */
+    SOURCE_STREAM, /* the sequence counts the rows that share this value */
     SOURCE_ROLES
 };
 

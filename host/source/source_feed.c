@@ -20,6 +20,10 @@
 /* A store can gain a tenant or a policy while it is being read. */
 #define INSPECT_US (10 * CLOCK_SECOND)
 
+/* Without `settle`, late rows are unlikely. Only gaps this near to the end are
+ * then kept, so that the database can filter the older rows by type. */
+#define GAP_WINDOW INT64_C(100000)
+
 #define CLOSE_WAIT_US (CLOCK_SECOND / 2)
 
 struct source_feed {
@@ -50,8 +54,14 @@ struct source_feed {
 
 static enum status inspect(struct source_feed *f, struct diag *diag)
 {
+    struct source_state *state = &f->mark.state;
+    enum status status = source_inspect(&f->table, &state->findings, diag);
+
     f->inspected_at = clock_monotonic();
-    return source_inspect(&f->table, &f->mark.state.findings, diag);
+    return status == STATUS_OK
+               ? source_inspect_visibility(&f->table, &state->findings,
+                                           &state->saw_all, diag)
+               : status;
 }
 
 static enum status connect_source(struct source_feed *f, struct diag *diag)
@@ -59,8 +69,7 @@ static enum status connect_source(struct source_feed *f, struct diag *diag)
     enum status status;
 
     if (f->table.declared != NULL)
-        return f->table.indexed &&
-                       clock_monotonic() - f->inspected_at > INSPECT_US
+        return clock_monotonic() - f->inspected_at > INSPECT_US
                    ? inspect(f, diag)
                    : STATUS_OK;
     f->mark.anchored = 0;
@@ -71,6 +80,18 @@ static enum status connect_source(struct source_feed *f, struct diag *diag)
     return status == STATUS_OK ? source_mark_check(&f->table, diag) : status;
 }
 
+/* Only the pages of consumers need to show their gaps. */
+static int64_t gaps_from(const struct source_feed *f,
+                         const struct source_request *request)
+{
+    if (f->options.wake == NULL || f->table.marks != NULL ||
+        request->counting || request->key.data != NULL)
+        return 0;
+    return f->declared.settle_us > 0 || f->mark.state.mark.end <= GAP_WINDOW
+               ? 1
+               : f->mark.state.mark.end - GAP_WINDOW;
+}
+
 /* A page that starts after a gap may have lost rows to the source's retention
  * since the last poll. */
 static enum status read_chunk(struct source_feed *f, struct source_job *job,
@@ -79,15 +100,16 @@ static enum status read_chunk(struct source_feed *f, struct source_job *job,
     const struct source_chunk *chunk = &job->chunk;
     enum status status;
 
-    f->table.doubtful = f->mark.state.doubtful;
+    job->request.gaps_from = gaps_from(f, &job->request);
     status = source_chunk_read(&f->table, &job->request, f->options.partitions,
                                &job->chunk, diag);
     if (status == STATUS_OK && f->mark.polled &&
         (chunk->count == 0 ||
          chunk->entries[0].message.position - 1 > job->request.range.after))
         status = source_mark_poll_start(&f->mark, &f->table, diag);
-    if (chunk->after_gap > 0)
-        f->mark.state.after_gap = chunk->after_gap;
+    for (int i = 0; i < SOURCE_DOUBTS; i++)
+        if (chunk->doubts.at[i] > 0)
+            f->mark.state.doubts.at[i] = chunk->doubts.at[i];
     job->chunk.start = f->mark.state.mark.start;
     return status;
 }
@@ -166,7 +188,7 @@ static void run_job(struct source_feed *f)
         job->status = perform(f, job, 0, &job->error);
         pthread_mutex_lock(&f->mutex);
     }
-    f->report.state.after_gap = f->mark.state.after_gap;
+    f->report.state.doubts = f->mark.state.doubts;
     job->done = true;
     if (job->abandoned)
         job_free(job);
@@ -295,7 +317,7 @@ enum status source_feed_new(const struct source_feed_options *options,
     f->options.place.url = arena_string(&f->arena, text_of(options->place.url));
     f->mark.state.mark.mark = options->mark;
     f->mark.state.origin = options->origin;
-    f->mark.state.doubtful = options->doubtful;
+    f->mark.state.saw_all = options->saw_all;
     f->mark.state.anchor = options->anchor;
     f->threaded = options->place.db == NULL;
     f->poll_at = options->wake != NULL ? 0 : INT64_MAX;

@@ -39,7 +39,8 @@ struct source_feed_options {
     struct source_place place;                 /* copied */
     int partitions;
     /* The values that earlier runs stored for the source. */
-    int64_t mark, origin, doubtful;
+    int64_t mark, origin;
+    bool saw_all;
     struct source_anchor anchor;
     /* With `wake`, the thread polls without being asked, and calls `wake` when
      * there is news. */

@@ -89,7 +89,6 @@ struct survey {
     struct buffer prepared; /* prepared holders that are not awaited */
     char oldest[MARK_BLOCKED_SIZE / 2]; /* "" if all holders are readers */
     bool overdue; /* readers have been awaited long enough */
-    bool gave_up; /* such a reader was left out of `left` */
 };
 
 static bool contains(const struct buffer *set, struct text id)
@@ -118,8 +117,8 @@ static enum status take_holder(void *arg, const struct text *cells,
         text_clean(cells[2], survey->oldest, sizeof(survey->oldest));
     add(&survey->all, cells[0]);
     if (awaited && reads && survey->overdue)
-        survey->gave_up = true;
-    else if (awaited)
+        return STATUS_OK;
+    if (awaited)
         add(&survey->left, cells[0]);
     else if (text_equal(cells[1], TEXT_LITERAL("1")))
         add(&survey->prepared, cells[0]);
@@ -152,9 +151,6 @@ enum status source_holders_follow(struct source_mark *m,
      * its id. The prepared holders are therefore awaited too. */
     if (survey.left.len < m->holders.len)
         buffer_append_text(&survey.left, buffer_text(&survey.prepared));
-    if (survey.gave_up && m->awaited > m->state.doubtful &&
-        m->awaited > m->state.mark.mark)
-        m->state.doubtful = m->awaited;
     if (status == STATUS_OK)
         await(m, &survey.left);
     if (status == STATUS_OK &&

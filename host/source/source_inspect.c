@@ -12,9 +12,20 @@
     ", so rows would be skipped; a source needs one series of positions, so "  \
     "declare a source for each tenant, on its partition or on a view"
 
+const char *const source_doubt_texts[SOURCE_DOUBTS] = {
+    [SOURCE_DOUBT_GAP] = "lacks the event before that row; it was deleted, is "
+                         "hidden, or has not committed yet",
+    [SOURCE_DOUBT_ORDER] =
+        "has a higher sequence at a lower position, but the row was applied; "
+        "unless the stream has started again, name the column that the "
+        "sequence counts in as columns.stream, so that a row out of order "
+        "becomes a dead letter",
+};
+
 struct inspection {
     struct source_table *table;
     const struct source_part *part;
+    struct source_findings *findings;
     int64_t last; /* position */
 };
 
@@ -26,12 +37,13 @@ static enum status take_obstacle(void *arg, const struct text *cells,
 
     if (text_equal(cells[0], TEXT_LITERAL("1")) &&
         in->table->declared->text[SOURCE_ROW_SECURITY] == NULL)
-        return diag_set(
-            diag, STATUS_CONFIG,
-            "row security can hide rows of %s from this user, and "
-            "they would be skipped for good; give the user "
-            "BYPASSRLS or a policy USING (true), or set row_security = "
-            "\"intended\" in the source if only the visible rows are wanted",
+        (void)snprintf(
+            in->findings->text[SOURCE_FINDING_ROW_SECURITY],
+            SOURCE_FINDING_SIZE,
+            "row security can hide rows of %.140s from this user, and hidden "
+            "rows are skipped; give the user BYPASSRLS or a policy USING "
+            "(true), or set row_security = \"intended\" in the source if only "
+            "the visible rows are wanted",
             in->part->name);
     if (cells[1].data == NULL || in->part->content[SOURCE_TENANT] == NULL)
         return STATUS_OK;
@@ -57,9 +69,11 @@ static enum status take_position(void *arg, const struct text *cells,
 }
 
 static enum status check_part(struct source_table *table,
-                              const struct source_part *part, struct diag *diag)
+                              const struct source_part *part,
+                              struct source_findings *findings,
+                              struct diag *diag)
 {
-    struct inspection in = {table, part, -1};
+    struct inspection in = {table, part, findings, -1};
     const struct db_value params[] = {
         db_string(part->name),
         db_string(table->declared->text[SOURCE_POSITION_SEQUENCE])};
@@ -78,12 +92,13 @@ static enum status check_part(struct source_table *table,
     return source_table_run(table, NULL, 0, take_position, &in, diag);
 }
 
-static enum status find_blocks(struct source_table *table,
-                               char text[SOURCE_FINDING_SIZE],
-                               struct diag *diag)
+static enum status check_sequence(struct source_table *table,
+                                  struct source_findings *findings,
+                                  struct diag *diag)
 {
     struct source_sequence sequence = {.id = 0};
     struct diag found;
+    bool reset = false;
     enum status status = STATUS_OK;
 
     /* A Moontide store looks after its own sequence. */
@@ -91,7 +106,17 @@ static enum status find_blocks(struct source_table *table,
         status = source_holders_sequence(table, &sequence, diag);
     if (status == STATUS_OK &&
         source_holders_check_blocks(&sequence, &found) != STATUS_OK)
-        text_clean(text_of(found.message), text, SOURCE_FINDING_SIZE);
+        text_clean(text_of(found.message),
+                   findings->text[SOURCE_FINDING_BLOCKS], SOURCE_FINDING_SIZE);
+    else if (status == STATUS_OK && sequence.id != 0 && !sequence.replica)
+        status = source_mark_find_reset(table, &reset, diag);
+    if (reset)
+        (void)snprintf(findings->text[SOURCE_FINDING_RESET],
+                       SOURCE_FINDING_SIZE,
+                       "sequence %s is below the highest position, so new rows "
+                       "can reuse passed positions and be skipped; advance it "
+                       "with setval, and give such rows new positions",
+                       sequence.name);
     return status;
 }
 
@@ -105,7 +130,7 @@ enum status source_inspect(struct source_table *table,
     for (size_t i = 0; status == STATUS_OK && i < table->nparts; i++) {
         const struct source_part *part = &table->parts[i];
 
-        status = check_part(table, part, diag);
+        status = check_part(table, part, findings, diag);
         if (part->ignored != NULL)
             (void)snprintf(text[SOURCE_FINDING_IGNORED_COLUMN],
                            SOURCE_FINDING_SIZE,
@@ -120,10 +145,24 @@ enum status source_inspect(struct source_table *table,
                "page scans the whole table; ask its owner to create one");
     if (source_order_applies(table) && !source_order_is_indexed(table))
         strcpy(text[SOURCE_FINDING_ORDER_UNCHECKED],
-               "the order of rows within a stream is not checked; that needs "
-               "an integer sequence column, and an index on the key and the "
-               "sequence");
-    return status == STATUS_OK
-               ? find_blocks(table, text[SOURCE_FINDING_BLOCKS], diag)
-               : status;
+               "the order of rows within a stream is not checked fully; that "
+               "needs an integer sequence column, and an index on the stream "
+               "and the sequence");
+    return status == STATUS_OK ? check_sequence(table, findings, diag) : status;
+}
+
+enum status source_inspect_visibility(const struct source_table *table,
+                                      const struct source_findings *findings,
+                                      bool *saw_all, struct diag *diag)
+{
+    const char *hides = findings->text[SOURCE_FINDING_ROW_SECURITY];
+
+    if (hides[0] != '\0')
+        return *saw_all
+                   ? diag_set(diag, STATUS_CONFIG,
+                              "every row was visible before, but now %s", hides)
+                   : STATUS_OK;
+    *saw_all |= table->declared->text[SOURCE_ROW_SECURITY] == NULL &&
+                source_table_has(table, SOURCE_QUERY_OBSTACLES);
+    return STATUS_OK;
 }

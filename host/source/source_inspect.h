@@ -14,6 +14,8 @@ enum source_finding {
     SOURCE_FINDING_NO_INDEX, /* on the position */
     SOURCE_FINDING_ORDER_UNCHECKED,
     SOURCE_FINDING_IGNORED_COLUMN,
+    SOURCE_FINDING_ROW_SECURITY,
+    SOURCE_FINDING_RESET, /* the sequence is below the highest position */
     SOURCE_FINDINGS
 };
 
@@ -26,5 +28,23 @@ struct source_findings {
 enum status source_inspect(struct source_table *table,
                            struct source_findings *findings,
                            struct diag *diag) MUST_CHECK;
+
+/** CONFIG if row security has begun to hide rows, because the consumers have
+ * relied on the whole table. Sets *saw_all once every row is visible. */
+enum status source_inspect_visibility(const struct source_table *table,
+                                      const struct source_findings *findings,
+                                      bool *saw_all,
+                                      struct diag *diag) MUST_CHECK;
+
+/** Findings about a single row that prove no fault. The row is applied. */
+enum source_doubt { SOURCE_DOUBT_GAP, SOURCE_DOUBT_ORDER, SOURCE_DOUBTS };
+
+struct source_doubts {
+    int64_t at[SOURCE_DOUBTS]; /* a row's position, or 0 */
+};
+
+/** Takes the position and one of source_doubt_texts. */
+#define SOURCE_DOUBT_FORMAT "the stream of the row at position %lld %s"
+extern const char *const source_doubt_texts[SOURCE_DOUBTS];
 
 #endif

@@ -154,6 +154,19 @@ static enum status read_drawn(struct source_table *table, int64_t *drawn,
     return status;
 }
 
+enum status source_mark_find_reset(struct source_table *table, bool *reset,
+                                   struct diag *diag)
+{
+    struct bounds rows;
+    int64_t drawn = 0;
+    enum status status = read_bounds(table, &rows, diag);
+
+    if (status == STATUS_OK)
+        status = read_drawn(table, &drawn, diag);
+    *reset = drawn > 0 && drawn < rows.highest;
+    return status;
+}
+
 static enum status take_next(void *arg, const struct text *cells,
                              struct diag *diag)
 {

@@ -27,11 +27,9 @@ struct source_state {
     bool settles; /* the mark only waits for gaps to expire */
     bool indexed;
     struct source_findings findings;
-    int64_t after_gap; /* the latest one of struct source_chunk, or 0 */
-    /* Gaps up to here may have been passed while an open transaction held one
-     * of their positions. Consumers keep them, as under `settle`. */
-    int64_t doubtful;
-    const char *rule; /* static name of the gap rule, for `status` */
+    struct source_doubts doubts; /* the latest of each kind */
+    bool saw_all;                /* see source_inspect_visibility */
+    const char *rule;            /* static name of the gap rule, for `status` */
     char blocked[MARK_BLOCKED_SIZE]; /* what keeps the mark below the end */
 };
 
@@ -71,6 +69,10 @@ enum status source_mark_check(struct source_table *table,
 /** CONFIG if a position is below 1. Each poll checks this too. */
 enum status source_mark_check_positions(struct source_table *table,
                                         struct diag *diag) MUST_CHECK;
+
+/** Whether the table's generator is known to be below its highest position. */
+enum status source_mark_find_reset(struct source_table *table, bool *reset,
+                                   struct diag *diag) MUST_CHECK;
 
 /** Updates mark->state. `checkpoint` is the highest position that a consumer
  * has read, if known. */

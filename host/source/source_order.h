@@ -14,12 +14,14 @@ bool source_order_applies(const struct source_table *table);
 bool source_order_is_indexed(const struct source_table *table);
 
 /** Returns the row's place in its stream, for struct source_entry. */
-struct source_turn source_order_turn(const struct source_row *row, size_t part);
+struct source_turn source_order_turn(const struct source_row *row,
+                                     enum source_role stream);
 
-/** Gives a flaw to each row that follows a later row of its stream, and sets
- * chunk->after_gap. Does nothing without an index. */
+/** Gives a flaw to each row that provably follows a later row of its stream,
+ * and sets chunk->doubts. Without an index, it can miss a later row that is far
+ * before the chunk, and gaps. */
 enum status source_order_check(struct source_table *table,
-                               const struct event_range *range,
+                               const struct source_request *request,
                                struct source_chunk *chunk,
                                struct diag *diag) MUST_CHECK;
 

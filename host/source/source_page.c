@@ -74,14 +74,12 @@ static bool map_row(struct source *source, const struct source_row *stored,
 }
 
 /* Advances the page over positions that have no row. */
-static void pass_gap(struct cutting *c, int64_t last)
+static void pass_gap(struct cutting *c, const struct source_chunk *chunk,
+                     int64_t last)
 {
     struct event_page *page = c->page;
 
-    if (last > page->through &&
-        (c->source->declared.settle_us > 0 ||
-         (page->through > 0 ? page->through : 0) <
-             c->source->report.state.doubtful) &&
+    if (last > page->through && chunk->shows_gaps &&
         last > c->source->report.state.mark.end - HOLE_WINDOW) {
         page->holes = arena_grow(&page->arena, page->holes, page->nholes,
                                  sizeof(*page->holes));
@@ -92,7 +90,8 @@ static void pass_gap(struct cutting *c, int64_t last)
         page->through = last;
 }
 
-static void take_entry(struct cutting *c, const struct source_entry *entry)
+static void take_entry(struct cutting *c, const struct source_chunk *chunk,
+                       const struct source_entry *entry)
 {
     const struct message *m = &entry->message;
     struct event_page *page = c->page;
@@ -109,7 +108,7 @@ static void take_entry(struct cutting *c, const struct source_entry *entry)
     if (c->full)
         return;
     if (entry->message.position > 1)
-        pass_gap(c, entry->message.position - 1);
+        pass_gap(c, chunk, entry->message.position - 1);
     page->through = entry->message.position;
     if (wanted)
         event_page_add(page, m);
@@ -141,9 +140,9 @@ static void take_chunk(struct cutting *c, const struct source_chunk *chunk)
          !c->full && i < chunk->count &&
          chunk->entries[i].message.position <= upto;
          i++)
-        take_entry(c, &chunk->entries[i]);
+        take_entry(c, chunk, &chunk->entries[i]);
     if (!c->full)
-        pass_gap(c, upto);
+        pass_gap(c, chunk, upto);
     if (chunk->start > c->page->start)
         c->page->start = chunk->start;
 }
@@ -342,22 +341,22 @@ enum status source_read_one(struct source *source,
     return status;
 }
 
-enum status source_find_gap(struct source *source, int64_t *position,
-                            struct diag *diag)
+enum status source_find_doubt(struct source *source, enum source_doubt doubt,
+                              int64_t *position, struct diag *diag)
 {
-    const int64_t noted = source->notes.after_gap;
+    const int64_t noted = source->notes.doubts.at[doubt];
     struct source_job *job;
     enum status status;
 
     *position = 0;
     if (noted == 0 || source->feed == NULL)
         return STATUS_OK;
-    job = source_cache_job(
-        &(struct source_request){.range = {noted - 1, noted, 1, 1}});
+    job = source_cache_job(&(struct source_request){
+        .range = {noted - 1, noted, 1, 1}, .rechecks = true});
     source_feed_submit(source->feed, job);
     status = await(source, job, HOST_PATIENCE_US, diag);
     if (status == STATUS_OK)
-        *position = job->chunk.after_gap;
+        *position = job->chunk.doubts.at[doubt];
     source_feed_drop(source->feed, job);
     return status;
 }

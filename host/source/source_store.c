@@ -139,9 +139,13 @@ source_store_read_notes(struct db *db, const struct catalog *catalog,
         if (strcmp(rows[i].key, "lineage") == 0)
             (void)source_reader_integer(value, &notes->lineage);
         else if (strcmp(rows[i].key, "after-gap") == 0)
-            (void)source_reader_integer(value, &notes->after_gap);
-        else if (strcmp(rows[i].key, "doubtful") == 0)
-            (void)source_reader_integer(value, &notes->doubtful);
+            (void)source_reader_integer(value,
+                                        &notes->doubts.at[SOURCE_DOUBT_GAP]);
+        else if (strcmp(rows[i].key, "saw-all") == 0)
+            (void)source_reader_integer(value, &notes->saw_all);
+        else if (strcmp(rows[i].key, "disorder") == 0)
+            (void)source_reader_integer(value,
+                                        &notes->doubts.at[SOURCE_DOUBT_ORDER]);
     }
     arena_free(&arena);
     return status;
@@ -172,9 +176,13 @@ source_store_write_notes(struct db *db, const struct catalog *catalog,
     if (status == STATUS_OK)
         status = put_note(&state, topic, "lineage", notes->lineage, diag);
     if (status == STATUS_OK)
-        status = put_note(&state, topic, "after-gap", notes->after_gap, diag);
+        status = put_note(&state, topic, "after-gap",
+                          notes->doubts.at[SOURCE_DOUBT_GAP], diag);
     if (status == STATUS_OK)
-        status = put_note(&state, topic, "doubtful", notes->doubtful, diag);
+        status = put_note(&state, topic, "saw-all", notes->saw_all, diag);
+    if (status == STATUS_OK)
+        status = put_note(&state, topic, "disorder",
+                          notes->doubts.at[SOURCE_DOUBT_ORDER], diag);
     if (status == STATUS_OK)
         status = db_commit(db, NULL, diag);
     db_rollback(db);

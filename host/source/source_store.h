@@ -8,6 +8,7 @@
 #include "db/catalog.h"
 #include "schema/names.h"
 #include "source/source_anchor.h"
+#include "source/source_inspect.h"
 
 /** Fields as in struct source_state. All are 0 for a new source. */
 struct source_stored {
@@ -34,9 +35,9 @@ enum status source_store_write(struct db *db, const struct names *names,
 
 /** The values that are kept in the optional state table. 0 is unknown. */
 struct source_notes {
-    int64_t lineage;   /* see struct source_anchor */
-    int64_t after_gap; /* see struct source_chunk */
-    int64_t doubtful;  /* see struct source_state */
+    int64_t lineage; /* see struct source_anchor */
+    int64_t saw_all; /* see source_inspect_visibility */
+    struct source_doubts doubts;
 };
 
 enum status source_store_read_notes(struct db *db,

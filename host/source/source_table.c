@@ -165,6 +165,17 @@ static const char *find_ignored(const struct source_declaration *d,
     return NULL;
 }
 
+/* The stream's column is usually the key's, and is then read only once. */
+static void choose_stream(struct source_part *part)
+{
+    const char **stream = &part->content[SOURCE_STREAM];
+
+    part->stream_declared = *stream != NULL;
+    if (*stream == part->content[SOURCE_KEY])
+        *stream = NULL;
+    part->stream = *stream != NULL ? SOURCE_STREAM : SOURCE_KEY;
+}
+
 static enum status add_part(struct source_table *table, struct text names,
                             struct diag *diag)
 {
@@ -197,6 +208,7 @@ static enum status add_part(struct source_table *table, struct text names,
             part.indexed = column->indexed;
         }
     }
+    choose_stream(&part);
     part.ignored = find_ignored(d, &found);
     table->indexed &= part.indexed;
     table->parts = arena_grow(&table->arena, table->parts, table->nparts,

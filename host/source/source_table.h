@@ -21,6 +21,10 @@ struct source_part {
     const char *quoted[SOURCE_ROLES]; /* the column's name */
     bool leads[SOURCE_ROLES];         /* an index starts with the column */
     bool indexed;                     /* an index starts with the position */
+    /* The column that `sequence` is taken to count in, and whether the
+     * declaration says so. */
+    enum source_role stream;
+    bool stream_declared;
     bool has_objects; /* a column refers to values with their own privileges */
     /* An unread column whose name suggests that it changes an event's meaning,
      * or NULL. */
@@ -33,6 +37,7 @@ struct source_memory {
     struct map streams; /* stream -> index in `checked` */
     struct source_checked *checked;
     struct map disorder; /* position -> lower position of a later event */
+    bool doubts_order;   /* SOURCE_DOUBT_ORDER was found */
 };
 
 struct source_table {
@@ -48,7 +53,6 @@ struct source_table {
     int64_t scan_after, scan_upto;
     struct source_memory memory;
     int64_t lineage;   /* see struct source_anchor; 0: not read yet */
-    int64_t doubtful;  /* see struct source_state */
     struct buffer sql; /* the query that is being built */
 };
 

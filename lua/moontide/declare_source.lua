@@ -6,8 +6,10 @@ local fail, describe = take.fail, take.describe
 local KEYS = { "database", "layout", "table", "columns", "map", "sequence", "settle", "ordered", "counter", "marks",
   "topic", "row_security" }
 local ROLES = { "position", "id", "key", "type", "payload", "metadata", "occurred_at", "revision", "aggregate_type",
-  "sequence", "tenant", "kind", "archived", "skipped", "binary_payload" }
+  "sequence", "tenant", "kind", "archived", "skipped", "binary_payload", "stream" }
 local ESSENTIAL = { position = true, type = true, payload = true }
+-- If one of these differs from the layout, its sequence may no longer count within its streams.
+local OF_STREAM = { sequence = true, tenant = true, aggregate_type = true }
 local NAME_MAX = take.NAME_MAX - #"table:"
 
 -- `columns` lists ROLE=COLUMN. A question mark makes a column optional, and a bar separates alternative names.
@@ -126,6 +128,7 @@ local function take_columns(d, defaults, given)
   for role, optional, names in defaults:gmatch "([%w_]+)(%??)=(%S+)" do
     d.columns[role], d.required[role] = names, optional == ""
   end
+  if d.layout and not d.marks and given.key ~= false then d.columns.stream = d.columns.key end
   for _, role in ipairs(take.sorted_keys(given)) do
     local name = given[role]
     if not take.is_identifier(name) and (name ~= false or ESSENTIAL[role]) then
@@ -133,6 +136,7 @@ local function take_columns(d, defaults, given)
     elseif role == "kind" and not d.event_kind then
       fail(d, 'columns.kind requires layout = "emmett"; to skip other rows, read a view or use map')
     end
+    if OF_STREAM[role] and not given.stream then d.columns.stream = nil end
     d.columns[role], d.required[role] = name or nil, name ~= false
   end
   d.optional_key = d.optional_key or not d.columns.key

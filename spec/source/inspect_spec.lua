@@ -80,11 +80,33 @@ dialect.only("postgres", function(database)
 
     before_each(function() app = source.new(database) end)
 
-    it("refuses row security, unless a policy shows every row", function()
+    it("warns of row security that was there from the start, and reports rows that it reveals later", function()
+      app:add { { "A", 1 }, { "B", 2 } }
+      app.shop:execute "ALTER TABLE events ENABLE ROW LEVEL SECURITY; CREATE POLICY own ON events USING (stream = 'B')"
+      app:configure(("databases = { shop = %q }"):format(reader "events"))
+      for _, said in ipairs { app:expect(0, "run", "--until-idle").err, app:ok "status", app:moontide("plan").out } do
+        assert.matches("row security can hide rows", said)
+      end
+      assert.same({ B = "2" }, app:seen())
+      app.shop:execute "ALTER TABLE events DISABLE ROW LEVEL SECURITY"
+      run()
+      assert.matches("^1 late", app:letters()[1])
+    end)
+
+    it("warns of a sequence that was reset", function()
+      app:add { { "A", 1 }, { "A", 2 } }
+      assert.not_matches("setval", run())
+      app.shop:execute "SELECT setval('events_seq_seq', 1)"
+      assert.matches("events_seq_seq is below the highest position", app:ok "status")
+    end)
+
+    it("refuses row security that begins later, unless a policy shows every row", function()
+      app:drain()
       app:add { { "A", 1 }, { "B", 2 } }
       app.shop:execute "ALTER TABLE events ENABLE ROW LEVEL SECURITY; CREATE POLICY own ON events USING (stream = 'B')"
       app:configure(("databases = { shop = %q }"):format(reader "events"))
       assert.matches('row security can hide rows.*row_security = "intended"', run())
+      assert.same({}, app:seen())
       app.shop:execute "CREATE POLICY every ON events FOR SELECT USING (true)"
       app:drain()
       assert.same({ A = "1", B = "2" }, app:seen())

@@ -5,8 +5,8 @@ local process = require "spec.support.process"
 local proxy = require "spec.support.proxy"
 local source = require "spec.support.source"
 
-local LATE = "late: the row committed after the source's `settle` time, when its position had been passed; retry it to "
-  .. "apply it out of order"
+local LATE = "late: the row appeared after its position had been passed; retry it to apply it out of order, and set "
+  .. "or raise the source's `settle` if this recurs"
 
 local app
 after_each(function() app:close() end)
@@ -137,6 +137,20 @@ dialect.only("postgres", function(database)
       assert.not_matches("only%-reads", app:ok "check")
     end)
   end)
+end)
+
+dialect.each(function(database)
+  for name, last in pairs { near = 5, distant = 5000000 } do
+    it(("a row in a passed gap is a dead letter without settle, with %s positions"):format(name), function()
+      app = source.new(database, { rule = source.kind(database) == "postgres" and "" or "ordered = true" })
+      app:add { { "A", 1 }, { "A", 0, type = "'Other'" }, { "A", 3 }, { "A", 5, at = last } }
+      app:drain()
+      assert.equal("1", app.db:value "SELECT count(DISTINCT first_position) FROM MOONTIDE_SOURCE_GAPS")
+      app:add { { "A", 4, at = last - 1 } }
+      app:moontide("run", "--until-idle")
+      assert.same({ { last - 1 .. " " .. LATE }, { A = "1 3 5" } }, { app:letters(), app:seen() })
+    end)
+  end
 end)
 
 dialect.only("mysql", function(database)

@@ -3,7 +3,7 @@ local dialect = require "spec.support.dialect"
 local source = require "spec.support.source"
 
 local FIELDS = [[database = "shop", ordered = true, table = %s, %s columns = { position = "seq", key = "stream",
-  type = "kind", payload = "body", sequence = "version", tenant = "tenant", archived = "gone" }]]
+  type = "kind", payload = "body", sequence = "version", tenant = "tenant", archived = "gone", stream = "stream" }]]
 
 dialect.each(function(database)
   describe("the order of a stream", function()
@@ -65,6 +65,44 @@ dialect.each(function(database)
       app:drain()
       assert.same({ A = "0 2", ["red/A"] = "0" }, app:seen())
       assert.not_matches("lacks", app:ok "status")
+    end)
+
+    it("is checked in tables without an index on their streams", function()
+      app.shop:execute [[CREATE TABLE bare (seq BIGINT PRIMARY KEY, tenant VARCHAR(9), stream VARCHAR(9), version INT,
+        gone INT, kind VARCHAR(9), body TEXT)]]
+      app:declare(FIELDS:format('{ "bare", "events" }', ""))
+      add { { 1, "A", 0 }, { 2, "A", 3, type = "Other", table = "bare" } }
+      app:drain()
+      add { { 9000, "A", 1 }, { 9001, "B", 0 }, { 9002, "A", 2, table = "bare" }, { 9003, "A", 4, table = "bare" } }
+      assert.same({ 9000, 9002 }, disordered())
+    end)
+
+    it("has only a warning if the key combines streams, until the stream is declared", function()
+      local by_kind = FIELDS:gsub('key = "stream"', 'key = "kind"'):format('"events"', "")
+      app:declare((by_kind:gsub(', stream = "stream"', "")))
+      add { { 1, "A", 1 }, { 2, "A", 2 }, { 3, "B", 0 } }
+      for _, said in ipairs { app:expect(0, "run", "--until-idle").err, (app:ok "status") } do
+        assert.matches("position 3 has a higher sequence at a lower position.*columns.stream", said)
+      end
+      app:declare(by_kind)
+      assert.not_matches("higher sequence", app:ok "status")
+      add { { 4, "B", 2 }, { 5, "C", 0 }, { 6, "B", 1 } }
+      assert.same({ { 6 }, { Added = "1 2 0 2 0" } }, { disordered(), app:seen() })
+    end)
+
+    it("follows the layout's streams under another key", function()
+      app.shop:execute [[CREATE VIEW stored_events AS SELECT seq AS notification_id, stream AS originator_id,
+        version AS originator_version, kind AS topic, body AS state FROM events]]
+      app:declare 'database = "shop", ordered = true, layout = "eventsourcing", columns = { key = "topic" }'
+      add { { 1, "A", 3 }, { 2, "B", 1 }, { 3, "A", 2 } }
+      assert.same({ 3 }, disordered())
+    end)
+
+    it("has only a warning for a stream that starts again", function()
+      add { { 1, "A", 0 }, { 2, "A", 1 }, { 3, "A", 0 }, { 4, "A", 1 }, { 5, "A", 2 } }
+      app:drain()
+      assert.same({ A = "0 1 0 1 2" }, app:seen())
+      assert.matches("position 3 has a higher sequence", app:ok "status")
     end)
 
     it("has a warning for a gap, until the gap is filled", function()

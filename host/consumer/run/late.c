@@ -15,6 +15,9 @@
 #define PAUSE_US          CLOCK_SECOND
 #define PAUSE_PER_HOLE_US 1000
 
+/* Without an index, each search scans the table. */
+#define PAUSE_UNINDEXED_US (30 * CLOCK_SECOND)
+
 #define ROWS_PER_BATCH 100
 
 static struct hole_owner owner_of(const struct consumer *c)
@@ -170,8 +173,9 @@ static enum status settle(struct consumer *c, struct arena *arena,
     enum status status = STATUS_OK;
 
     failure_set(&r.failure, true, "late",
-                "the row committed after the source's `settle` time, when its "
-                "position had been passed; retry it to apply it out of order");
+                "the row appeared after its position had been passed; retry it "
+                "to apply it out of order, and set or raise the source's "
+                "`settle` if this recurs");
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         r.rows[i].position = positions[i];
         status = source_read_one(source_of(c->topic), &c->options.filter,
@@ -225,6 +229,8 @@ static enum status start_search(struct consumer *c, struct late_watch *w,
             ranges[nranges++] = *range;
     }
     w->due_at = now + PAUSE_US + (int64_t)count * PAUSE_PER_HOLE_US;
+    if (count > 0 && !source_last_state(source_of(c->topic))->indexed)
+        w->due_at += PAUSE_UNINDEXED_US;
     if (count == 0)
         w->checked_at = now;
     else if (source_probe_start(source_of(c->topic), c->row.id, ranges,

@@ -1,8 +1,7 @@
 /*
- * Late rows -- rows of a source with `settle` that commit after a consumer has
- * passed their position. The consumer stores the holes that it passes, searches
- * them again from time to time, and records each row that it finds as a dead
- * letter.
+ * Late rows -- rows of a source that commit after a consumer has passed their
+ * position. The consumer stores the holes that it passes, searches them again
+ * from time to time, and records each row that it finds as a dead letter.
  */
 #ifndef HOST_CONSUMER_RUN_LATE_H
 #define HOST_CONSUMER_RUN_LATE_H

@@ -41,7 +41,7 @@ static const char *joined(struct arena *arena, const char *a, const char *b,
     return copy;
 }
 
-/* A gap that cannot be checked now is not reported. */
+/* A doubt that cannot be checked now is not reported. */
 static void add_warnings(struct application *app, struct arena *arena,
                          struct status_topic *topic,
                          const struct source_findings *findings)
@@ -51,22 +51,22 @@ static void add_warnings(struct application *app, struct arena *arena,
     struct diag ignored;
     int64_t position;
 
-    topic->warnings = arena_alloc(arena, (SOURCE_FINDINGS + 1) *
+    topic->warnings = arena_alloc(arena, (SOURCE_FINDINGS + SOURCE_DOUBTS) *
                                              sizeof(*topic->warnings));
     for (int i = 0; i < SOURCE_FINDINGS; i++)
         if (findings->text[i][0] != '\0')
             topic->warnings[topic->nwarnings++] = joined(
                 arena, topic->name, ": ", findings->text[i]);
-    if (source_find_gap(source, &position, &ignored) != STATUS_OK ||
-        position == 0)
-        return;
-    buffer_printf(&text,
-                  "the stream of the row at position %lld lacks the event "
-                  "before that row; it was deleted, is hidden, or has not "
-                  "committed yet",
-                  (long long)position);
-    topic->warnings[topic->nwarnings++] = joined(arena, topic->name, ": ",
-                                                 text.data);
+    for (enum source_doubt i = 0; i < SOURCE_DOUBTS; i++) {
+        if (source_find_doubt(source, i, &position, &ignored) != STATUS_OK ||
+            position == 0)
+            continue;
+        buffer_clear(&text);
+        buffer_printf(&text, SOURCE_DOUBT_FORMAT, (long long)position,
+                      source_doubt_texts[i]);
+        topic->warnings[topic->nwarnings++] = joined(arena, topic->name, ": ",
+                                                     text.data);
+    }
     buffer_free(&text);
 }
 
@@ -161,7 +161,7 @@ bool status_table_source_restored(const struct status_report *report,
             continue;
         if (topic->start > 0 && source->position < topic->start)
             return false;
-        if (topic->rule != NULL && topic->error == NULL)
+        if (topic->rule != NULL)
             restored = ++tables == 1 ? topic->name : "one of its sources";
     }
     if (restored != NULL)

@@ -124,15 +124,25 @@ static enum status save_notes(struct host *host, struct host_topic *topic,
 {
     struct host_table *t = topic->table;
     const struct source_notes now = {t->news.state.anchor.lineage,
-                                     t->news.state.after_gap,
-                                     t->news.state.doubtful};
+                                     t->news.state.saw_all,
+                                     t->news.state.doubts};
+    bool due = now.lineage != t->noted.lineage ||
+               now.saw_all != t->noted.saw_all;
     enum status status;
 
-    /* One gap is enough for a warning. */
-    if (now.lineage == t->noted.lineage && now.doubtful == t->noted.doubtful &&
-        (now.after_gap == t->noted.after_gap ||
-         (t->noted.after_gap != 0 &&
-          clock_monotonic() - t->noted_at < SAVE_PAUSE_US)))
+    /* One row is enough for a warning. */
+    for (enum source_doubt i = 0; i < SOURCE_DOUBTS; i++) {
+        if (now.doubts.at[i] == t->noted.doubts.at[i])
+            continue;
+        if (t->noted.doubts.at[i] == 0)
+            log_write(&host->app->log, LOG_WARN,
+                      &(struct log_about){.topic = topic->name},
+                      SOURCE_DOUBT_FORMAT, (long long)now.doubts.at[i],
+                      source_doubt_texts[i]);
+        due |= t->noted.doubts.at[i] == 0 ||
+               clock_monotonic() - t->noted_at >= SAVE_PAUSE_US;
+    }
+    if (!due)
         return STATUS_OK;
     status = source_store_write_notes(host->app->db, host->app->catalog,
                                       host->env.names, topic->name, &now, diag);
