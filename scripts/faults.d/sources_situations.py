@@ -1,6 +1,6 @@
 """What teams do to their stores: each row is applied once and in order, or the host says why not.
 
-Real writers fill the stores. Marten has no writer here, so only specs cover its tenants.
+Real writers fill the stores, except Marten's.
 """
 
 import contextlib
@@ -179,7 +179,7 @@ def row_security(s: Scene) -> None:
     s.connect(s.source.url.replace(f"//{s.source.at.username}@", f"//{role}@"))
     before = s.rows()
     s.write("abc")
-    s.rule("row security is refused, also by plan", "row_security" in s.drain()
+    s.rule("new row security is refused, also by plan", "row_security" in s.drain()
            and "row_security" in s.moontide("plan").stdout and s.reflects(before), "")
     s.declare('row_security = "intended",')
     s.drain()
@@ -205,6 +205,19 @@ def two_nodes(s: Scene) -> None:
     s.rule("under settle, the row that is out of order is a dead letter",
            sequences == [0, 2, 3] and [text[:4] for text in letters.values()] == ["row:"],
            str(sequences))
+
+
+def tenants(s: Scene) -> None:
+    before = s.rows()
+    s.write("add")
+    s.execute("UPDATE mt_events SET is_skipped = true WHERE seq_id = 7;"
+              " UPDATE mt_events SET tenant_id = 'red', stream_id = 'shop-a' WHERE seq_id > 7")
+    s.drain()
+    s.rule("a skipped event is left out, and tenants have separate streams",
+           s.reflects([*before, ("red/shop-a", 8), ("red/shop-a", 9)]), "")
+    s.execute("INSERT INTO mt_events (seq_id, stream_id, version, data, tenant_id)"
+              " VALUES (1, 'shop-a', 1, '{}', 'blue')")
+    s.rule("positions per tenant are refused", "a source for each tenant" in s.drain(), "")
 
 
 def archive(s: Scene) -> None:
@@ -278,7 +291,7 @@ def run(rule: Rule, program: pathlib.Path, folder: pathlib.Path, store: Store, d
     is_axon, on_postgres = store.layout == "axon", dialect == "postgres"
     for situation, applies in ((deleted_streams, True), (restore, True),
                                (row_security, on_postgres), (two_nodes, is_axon and on_postgres),
-                               (archive, is_axon)):
+                               (archive, is_axon), (tenants, store.layout == "marten")):
         if applies and only in (None, situation.__name__):
             situation(scene(situation.__name__))
     if store.layout == "eventsourcing" and on_postgres and only in (None, "failover"):

@@ -86,6 +86,29 @@ class MessageDb:
             self.session.close()
 
 
+class Marten(MessageDb):
+    """Marten needs .NET, which Debian lacks, so plain SQL fills a table with its columns."""
+
+    def ready(self) -> bool:
+        return self.session.rows("SELECT 1") is not None
+
+    def insert(self, stream: str, version: int, numbers: list[int]) -> bool:
+        rows = [f"(nextval('mt_events_sequence'), '{stream}', {version + i + 1},"
+                f" '{json.dumps({'n': n})}')" for i, n in enumerate(numbers)]
+        return self.session.rows("BEGIN; INSERT INTO mt_events VALUES "
+                                 + ", ".join(rows)) is not None
+
+
+def marten(database: Any, _folder: pathlib.Path) -> Callable[[], Writer]:
+    database.query(
+        "CREATE SEQUENCE mt_events_sequence; CREATE TABLE mt_events (seq_id bigint,"
+        " stream_id varchar, version bigint, data jsonb, id uuid DEFAULT gen_random_uuid(),"
+        " type varchar DEFAULT 'Added', timestamp timestamptz DEFAULT now(),"
+        " tenant_id varchar DEFAULT '*DEFAULT*', is_skipped boolean DEFAULT false,"
+        " PRIMARY KEY (seq_id, tenant_id), UNIQUE (tenant_id, stream_id, version))")
+    return lambda: Marten(database.open())
+
+
 def download(name: str) -> str:
     return subprocess.run([sys.executable, ROOT / "scripts/servers.d/downloads.py", name],
                           check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
@@ -154,4 +177,5 @@ STORES = (
           "SELECT originator_id, rowid FROM stored_events", PYTHON_TYPES, False, False),
     Store("axon", ("postgres", "mysql"), axon,
           "SELECT aggregateIdentifier, globalIndex FROM DomainEventEntry", ("AxonWriter$Added",)),
+    Store("marten", ("postgres",), marten, "SELECT stream_id, seq_id FROM mt_events"),
 )

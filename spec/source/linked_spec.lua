@@ -136,6 +136,15 @@ for _, kind in ipairs(KINDS) do
       process.wait_until(function() return (app:letters()[1] or ""):find "^2 late" end, 30)
     end)
 
+    it("checks the order of a stream without an index", function()
+      execute [[CREATE TABLE events (seq INT PRIMARY KEY, stream VARCHAR(9), turn INT, kind VARCHAR(9), body CLOB);
+        INSERT INTO events VALUES (1, 'A', 1, 'Added', '{"n":1}'), (2, 'A', 0, 'Added', '{"n":0}');]]
+      app:declare [[database = "shop", table = "events", ordered = true, columns = { position = "seq", key = "stream",
+        stream = "stream", sequence = "turn", type = "kind", payload = "body" }]]
+      app:drain()
+      assert.matches("^2 row: the row is out of order", app:letters()[1])
+    end)
+
     it("applies each committed event once, while writers overlap and the host is killed", function()
       local host, writers, expected = app:start "run", {}, {}
       for w = 1, 3 do
