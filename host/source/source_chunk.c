@@ -461,16 +461,60 @@ static enum status probe_part(struct source_table *table,
                             diag);
 }
 
+struct sweep {
+    const struct event_hole *holes;
+    size_t left; /* the other holes end before the current row */
+    struct source_chunk *chunk;
+};
+
+static enum status take_if_in_hole(void *arg, const struct text *cells,
+                                   struct diag *diag)
+{
+    struct sweep *s = arg;
+    int64_t position = 0;
+    enum status status = source_table_position(cells[0], &position, diag);
+
+    while (s->left > 0 && s->holes[s->left - 1].last < position)
+        s->left--;
+    if (s->left > 0 && s->holes[s->left - 1].first <= position)
+        (void)add_entry(s->chunk, position);
+    return status;
+}
+
+/* Searches all holes with one query, because each query scans a table that has
+ * no index. */
+static enum status sweep_part(struct source_table *table,
+                              const struct source_part *part,
+                              const struct source_request *request,
+                              struct source_chunk *chunk, struct diag *diag)
+{
+    const char *position = part->content[SOURCE_POSITION];
+    struct sweep s = {request->holes, request->nholes, chunk};
+    const struct db_value first = db_integer(s.holes[s.left - 1].first);
+
+    buffer_clear(&table->sql);
+    buffer_printf(&table->sql, "SELECT %s FROM %s t WHERE %s >= ?1 ORDER BY 1",
+                  position, part->name, position);
+    return source_table_run(table, &first, 1, take_if_in_hole, &s, diag);
+}
+
 enum status source_chunk_probe(struct source_table *table,
                                const struct source_request *request,
                                struct source_chunk *chunk, struct diag *diag)
 {
     enum status status = source_table_begin(table, diag);
 
-    for (size_t from = 0; from < request->nholes; from += HOLES_PER_QUERY)
-        for (size_t i = 0; status == STATUS_OK && i < table->nparts; i++)
-            status = probe_part(table, &table->parts[i], request, from, chunk,
-                                diag);
+    for (size_t i = 0; status == STATUS_OK && i < table->nparts; i++) {
+        const struct source_part *part = &table->parts[i];
+
+        if (!part->indexed && request->nholes > HOLES_PER_QUERY) {
+            status = sweep_part(table, part, request, chunk, diag);
+            continue;
+        }
+        for (size_t from = 0; status == STATUS_OK && from < request->nholes;
+             from += HOLES_PER_QUERY)
+            status = probe_part(table, part, request, from, chunk, diag);
+    }
     source_table_end(table);
     if (chunk->count > 0)
         qsort(chunk->entries, chunk->count, sizeof(*chunk->entries),

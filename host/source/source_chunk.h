@@ -24,7 +24,8 @@ struct source_request {
     /* Only chunk.total is needed. If the database cannot filter the types,
      * chunk.through stays at the start of the range. */
     bool totals;
-    /* If `nholes` is not 0, only positions in these holes are read. */
+    /* If `nholes` is not 0, only positions in these holes are read. They are in
+     * descending order of their first position. */
     const struct event_hole *holes;
     size_t nholes;
 };

@@ -17,8 +17,10 @@
 #define REST_FACTOR 4
 #define REST_MAX_US (30 * CLOCK_SECOND)
 
-/* A store can gain a tenant or a policy while it is being read. */
-#define INSPECT_US (10 * CLOCK_SECOND)
+/* A store can gain a tenant or a policy while it is being read. Without an
+ * index, an inspection scans the table. */
+#define INSPECT_US           (10 * CLOCK_SECOND)
+#define INSPECT_UNINDEXED_US (300 * CLOCK_SECOND)
 
 /* Without `settle`, late rows are unlikely. Only gaps this near to the end are
  * then kept, so that the database can filter the older rows by type. */
@@ -69,7 +71,8 @@ static enum status connect_source(struct source_feed *f, struct diag *diag)
     enum status status;
 
     if (f->table.declared != NULL)
-        return clock_monotonic() - f->inspected_at > INSPECT_US
+        return clock_monotonic() - f->inspected_at >
+                       (f->table.indexed ? INSPECT_US : INSPECT_UNINDEXED_US)
                    ? inspect(f, diag)
                    : STATUS_OK;
     f->mark.anchored = 0;

@@ -7,6 +7,9 @@
 
 /* Without an index, a chunk is compared with this many positions before it. */
 #define NEARBY_POSITIONS 10000
+/* The database selects the streams of a chunk only up to this many positions,
+ * because it may compare each pair of rows. */
+#define NARROW_POSITIONS 32
 
 /* The memory is cleared when it has this many streams and rows. */
 #define REMEMBERED_MAX 200000
@@ -69,8 +72,7 @@ static bool is_comparable(const struct source_table *table)
         const struct source_part *part = &table->parts[i];
 
         if (part->plain_text[SOURCE_SEQUENCE] ||
-            part->unbounded[SOURCE_SEQUENCE] ||
-            (part->unbounded[part->stream] && !part->leads[part->stream]))
+            part->unbounded[SOURCE_SEQUENCE])
             return false;
     }
     return true;
@@ -340,10 +342,11 @@ static enum status read_nearby(struct lookup *l, size_t part,
     const int64_t first = l->chunk->entries[0].message.position;
     struct db_value *params = arena_alloc(arena,
                                           4 * table->nparts * sizeof(*params));
+    size_t n = 0;
 
     l->nearby = arena_alloc_zero(arena, l->chunk->count * sizeof(*l->nearby));
     buffer_clear(&table->sql);
-    for (size_t i = 0, n = 0; i < table->nparts; i++, n += 4) {
+    for (size_t i = 0; i < table->nparts; i++) {
         const struct source_part *t = &table->parts[i];
 
         buffer_append_string(&table->sql,
@@ -352,18 +355,20 @@ static enum status read_nearby(struct lookup *l, size_t part,
         buffer_printf(&table->sql,
                       " FROM %s t WHERE t.%s BETWEEN ?%zu AND ?%zu", t->name,
                       t->quoted[SOURCE_POSITION], n + 1, n + 2);
+        params[n++] = db_integer(first - NEARBY_POSITIONS);
+        params[n++] = db_integer(l->chunk->through);
+        if (l->chunk->through - first >= NARROW_POSITIONS)
+            continue;
         buffer_printf(&table->sql,
                       " AND t.%s IN (SELECT a.%s FROM %s a WHERE a.%s BETWEEN "
                       "?%zu AND ?%zu)",
                       t->quoted[t->stream], a->quoted[a->stream], a->name,
-                      a->quoted[SOURCE_POSITION], n + 3, n + 4);
-        params[n] = db_integer(first - NEARBY_POSITIONS);
-        params[n + 2] = db_integer(first);
-        params[n + 1] = params[n + 3] = db_integer(l->chunk->through);
+                      a->quoted[SOURCE_POSITION], n + 1, n + 2);
+        params[n++] = db_integer(first);
+        params[n++] = db_integer(l->chunk->through);
     }
     buffer_append_string(&table->sql, " ORDER BY 1");
-    return source_table_run(table, params, 4 * table->nparts, take_nearby, l,
-                            diag);
+    return source_table_run(table, params, n, take_nearby, l, diag);
 }
 
 static enum status look_up_part(struct lookup *l, size_t part,
@@ -421,7 +426,8 @@ enum status source_order_check(struct source_table *table,
         .table = table, .chunk = chunk, .upto = request->range.upto};
     enum status status = STATUS_OK;
 
-    if (!source_order_applies(table) || !is_comparable(table))
+    if (!source_order_applies(table) || !is_comparable(table) ||
+        m->incomparable)
         return STATUS_OK;
     /* A rebuild must see rows that were corrected since their lookup. */
     if (request->range.after <= 0 || request->rechecks ||
@@ -436,6 +442,12 @@ enum status source_order_check(struct source_table *table,
          status == STATUS_OK && l.firsts.count > 0 && i < table->nparts; i++)
         status = look_up_part(&l, i, diag);
     map_free(&l.firsts);
+    /* A column that cannot be compared has no index either, which the
+     * inspection reports. */
+    if (status == STATUS_PERMANENT && !source_order_is_indexed(table)) {
+        m->incomparable = true;
+        return STATUS_OK;
+    }
     for (size_t i = 0; m->disorder.count > 0 && i < chunk->count; i++) {
         struct source_entry *entry = &chunk->entries[i];
         const int64_t later = map_get(&m->disorder,

@@ -38,6 +38,7 @@ struct source_memory {
     struct source_checked *checked;
     struct map disorder; /* position -> lower position of a later event */
     bool doubts_order;   /* SOURCE_DOUBT_ORDER was found */
+    bool incomparable;   /* the database has refused to compare the streams */
 };
 
 struct source_table {

@@ -93,6 +93,14 @@ dialect.only("postgres", function(database)
       assert.matches("^1 late", app:letters()[1])
     end)
 
+    it("reads a table whose keys cannot be compared", function()
+      app:add { { "1", 1 } }
+      app.shop:execute "ALTER TABLE events ALTER stream TYPE json USING stream::json, ADD version int DEFAULT 0"
+      columns 'sequence = "version"'
+      assert.matches("not checked fully", run())
+      assert.same({ ["1"] = "1" }, app:seen())
+    end)
+
     it("warns of a sequence that was reset", function()
       app:add { { "A", 1 }, { "A", 2 } }
       assert.not_matches("setval", run())

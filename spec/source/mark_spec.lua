@@ -140,6 +140,18 @@ dialect.only("postgres", function(database)
 end)
 
 dialect.each(function(database)
+  it("late rows are found among many gaps in a table without an index", function()
+    app = source.new(database, { rule = "ordered = true" })
+    app.shop:execute "DROP TABLE events; CREATE TABLE events (seq INT, stream VARCHAR(9), kind VARCHAR(9), body TEXT)"
+    local rows = {}
+    for n = 1, 110 do rows[n] = { "A", n, at = 3 * n } end
+    app:add(rows)
+    app:drain()
+    app:add { { "A", 0, at = 329 }, { "A", 0, at = 1 }, { "A", 0, at = 100 } }
+    app:moontide("run", "--until-idle")
+    assert.same({ "1 " .. LATE, "100 " .. LATE, "329 " .. LATE }, app:letters())
+  end)
+
   for name, last in pairs { near = 5, distant = 5000000 } do
     it(("a row in a passed gap is a dead letter without settle, with %s positions"):format(name), function()
       app = source.new(database, { rule = source.kind(database) == "postgres" and "" or "ordered = true" })
