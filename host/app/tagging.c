@@ -3,6 +3,7 @@
 #include "app/archived_reads.h"
 #include "app/optional_tables.h"
 #include "app/running_hosts.h"
+#include "app/tag_changes.h"
 #include "app/tries.h"
 #include "sql_statements.h"
 
@@ -97,6 +98,20 @@ static enum status change_once(void *arg, struct diag *diag)
     return tagging_try_change(c->app, c->script, c->how, &c->changed, diag);
 }
 
+static enum status check_once(void *arg, struct diag *diag)
+{
+    const struct changing *c = arg;
+    const struct tag_index index = tagging_index(c->app, c->app->script);
+    struct arena arena = ARENA_EMPTY;
+    struct tag_rules rules;
+    enum status status = tag_rules_read(&index, &arena, &rules, diag);
+
+    if (status == STATUS_OK)
+        status = tag_changes_check(&index, &rules, c->how, diag);
+    arena_free(&arena);
+    return status;
+}
+
 enum status tagging_change(struct application *app, const struct script *script,
                            enum tag_change how, size_t *changed,
                            struct diag *diag)
@@ -107,6 +122,10 @@ enum status tagging_change(struct application *app, const struct script *script,
 
     if (status == STATUS_OK && event_tags_by_trigger(app->db))
         status = optional_tables_try(app, TABLE_BIT(TABLE_STATE), &seals, diag);
+    /* Other scripts come from a reload, whose plan has made this check. */
+    if (status == STATUS_OK && script == app->script &&
+        (how == TAGS_ADD || how == TAGS_DECLARE))
+        status = tries_run(app->db, check_once, &c, diag);
     if (status == STATUS_OK)
         status = tries_run(app->db, change_once, &c, diag);
     /* An archive that begins later sees the stored rules. */

@@ -29,7 +29,7 @@ enum status tagging_obstacle(struct application *app,
                              struct diag *diag) MUST_CHECK;
 
 /** Runs tag_rules_change once. A tag gets its first rule for values only if
- * there is no obstacle. */
+ * there is no obstacle, or if it has a spelling. */
 enum status tagging_try_change(struct application *app,
                                const struct script *script, enum tag_change how,
                                size_t *changed, struct diag *diag) MUST_CHECK;

@@ -1,6 +1,7 @@
 #include "deploy/manifest.h"
 
 #include "base/json.h"
+#include "model/tags/tag_spelling.h"
 #include "script/call/sql_text.h"
 
 #define KIND "manifest"
@@ -32,6 +33,21 @@ static void add_tables(struct manifest *manifest, struct arena *arena,
     buffer_free(&key);
 }
 
+static void add_spellings(struct manifest *manifest, struct arena *arena,
+                          const struct script *script)
+{
+    size_t count;
+    const struct declaration *list = script_aggregates(script, &count);
+
+    for (size_t i = 0; i < count; i++) {
+        const struct text spelling = tag_spelling_of_arguments(&list[i], arena);
+
+        if (spelling.len > 0)
+            add(manifest, arena, list[i].name, MANIFEST_SPELLING,
+                script_is_strict(script) ? arena_string(arena, spelling) : "-");
+    }
+}
+
 struct manifest manifest_describe(const struct script *script,
                                   struct arena *arena)
 {
@@ -58,6 +74,7 @@ struct manifest manifest_describe(const struct script *script,
         add(&manifest, arena, d->name, MANIFEST_DEADLINES, names.data);
     }
     buffer_free(&names);
+    add_spellings(&manifest, arena, script);
     return manifest;
 }
 

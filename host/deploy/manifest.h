@@ -18,6 +18,9 @@
 /* Followed by the name of a table that a SQL projection has had. */
 #define MANIFEST_TABLE "table "
 
+/* Of an aggregate or decision: how `strict` spells its arguments, or "-". */
+#define MANIFEST_SPELLING "spelling"
+
 struct manifest {
     struct state_row *entries;
     size_t count;

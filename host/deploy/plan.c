@@ -9,6 +9,7 @@
 #include "deploy/plan_consumer.h"
 #include "deploy/plan_database.h"
 #include "deploy/plan_sources.h"
+#include "deploy/plan_values.h"
 #include "deploy/undeclared.h"
 #include "schedule/schedules.h"
 
@@ -247,6 +248,7 @@ static enum status (*const INSPECTIONS[])(struct plan *, struct diag *) = {
     plan_consumers,       undeclared_inspect,
     plan_sources,         closing_inspect,
     inspect_typed_events, closing_inspect_archives,
+    plan_values,
 };
 
 enum status plan_make(struct plan *plan, struct diag *diag)

@@ -39,6 +39,8 @@ enum verdict {
     X(ARCHIVED, "archived", HALT, ACCEPT)                                      \
     X(TAG, "tag", REBUILD, REBUILD)                                            \
     X(OLDER_TAG, "older-tag", WARN, WARN)                                      \
+    X(MISSED_EVENTS, "missed-events", REFUSE, REFUSE)                          \
+    X(SPELLING, "spelling", WARN, WARN)                                        \
     X(REMOVED_TAG, "removed-tag", ALLOW, ALLOW)                                \
     X(SCHEDULE, "schedule", ALLOW, ALLOW)                                      \
     X(SOURCE, "source", HALT, HALT)                                            \

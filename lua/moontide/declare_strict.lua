@@ -27,6 +27,7 @@ local function each_field(fields, visit, name, path)
     each_field(field.inner, visit, own, here)
   end
 end
+strict.each_field = each_field
 
 ---@param field table
 ---@return boolean
@@ -56,7 +57,7 @@ end
 ---@param d table
 ---@param event_types table[]
 ---@param inspect moontide.Inspect
-local function mark_consumer(d, event_types, inspect)
+local function take_consumer(d, event_types, inspect)
   local names, parts = key_names(d, inspect), {}
   for _, event_type in ipairs(event_types) do
     local reads = d.first_field or d.handlers[event_type.name] or d.handlers["*"] or next(d.handlers) == nil
@@ -69,6 +70,18 @@ local function mark_consumer(d, event_types, inspect)
     end)
   end
   d.strict_key = next(parts) and table.concat(take.sorted_keys(parts), ",") or nil
+end
+
+--- Moontide 0.3.0 passed the id "-" to a decision's `initial`. A function keeps it unless its code expects a table.
+---@param initial function
+---@param inspect moontide.Inspect
+---@return boolean
+local function takes_id(initial, inspect)
+  local _, tokens = inspect(initial)
+  local code = table.concat(tokens or {}, " ") -- whole lines, if they hold several functions
+  local name, body = code:match("function .-%( (%S+)(.*)", code:find "initial = function" or 1)
+  if name == ")" or name == "args" then return false end
+  return not (body and body:find("[^.] " .. name:gsub("%.", "%%.") .. " [.[] "))
 end
 
 --- Describes the traps that a declaration is exposed to without `strict`.
@@ -93,10 +106,11 @@ local function exposure(d)
   add("equal values can differ in ", spelled)
   add("text has no limit in ", unlimited)
   if #(d.commands or {}) > 0 then traps[#traps + 1] = "a reused command id returns the first result" end
+  if d.initial_takes_id then traps[#traps + 1] = 'initial receives "-" instead of the arguments' end
   return #traps > 0 and ('%s:%d: %s "%s": %s'):format(d.file, d.line, d.kind, d.name, table.concat(traps, "; ")) or nil
 end
 
---- Marks the declarations, and returns the exposed ones as messages for `check`.
+--- Adapts the declarations, and returns the exposed ones as messages for `check`.
 ---@param ordered table[]
 ---@param event_types table[]
 ---@param inspect moontide.Inspect
@@ -105,11 +119,12 @@ function strict.check_all(ordered, event_types, inspect)
   local exposed = {}
   for _, d in ipairs(ordered) do
     if not native.strict then
+      d.initial_takes_id = d.by_tags and d.initial and takes_id(d.initial, inspect)
       exposed[#exposed + 1] = exposure(d)
     elseif d.snapshot_version then
       d.snapshot_version = -d.snapshot_version -- each mode reads only its own snapshots
     elseif d.handlers then
-      mark_consumer(d, event_types, inspect)
+      take_consumer(d, event_types, inspect)
     end
   end
   return exposed

@@ -1,12 +1,14 @@
 --- Tags of event types. `take` fills d.tags (tag name -> members of the newest
 -- payload). `check_all` then fills d.tag_rules, a sorted list of
--- { name, tag, form, members, paths }; see model/event_types.h.
+-- { name, tag, form, members, paths }; see model/event_types.h. It also fills
+-- d.tag_fields with the field of each declared member.
 local name, native = ...
 if type(native) ~= "table" then
   native = require "moontide.core"
 end
 assert(name)
 local digest = require "moontide.declare_digest"
+local spelling = require "moontide.declare_spelling"
 local take = require "moontide.declare_take"
 
 local fail, describe, sorted_keys = take.fail, take.describe, take.sorted_keys
@@ -36,7 +38,7 @@ end
 ---@param d table the event type
 ---@param spec table
 function tags.take(d, spec)
-  d.tags, d.upcast = {}, spec.upcast or {}
+  d.tags, d.tag_fields, d.upcast = {}, {}, spec.upcast or {}
   if spec.tags == nil then
     return
   elseif type(spec.tags) ~= "table" then
@@ -116,6 +118,7 @@ local function check_member(d, tag, member, kinds)
       fail(d, 'tag "%s": the field "%s" must be a single value or a list of single values', tag, member)
     end
     if BY_VALUE[item.type] then kinds[item.type] = true end
+    d.tag_fields[member] = item
     return declared[member].nested
   end
   for _, path in ipairs(outer) do
@@ -173,6 +176,7 @@ end
 ---@field kinds table<string, table<string, boolean>> by tag, the types that are compared by value
 ---@field nested table<table, table<string, boolean>> by event type, the tags that may have a nested member
 ---@field ever_nested table<string, boolean> those tags of all types
+---@field spellings table<string, string> by tag
 ---@field digest_of fun(step: function, d: table): string
 
 --- A text that changes when these upcast steps do.
@@ -245,11 +249,14 @@ local function take_rules(scope, d)
   d.tag_rules = {}
   for _, tag in ipairs(sorted_keys(names)) do
     local implicit, forms = tag:sub(1, 1) == "$", sorted_keys(scope.kinds[tag] or {})
+    local spelled = scope.spellings[tag]
+    local as_written = (spelled or ""):find " text " and (spelling.is_as_written(d, tag) or parts[tag] ~= nil)
     table.insert(d.tag_rules, { name = tag, tag = tag, form = implicit and "type" or "text",
-      members = d.tags[tag], paths = paths_of(scope, d, tag, parts[tag], implicit) })
+      members = d.tags[tag], paths = paths_of(scope, d, tag, parts[tag], implicit),
+      spelling = spelled, as_written = as_written })
     if scope.nested[d][tag] or parts[tag] and scope.ever_nested[tag] then table.insert(forms, 1, "nested") end
     for _, form in ipairs(forms) do
-      table.insert(d.tag_rules, { name = tag .. ":" .. form, tag = tag, form = form,
+      table.insert(d.tag_rules, { name = tag .. ":" .. form, tag = tag, form = form, spelling = spelled,
         paths = paths_of(scope, d, tag, parts[tag], true) })
     end
   end
@@ -287,6 +294,7 @@ function tags.check_all(declarations, inspect, library)
     end
     for _, handled in ipairs(d.types or {}) do scope.handled[handled] = true end
   end
+  scope.spellings = native.strict and spelling.find(declarations, scope.types, scope.kinds, inspect) or {}
   for _, d in ipairs(declarations) do
     if d.kind == "event_type" then take_rules(scope, d) end
   end

@@ -51,6 +51,33 @@ dialect.each(function(database)
       assert.equal("rejected", register "2.00")
     end)
 
+    it("finishes a long backfill of values under strict", function()
+      local events = {}
+      for i = 1, 1001 do events[i] = { "1", "Registered", { email = i .. ".0" } } end
+      rig = kit.start(database, tagged.users(), { strict = true })
+      rig:append_all(events)
+      rig:run()
+      deploy(tagged.users 'tags = { "email" }, fields = { email = t.decimal(9, 2) }')
+      assert.equal("taken", rig.host:decide("register", { email = "1001.00" }).reason)
+    end)
+
+    it("passes the id of 0.3.0 to an initial that does not expect the arguments", function()
+      local script = [[local function decision(name, initial)
+          return moontide.decision(name) { initial = initial, apply = { E = print },
+            query = function() return { tags = { n = 1 } } end, run = function(s) return moontide.reject(s.text) end }
+        end
+        local function shared(id) return { text = "cart" .. id .. id:upper() } end
+        return { moontide.event_type "E" { tags = { "n" } },
+          decision("shared", shared),
+          decision("wrapped", function(...) return shared(...) end),
+          decision("member", function(a) return { text = a.text } end),
+          decision("named", function(args) return args end) }]]
+      rig = kit.start(database, script)
+      for name, text in pairs { shared = "cart--", wrapped = "cart--", member = "given", named = "given" } do
+        assert.equal(text, rig.host:decide(name, { text = "given" }).reason)
+      end
+    end)
+
     it("selects all events of a declared type, also older and split ones, and indexes no other type", function()
       rig = kit.start(database, 'return moontide.event_type "Other" {}')
       rig:append_all { { "1", "Closed", { n = 1 } }, { "2", "Other", { n = 2 } }, { "3", "Ended", { n = 3 } } }

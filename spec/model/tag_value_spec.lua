@@ -80,12 +80,21 @@ dialect.each(function(database)
       app:ok(register(UTC))
       assert.matches("as a timestamp until no host before 0.4.0 runs", note())
       assert.equal(2, app:json("forget", "email=" .. MILLIS, "--dry-run").events)
-      app:configure 'scripts = "next", strict = true'
-      assert.matches("strict = true needs the tag", app:fails(3, register(MILLIS)))
       api:stop()
       assert.matches("until the existing events are indexed", note())
       assert.matches("rejected: taken", app:fails(3, register(MILLIS)))
       assert.is_nil(note())
+    end)
+
+    it("is compared by value at once under strict, and a host that compares text refuses", function()
+      app:write("handlers/spec.lua", tagged.HEAD .. tagged.users(AS_TEXT))
+      app:ok(register(PARIS))
+      local api = serve_as_older()
+      app:write("next/spec.lua", declared "t.timestamp()")
+      app:configure 'scripts = "next", strict = true'
+      assert.matches("rejected: taken", app:fails(3, register(MILLIS)))
+      assert.equal(409, api:post("/v1/decisions/register", args(UTC)).code)
+      api:stop()
     end)
 
     it("is switched by a running host when the last older host stops", function()
@@ -112,13 +121,17 @@ dialect.only("postgres", function(database)
     before_each(function() app = application.new { database = database } end)
     after_each(function() app:close() end)
 
-    it("delays the switch until an upgrade, and leaves nested members and types to the scripts", function()
+    local function go_back()
       local file = assert(io.open "spec/compat/v3/postgres.sql")
       local former = file:read "*a":match "FUNCTION [%w_.]*(moontide_event_tags_add%(.-%$_%$;)"
       file:close()
       app:write("handlers/spec.lua", tagged.HEAD .. tagged.users(AS_TEXT))
       app:ok(register(PARIS))
       app.db:execute("CREATE OR REPLACE FUNCTION " .. former)
+    end
+
+    it("delays the switch until an upgrade, and leaves nested members and types to the scripts", function()
+      go_back()
       app:configure "schema = { create = false }"
       app:write("handlers/spec.lua", declared "t.timestamp()")
       app:write("handlers/more.lua", tagged.HEAD .. tagged.NESTED)
@@ -131,6 +144,15 @@ dialect.only("postgres", function(database)
         app:fails(3, "decide", "met", '{"query":[{"tags":{"guest":"a"}},{"types":["Closed"]}]}'))
       app:ok("schema", "upgrade")
       assert.matches("rejected: taken", app:fails(3, register(MILLIS)))
+    end)
+
+    it("leaves the values to the scripts under strict", function()
+      go_back()
+      app:configure "schema = { create = false }, strict = true"
+      app:write("handlers/spec.lua", declared "t.timestamp()")
+      assert.matches("rejected: taken", app:fails(3, register(MILLIS)))
+      app:ok(register "2031-01-01T01:00:00+01:00")
+      assert.matches("rejected: taken", app:fails(3, register "2031-01-01T00:00:00Z"))
     end)
   end)
 end)

@@ -144,7 +144,7 @@ dialect.each(function(database)
         app:ok("run", "--until-idle")
         app:configure(switch[3])
         assert.same({ by_field = "declaration key-code", by_function = "declaration key-code", by_note = "code",
-          by_stream = "code", visit = "key-code" }, findings())
+          by_stream = "code", visit = "key-code", room = switch[1] == "off" and "spelling" or nil }, findings())
         for _, name in ipairs { "by_field", "by_function" } do app:ok("rebuild", name) end
         app:ok("run", "--until-idle")
         assert.equal(switch[4], app:json("read", "by_field")[1].key)

@@ -10,6 +10,11 @@
 
 #include <inttypes.h>
 
+/* After a rename, a new id would run the command twice. */
+#define REUSED_ADVICE                                                          \
+    "if this is a retry under another name, the command has run and must not " \
+    "be sent again; otherwise use a new id"
+
 /* A result is kept as {"rejected":{"reason":...,"details":...}} or
  * {"version":n,"events":{"0":[...]}} with the streams of the events, each as
  * {"aggregate_type","aggregate_id","sequence","count"} */
@@ -251,13 +256,13 @@ enum status aggregate_result_find(struct dispatch *d, bool *done,
             text_equal(result.name, decision.name))
             diag_set(diag, STATUS_REFUSED,
                      "command id %s was used for the decision '" TEXT_FORMAT
-                     "' already; use a new id for each command",
+                     "' already; " REUSED_ADVICE,
                      id, TEXT_ARGS(result.aggregate_type));
         else
             diag_set(
                 diag, STATUS_REFUSED,
                 "command id %s was used for '" TEXT_FORMAT "' of " TEXT_FORMAT
-                " \"" TEXT_FORMAT "\" already; use a new id for each command",
+                " \"" TEXT_FORMAT "\" already; " REUSED_ADVICE,
                 id, TEXT_ARGS(result.name), TEXT_ARGS(result.aggregate_type),
                 TEXT_ARGS(result.aggregate_id));
         return refusal_mark(diag, REFUSAL_ID);

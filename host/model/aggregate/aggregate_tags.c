@@ -22,7 +22,7 @@ static struct tag_index index_of(const struct aggregates *a, struct db *db)
         .store = a->options.store,
         .types = a->options.types,
         .handler = a->options.handler,
-        .strict = a->options.strict,
+        .decides = true,
     };
 }
 

@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "base/refusal.h"
+#include "model/tags/tag_spelling.h"
 #include "model/tags/tag_trigger.h"
 #include "topic/event_page.h"
 
@@ -46,7 +47,8 @@ static bool is_foreign(const struct tag_index *index,
 static void select_rules(struct step *s)
 {
     s->rules = (struct tag_rules){
-        arena_alloc(&s->arena, s->all.count * sizeof(*s->all.items) + 1), 0};
+        .items = arena_alloc(&s->arena,
+                             s->all.count * sizeof(*s->all.items) + 1)};
     for (size_t i = 0; i < s->all.count; i++)
         if ((s->all.items[i].agrees ||
              is_foreign(s->index, &s->all.items[i])) &&
@@ -158,7 +160,8 @@ static enum status scan_page(struct step *s, bool *more, struct diag *diag)
     struct text *types = arena_alloc(&s->arena,
                                      s->rules.count * sizeof(*types) + 1);
     struct tag_rules behind = {
-        arena_alloc(&s->arena, s->rules.count * sizeof(*behind.items) + 1), 0};
+        .items = arena_alloc(&s->arena,
+                             s->rules.count * sizeof(*behind.items) + 1)};
     struct event_range range = {INT64_MAX, 0, PAGE_EVENTS, PAGE_BYTES};
     struct event_page page = {.arena = ARENA_EMPTY};
     enum status status;
@@ -299,7 +302,7 @@ static enum status check_rule(const struct step *s,
                  "`moontide tags index --again` to use these",
                  rule == NULL ? "no" : "another definition of the",
                  TEXT_ARGS(tag->name), type->name);
-    else if (tag_rules_is_behind(rule))
+    else if (tag->form != TAG_VALUE && tag_rules_is_behind(rule))
         diag_set(diag, STATUS_REFUSED,
                  "the tag \"" TEXT_FORMAT "\" is being indexed, at position "
                  "%" PRId64 " of %" PRId64 "; wait for a running host to "
@@ -372,16 +375,6 @@ static enum status refuse_behind(struct diag *diag)
     return refusal_mark(diag, REFUSAL_TAGS);
 }
 
-static enum status refuse_text(const struct tag *tag, struct diag *diag)
-{
-    diag_set(diag, STATUS_REFUSED,
-             "strict = true needs the tag \"" TEXT_FORMAT
-             "\" to be compared by value, "
-             "which it is not yet; `moontide status` gives the reason",
-             TEXT_ARGS(tag->name));
-    return refusal_mark(diag, REFUSAL_TAGS);
-}
-
 static void want(struct step *s, struct text name, struct arena *arena)
 {
     if (s->names != NULL && is_wanted(s, name))
@@ -390,8 +383,17 @@ static void want(struct step *s, struct text name, struct arena *arena)
     s->names[s->nnames++] = name;
 }
 
+/* Under `strict`, text would miss even a value that all clients spell alike. */
+static bool needs_values(const struct step *s, const struct event_tag *form)
+{
+    return s->index->decides &&
+           (form->spelling.len > 0 ||
+            (tag_spelling_stored(&s->all, form->tag).len > 0 &&
+             tag_rules_have(&s->all, form->name)));
+}
+
 /* Chooses the rules that a reader of the tag needs. A further form of a tag is
- * behind on its own only when it is new, and only `strict` refuses for that. */
+ * behind on its own only when it is new, which is no reason to refuse. */
 static enum status want_tag(struct step *s, struct tag *tag,
                             struct arena *arena, struct diag *diag)
 {
@@ -407,15 +409,15 @@ static enum status want_tag(struct step *s, struct tag *tag,
                 continue;
             /* check_rule refuses a missing rule for nested members. */
             if (tag_rules_are_ready(&s->all, types, form->name) ||
+                (form->form == TAG_VALUE && needs_values(s, form)) ||
                 (form->form == TAG_NESTED &&
                  !tag_rules_have(&s->all, form->name)))
                 want(s, form->name, arena);
-            else if (form->form == TAG_VALUE && s->index->strict)
-                return refuse_text(tag, diag);
             else if (form->form == TAG_VALUE)
                 tag->kind = CANONICAL_NONE;
         }
-    return STATUS_OK;
+    return s->index->decides ? tag_spelling_check(&s->all, types, tag, diag)
+                             : STATUS_OK;
 }
 
 enum status tag_index_complete(const struct tag_index *index, struct tag *tags,
@@ -455,35 +457,12 @@ enum status tag_index_complete(const struct tag_index *index, struct tag *tags,
     return status;
 }
 
-enum status tag_index_digests(const struct tag_index *index,
-                              const struct tag *tag,
-                              struct tag_digests *digests, struct diag *diag)
-{
-    if (*event_tags_key(index->store) == '\0') {
-        struct arena arena = ARENA_EMPTY;
-        struct tag_rules rules;
-        enum status status = tag_rules_read(index, &arena, &rules, diag);
-
-        arena_free(&arena);
-        if (status != STATUS_OK)
-            return status;
-    }
-    if (*event_tags_key(index->store) == '\0') {
-        diag_set(diag, STATUS_REFUSED,
-                 "the database has no tags yet; start a host, or run `moontide "
-                 "tags index`");
-        return refusal_mark(diag, REFUSAL_TAGS);
-    }
-    tag_rules_digests(index, tag, digests);
-    return STATUS_OK;
-}
-
 static enum status read_page(const struct tag_index *index,
                              const struct tag *tag, int64_t after, size_t limit,
                              struct tag_rows *rows, struct diag *diag)
 {
     struct tag_digests digests;
-    enum status status = tag_index_digests(index, tag, &digests, diag);
+    enum status status = tag_rules_load_digests(index, tag, &digests, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < digests.count; i++)
         status = event_tags_page(index->store, index->db,
@@ -574,7 +553,7 @@ enum status tag_index_replace(const struct tag_index *index,
                               struct diag *diag)
 {
     struct step s = {.index = index};
-    struct tag_rows former = {.arena = &s.arena};
+    struct tag_rows previous = {.arena = &s.arena};
     int64_t *positions;
     enum status status = tag_rules_lock(index, diag);
 
@@ -585,21 +564,22 @@ enum status tag_index_replace(const struct tag_index *index,
         positions[i] = messages[i].position;
     if (status == STATUS_OK)
         status = event_tags_at(index->store, index->db, positions, count,
-                               &former, diag);
+                               &previous, diag);
     if (status == STATUS_OK)
-        status = event_tags_write(index->store, index->db, DB_DELETE, &former,
+        status = event_tags_write(index->store, index->db, DB_DELETE, &previous,
                                   diag);
     if (status == STATUS_OK)
         status = store_tags(&s, messages, count, diag);
     /* Programs with other scripts must compute their own tags again. */
-    former = (struct tag_rows){.arena = &s.arena};
+    previous = (struct tag_rows){.arena = &s.arena};
     for (size_t i = 0; i < count; i++)
         for (size_t k = 0; k < s.all.count; k++)
             if (!s.all.items[k].agrees &&
                 text_equal(s.all.items[k].type, messages[i].type))
-                tag_rows_add(&former, s.all.items[k].pending_tag, positions[i]);
+                tag_rows_add(&previous, s.all.items[k].pending_tag,
+                             positions[i]);
     if (status == STATUS_OK)
-        status = event_tags_write(index->store, index->db, DB_UPSERT, &former,
+        status = event_tags_write(index->store, index->db, DB_UPSERT, &previous,
                                   diag);
     arena_free(&s.arena);
     return status;

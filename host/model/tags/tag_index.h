@@ -23,18 +23,11 @@ enum status tag_index_update(struct tag_index *index, int64_t until_us,
  * if the rules do not agree with the scripts, if a trigger may have missed
  * events, or if an event cannot be read.
  * With index->brief, also if more than a few pages of other work remain.
- * Clears the kind of each tag that cannot be compared by value yet; with
- * index->strict, such a tag is refused.
+ * Clears the kind of each tag that cannot be compared by value yet. A decision
+ * finishes the backfill instead, if the tag has a spelling.
  */
 enum status tag_index_complete(const struct tag_index *index, struct tag *tags,
                                size_t count, struct diag *diag) MUST_CHECK;
-
-/** Like tag_rules_digests, but reads the rules if necessary. REFUSED if no tag
- * was ever declared. */
-enum status tag_index_digests(const struct tag_index *index,
-                              const struct tag *tag,
-                              struct tag_digests *digests,
-                              struct diag *diag) MUST_CHECK;
 
 /** Sets *rarest to the index of the tag with the fewest events. The cost
  * follows that number. */

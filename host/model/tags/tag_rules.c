@@ -1,7 +1,9 @@
 #include "model/tags/tag_rules.h"
 
 #include "base/json.h"
+#include "base/refusal.h"
 #include "base/system.h"
+#include "model/tags/tag_spelling.h"
 #include "model/tags/tag_trigger.h"
 #include "sql_statements.h"
 
@@ -94,6 +96,12 @@ static enum status take_rule(void *arg, struct db_rows *row, struct diag *diag)
     (void)diag;
     if (rule.type.len == 0) {
         r->key = rule.paths;
+        return STATUS_OK;
+    }
+    if (text_equal(rule.type, TEXT_LITERAL(TAG_SPELLING_TYPE))) {
+        r->rules->spellings = arena_grow(r->arena, r->rules->spellings,
+                                         r->rules->nspellings, sizeof(rule));
+        r->rules->spellings[r->rules->nspellings++] = rule;
         return STATUS_OK;
     }
     for (size_t i = 0; type != NULL && i < type->ntags; i++)
@@ -261,13 +269,37 @@ void tag_rules_digests(const struct tag_index *index, const struct tag *tag,
                     i == 0 ? tag->value : tag->canonical, digests->items[i]);
 }
 
+enum status tag_rules_load_digests(const struct tag_index *index,
+                                   const struct tag *tag,
+                                   struct tag_digests *digests,
+                                   struct diag *diag)
+{
+    if (*event_tags_key(index->store) == '\0') {
+        struct arena arena = ARENA_EMPTY;
+        struct tag_rules rules;
+        enum status status = tag_rules_read(index, &arena, &rules, diag);
+
+        arena_free(&arena);
+        if (status != STATUS_OK)
+            return status;
+    }
+    if (*event_tags_key(index->store) == '\0') {
+        diag_set(diag, STATUS_REFUSED,
+                 "the database has no tags yet; start a host, or run `moontide "
+                 "tags index`");
+        return refusal_mark(diag, REFUSAL_TAGS);
+    }
+    tag_rules_digests(index, tag, digests);
+    return STATUS_OK;
+}
+
 /* --- changing the rules --------------------------------------------------- */
 
 struct change {
     const struct tag_index *index;
     enum tag_change how;
     struct arena arena;
-    struct tag_rules stored, written;
+    struct tag_rules stored, written, spellings;
     struct tag_trigger_survey triggers;
     int64_t end;
 };
@@ -307,7 +339,7 @@ static bool may_store(const struct change *c, const struct event_type *type,
     const struct tag_rule *text = find(&c->stored, type, tag->tag);
 
     if (tag->form == TAG_VALUE && c->index->withholds_values &&
-        !tag_rules_have(&c->stored, tag->name))
+        tag->spelling.len == 0 && !tag_rules_have(&c->stored, tag->name))
         return false;
     return c->how != TAGS_REPAIR || (text != NULL && text->agrees);
 }
@@ -344,23 +376,49 @@ static void plan_rule(struct change *c, const struct event_type *type,
     add_rule(&c->written, &rule, &c->arena);
 }
 
+static void plan_spelling(struct change *c, const struct event_tag *tag)
+{
+    const struct text stored = tag_spelling_stored(&c->stored, tag->tag);
+    const struct tag_rule rule = {
+        .type = TEXT_LITERAL(TAG_SPELLING_TYPE),
+        .name = tag->tag,
+        .paths = tag->spelling,
+        .pending_tag = TEXT_LITERAL(TAG_SPELLING_PENDING),
+        .indexed_to = INT64_MAX,
+    };
+
+    if (tag->spelling.len == 0 || text_equal(stored, tag->spelling) ||
+        tag_rules_have(&c->spellings, tag->tag))
+        return;
+    if (stored.len == 0 || c->how == TAGS_AGAIN ||
+        (c->how == TAGS_DECLARE &&
+         tag_spelling_trend(&c->stored, c->index->types, tag->tag) >= 0))
+        add_rule(&c->spellings, &rule, &c->arena);
+}
+
 static enum status plan(struct change *c, struct diag *diag)
 {
     const struct event_types *types = c->index->types;
     enum status status = tag_rules_read(c->index, &c->arena, &c->stored, diag);
 
-    c->written = (struct tag_rules){.count = 0};
+    c->written = c->spellings = (struct tag_rules){.count = 0};
     if (status != STATUS_OK)
         return status;
     if (c->how == TAGS_PRUNE) {
         for (size_t i = 0; i < c->stored.count; i++)
             if (c->stored.items[i].declared == NULL)
                 add_rule(&c->written, &c->stored.items[i], &c->arena);
+        for (size_t i = 0; i < c->stored.nspellings; i++)
+            if (tag_spelling_trend(&c->stored, types,
+                                   c->stored.spellings[i].name) < 0)
+                add_rule(&c->spellings, &c->stored.spellings[i], &c->arena);
         return STATUS_OK;
     }
     for (size_t i = 0; i < types->count; i++)
-        for (size_t k = 0; k < types->items[i].ntags; k++)
+        for (size_t k = 0; k < types->items[i].ntags; k++) {
             plan_rule(c, &types->items[i], &types->items[i].tags[k]);
+            plan_spelling(c, &types->items[i].tags[k]);
+        }
     return STATUS_OK;
 }
 
@@ -375,8 +433,20 @@ static enum status write_key(const struct tag_index *index, struct diag *diag)
 
     system_random(bytes, sizeof(bytes));
     sodium_bin2hex(key, sizeof(key), bytes, sizeof(bytes));
-    return tag_rules_write(index, DB_UPSERT, &(struct tag_rules){&row, 1},
-                           diag);
+    return tag_rules_write(
+        index, DB_UPSERT, &(struct tag_rules){.items = &row, .count = 1}, diag);
+}
+
+static enum status write_spellings(struct change *c, struct diag *diag)
+{
+    struct tag_rows pending = {.arena = &c->arena};
+    enum status status = tag_rules_write(c->index, DB_UPSERT, &c->spellings,
+                                         diag);
+
+    tag_rows_add(&pending, TEXT_LITERAL(TAG_SPELLING_PENDING), INT64_MAX);
+    return status == STATUS_OK ? event_tags_write(c->index->store, c->index->db,
+                                                  DB_UPSERT, &pending, diag)
+                               : status;
 }
 
 /* Events that were written without the trigger are in no index. */
@@ -411,6 +481,8 @@ static enum status declare(struct change *c, struct diag *diag)
         status = plan(c, diag);
     if (status == STATUS_OK && *event_tags_key(index->store) == '\0')
         status = write_key(index, diag);
+    if (status == STATUS_OK && c->spellings.count > 0)
+        status = write_spellings(c, diag);
     return status == STATUS_OK
                ? tag_rules_write(index, DB_UPSERT, &c->written, diag)
                : status;
@@ -423,6 +495,8 @@ static enum status prune(struct change *c, struct diag *diag)
 
     if (status == STATUS_OK)
         status = tag_rules_write(index, DB_DELETE, &c->written, diag);
+    if (status == STATUS_OK)
+        status = tag_rules_write(index, DB_DELETE, &c->spellings, diag);
     if (status == STATUS_OK && c->written.count == c->stored.count)
         status = event_tags_unwatch(index->store, index->db, diag);
     return status;
@@ -465,9 +539,10 @@ enum status tag_rules_change(const struct tag_index *index, enum tag_change how,
         status = tag_trigger_survey(
             index, how == TAGS_ADD ? TAG_TRIGGER_SEAL : TAG_TRIGGER_ADVANCE,
             &c.triggers, diag);
-    if (status == STATUS_OK && (c.written.count > 0 || needs_repair(&c)))
+    if (status == STATUS_OK &&
+        (c.written.count + c.spellings.count > 0 || needs_repair(&c)))
         status = commit(&c, diag);
-    *changed = c.written.count;
+    *changed = c.written.count + (how == TAGS_PRUNE ? c.spellings.count : 0);
     arena_free(&c.arena);
     return status;
 }

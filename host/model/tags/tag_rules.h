@@ -18,11 +18,10 @@ struct tag_index {
     struct event_store *store;
     const struct event_types *types;
     struct handler handler;
-    bool brief; /* the caller is a handler, which has a time limit */
-    bool alone; /* see event_tags_lock */
-    bool
-        strict; /* queries have canonical values, which exact text would miss */
-    bool withholds_values; /* no tag may start to be compared by value */
+    bool brief;            /* the caller is a handler, which has a time limit */
+    bool alone;            /* see event_tags_lock */
+    bool decides;          /* the caller is a decision */
+    bool withholds_values; /* only `strict` may start comparing by value */
     int64_t pending_after; /* where tag_index_update continues; initially 0 */
 };
 
@@ -41,6 +40,8 @@ struct tag_rule {
 struct tag_rules {
     struct tag_rule *items; /* sorted by name and type */
     size_t count;
+    struct tag_rule *spellings; /* see tag_spelling.h */
+    size_t nspellings;
 };
 
 /** Reads the rules into `arena`, and refreshes the store's key. CONFLICT if the
@@ -88,6 +89,13 @@ struct tag_digests {
 /** The rules must have been read once. */
 void tag_rules_digests(const struct tag_index *index, const struct tag *tag,
                        struct tag_digests *digests);
+
+/** Like tag_rules_digests, but reads the rules if necessary. REFUSED if no tag
+ * was ever declared. */
+enum status tag_rules_load_digests(const struct tag_index *index,
+                                   const struct tag *tag,
+                                   struct tag_digests *digests,
+                                   struct diag *diag) MUST_CHECK;
 
 enum tag_change {
     TAGS_ADD,     /* stores only the rules that are missing */

@@ -70,7 +70,7 @@ static enum status add_digests(const struct opening *o, const struct tag *tag,
                                struct texts *list, struct diag *diag)
 {
     struct tag_digests digests;
-    enum status status = tag_index_digests(o->index, tag, &digests, diag);
+    enum status status = tag_rules_load_digests(o->index, tag, &digests, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < digests.count; i++)
         add_text(list, arena_copy(o->arena, text_of(digests.items[i])),

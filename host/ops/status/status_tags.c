@@ -21,10 +21,15 @@ static void add_note(struct status_report *report, const struct event_tag *tag,
 {
     struct buffer sentence = BUFFER_EMPTY;
 
-    buffer_printf(&sentence,
-                  "tag '" TEXT_FORMAT
-                  "' is compared as text instead of as a %s until %s",
-                  TEXT_ARGS(tag->tag), canonical_word(tag->kind), reason);
+    if (tag->spelling.len > 0)
+        buffer_printf(&sentence,
+                      "decisions with the tag '" TEXT_FORMAT "' wait until %s",
+                      TEXT_ARGS(tag->tag), REASONS[TAGGING_FREE]);
+    else
+        buffer_printf(&sentence,
+                      "tag '" TEXT_FORMAT
+                      "' is compared as text instead of as a %s until %s",
+                      TEXT_ARGS(tag->tag), canonical_word(tag->kind), reason);
     status_word_keep(&report->arena, &report->notes, &report->nnotes,
                      &sentence);
     buffer_free(&sentence);

@@ -148,7 +148,7 @@ void handler_run_push_initial(lua_State *L, struct handler_job *job)
     }
     lua_rawgeti(L, LUA_REGISTRYINDEX, initial);
     lua_pushvalue(L, -1);
-    if (job->call->query != NULL)
+    if (job->call->query != NULL && !handler_run_code(job)->initial_takes_id)
         decision_call_push_args(L);
     else
         lua_pushlstring(L,

@@ -136,11 +136,14 @@ struct reading {
     struct text payload;
     int revision;
     struct tag_list list;
+    const struct text *members; /* read in place of the tags, unless NULL */
+    size_t nmembers;
 };
 
 static int enter_event(lua_State *L)
 {
     struct reading *r = lua_touserdata(L, 1);
+    const struct walk w = {r->code, L, r->type, TEXT_LITERAL(""), &r->list};
     struct diag diag;
 
     if (json_codec_decode(L, r->payload, "payload", &diag) != STATUS_OK)
@@ -153,40 +156,40 @@ static int enter_event(lua_State *L)
         lua_getfield(L, 3, "type");
         type.data = lua_tolstring(L, 4, &type.len);
         lua_getfield(L, 3, "payload");
-        tag_call_add(r->code, L, type, &r->list);
+        if (r->members == NULL)
+            tag_call_add(r->code, L, type, &r->list);
+        for (size_t k = 0; lua_istable(L, -1) && k < r->nmembers; k++)
+            add_path(&w, r->members[k]);
         lua_settop(L, 2);
     }
     return 0;
 }
 
-enum status tag_call_event(void *self, const struct message *message,
-                           struct arena *arena, struct tag **tags,
-                           size_t *count, struct failure *failure)
+static enum status read_event(struct reading *r, const struct message *message,
+                              struct failure *failure)
 {
-    struct handler_code *code = self;
-    struct reading r = {
-        code, NULL, message->payload, message->revision, {.arena = arena}};
+    struct handler_code *code = r->code;
     struct handler_fault outer;
     struct lua_failure raised;
     enum lua_outcome outcome;
     enum event_age age;
 
-    *tags = NULL;
-    *count = 0;
+    r->payload = message->payload;
+    r->revision = message->revision;
     handler_call_recover(code);
-    r.type = event_types_find(&code->set->event_types, message->type);
-    if (r.type == NULL || r.type->ntags == 0)
+    r->type = event_types_find(&code->set->event_types, message->type);
+    if (r->type == NULL || r->type->ntags == 0)
         return STATUS_OK;
-    age = event_type_age(r.type, r.revision);
+    age = event_type_age(r->type, r->revision);
     if (age == EVENT_NEWER || age == EVENT_UNKNOWN) {
-        event_type_refuse(r.type, r.revision, "is stored", failure);
+        event_type_refuse(r->type, r->revision, "is stored", failure);
         return STATUS_FAILED;
     }
     if (age == EVENT_CURRENT &&
-        event_renamed(code->state, code->set, r.type, r.payload))
-        r.revision--;
+        event_renamed(code->state, code->set, r->type, r->payload))
+        r->revision--;
     outer = code->fault;
-    outcome = lua_call_run(code->state, enter_event, &r, &raised);
+    outcome = lua_call_run(code->state, enter_event, r, &raised);
     code->fault = outer;
     if (outcome != LUA_CALL_OK) {
         failure_set(failure, false, "error", "%s",
@@ -194,7 +197,29 @@ enum status tag_call_event(void *self, const struct message *message,
                                              : raised.message);
         return STATUS_FAILED;
     }
-    *tags = r.list.items;
-    *count = r.list.count;
     return STATUS_OK;
+}
+
+enum status tag_call_event(void *self, const struct message *message,
+                           struct arena *arena, struct tag **tags,
+                           size_t *count, struct failure *failure)
+{
+    struct reading r = {.code = self, .list = {.arena = arena}};
+    enum status status = read_event(&r, message, failure);
+
+    *tags = r.list.items;
+    *count = status == STATUS_OK ? r.list.count : 0;
+    return status;
+}
+
+void tag_call_members(void *self, const struct message *message,
+                      const struct text *members, size_t count,
+                      struct tag_list *list)
+{
+    struct reading r = {
+        .code = self, .list = *list, .members = members, .nmembers = count};
+    struct failure failure;
+
+    if (read_event(&r, message, &failure) == STATUS_OK)
+        *list = r.list;
 }

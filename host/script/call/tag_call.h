@@ -28,4 +28,10 @@ enum status tag_call_event(void *self, const struct message *message,
                            struct arena *arena, struct tag **tags,
                            size_t *count, struct failure *failure) MUST_CHECK;
 
+/** Adds the values of these members of an upcast event, as tags without a name.
+ * An unreadable event has none. */
+void tag_call_members(void *self, const struct message *message,
+                      const struct text *members, size_t count,
+                      struct tag_list *list);
+
 #endif

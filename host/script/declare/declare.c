@@ -223,6 +223,7 @@ static void take_common(struct declare_build *b, size_t index)
     declare_stored_types(b);
     take_handlers(b);
     b->code->initial = declare_function(b, "initial");
+    b->code->initial_takes_id = declare_boolean(b, b->at, "initial_takes_id");
 }
 
 static enum saga_unknown unknown_of(struct text word)

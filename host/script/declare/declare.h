@@ -24,18 +24,19 @@ struct declare_code {
     /* the field of moontide.by; otherwise .data is NULL */
     struct text key_field;
 
-    int key;        /* LUA_NOREF: the message's own key */
-    int initial;    /* LUA_NOREF: an empty table */
-    int reset;      /* LUA_NOREF: none */
-    int on_error;   /* LUA_NOREF: a fixed policy */
-    int *handlers;  /* one per declaration.types */
-    int *commands;  /* one per declaration.commands */
-    int *deadlines; /* one per declaration.deadlines */
-    int *messages;  /* two per step: command and compensation */
-    int map;        /* a route's `map`; LUA_NOREF: none */
-    int on_failed;  /* LUA_NOREF: none */
-    int query;      /* of a decision */
-    int on_end;     /* LUA_NOREF: none */
+    int key;               /* LUA_NOREF: the message's own key */
+    int initial;           /* LUA_NOREF: an empty table */
+    bool initial_takes_id; /* of a decision, in place of the arguments */
+    int reset;             /* LUA_NOREF: none */
+    int on_error;          /* LUA_NOREF: a fixed policy */
+    int *handlers;         /* one per declaration.types */
+    int *commands;         /* one per declaration.commands */
+    int *deadlines;        /* one per declaration.deadlines */
+    int *messages;         /* two per step: command and compensation */
+    int map;               /* a route's `map`; LUA_NOREF: none */
+    int on_failed;         /* LUA_NOREF: none */
+    int query;             /* of a decision */
+    int on_end;            /* LUA_NOREF: none */
 
     int *associations; /* the `value` of each association */
 };
