@@ -145,6 +145,21 @@ dialect.each(function(database)
       assert.matches("^accepted", decision:wait(30).out)
     end)
 
+    it("is repeated instead of waiting for another decision, if the trigger cannot compute its tags", function()
+      local file = assert(io.open "sql/postgres/statement/tag_heads_lock.sql")
+      local begin = "BEGIN;" .. file:read "*a":gsub("${([%w_]+)_table}", "moontide_%1"):gsub("%?1", "'{}'") .. ";"
+      file:close()
+      local first, second = app.db:hold(begin), app.db:hold(begin)
+      second.send(append_sql("second", "a", 1.5))
+      second.commit()
+      assert.matches("must be repeated alone", second.said())
+      app:write("handlers/spec.lua", tagged.HEAD .. tagged.COURSES:gsub("t.integer", "t.double"))
+      local decision = app:start("decide", "join", joined("a", 1.5))
+      process.wait_until(first.blocks, 15, "the repeated decision")
+      first.commit()
+      assert.matches("^accepted", decision:wait(30).out)
+    end)
+
     it("runs alone if a listener dispatches it", function()
       app:write("handlers/enrol.lua", tagged.HEAD .. [[return moontide.listener "enrol" { start = "beginning",
         on = { Asked = function(event, ctx) ctx:dispatch("join", event.payload) end } }]])

@@ -226,7 +226,12 @@ BEGIN
         RETURN;
     END IF;
 
-    IF pending THEN
+    -- A decision holds lock 2 in shared mode, so two that waited would deadlock.
+    IF pending AND current_setting('moontide.deciding', true) = 'on' THEN
+        IF NOT pg_try_advisory_xact_lock(locks, 2) THEN
+            RAISE EXCEPTION 'the decision must be repeated alone' USING ERRCODE = '40001';
+        END IF;
+    ELSIF pending THEN
         PERFORM pg_advisory_xact_lock(locks, 2);
     END IF;
     -- This locks every head. FOUND stays false if they all exist and no decision
