@@ -63,14 +63,16 @@ def append(cursor: Any, url: str, kind: str, key: str) -> None:
             pass
 
 
-def write(url: str, rate: float, seconds: float, seed: int) -> None:
-    """Appends at the times of a Poisson process. Stream k0 is reserved for the probe."""
-    cursor, chance = connect(url).cursor(), random.Random(seed)
+def write(url: str, rate: float, seconds: float, writer: int) -> None:
+    """Appends at the times of a Poisson process. Each writer has its own streams, and k0 is the
+    probe's."""
+    cursor, chance = connect(url).cursor(), random.Random()
     due = time.monotonic()
     end = due + seconds
     while (due := due + chance.expovariate(rate)) < end:
         time.sleep(max(0, due - time.monotonic()))
-        append(cursor, url, f"a{chance.randrange(TYPES)}", f"k{chance.randrange(1, STREAMS)}")
+        stream = chance.randrange(1 + writer, STREAMS, WRITERS)
+        append(cursor, url, f"a{chance.randrange(TYPES)}", f"k{stream}")
 
 
 def probe(url: str, seconds: float) -> list[float]:
@@ -142,8 +144,7 @@ def main() -> None:
         return
     rate, seconds = map(float, sys.argv[3:5])
     with concurrent.futures.ThreadPoolExecutor(WRITERS) as pool:
-        writers = [pool.submit(write, url, rate / WRITERS, seconds, random.getrandbits(32))
-                   for _ in range(WRITERS)]
+        writers = [pool.submit(write, url, rate / WRITERS, seconds, n) for n in range(WRITERS)]
         if mode == "probe":
             print(*probe(url, seconds))
         for writer in writers:
