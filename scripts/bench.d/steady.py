@@ -21,6 +21,7 @@ PROJECTIONS, FAST, SLOW = 50, 200, 20  # the rates are events per second
 WARM_UP, WINDOW = 4, 8  # seconds
 HISTORY = 100_000  # older events that only p0 reads, to make its rebuild long
 MEMORY_GOAL = 96
+WORKERS = "SELECT count(DISTINCT instance_id) FROM PARTITION_OWNERSHIP"
 
 HANDLER = """local moontide = require "moontide"
 return moontide.projection "p%d" {
@@ -35,13 +36,14 @@ return moontide.projection "p%d" {
 }
 """
 
-# The other kinds of consumer: declaration, and the goals for the delay and the server's CPU.
+# The kinds of consumer: declaration, and the goals for the delay and the server's CPU.
 WRITE = """ctx:upsert("p%(n)d", { id = event.key },
     { total = moontide.add(event.payload.amount), seen = event.position })"""
 READ = """if event.payload.amount > 0 then
     ctx:query("SELECT total FROM p%(n)d WHERE id = ?", event.key)
   end """
 KINDS = {
+    "key": (HANDLER, 3, 2),
     "by": ("""projection "p%(n)d" { key = function(event) return "x" .. event.key end,
   fields = { seen = moontide.types.integer { index = false } },
   on = { Added = function(state, event)
@@ -61,13 +63,13 @@ Figures = dict[str, float]
 
 
 def script_of(kind: str, n: int) -> str:
-    if not kind:
+    if kind == "key":
         return HANDLER % (n, f'"a{n % TYPES}"' + (', "old"' if n == 0 else ""))
     return ('local moontide = require "moontide"\nreturn moontide.' + KINDS[kind][0] % {"n": n}
             + f'\n  end }},\n  aggregates = {{ "a{n % TYPES}" }},\n}}\n')
 
 
-def prepare(bench: Any, db: Any, projections: int, history: int = 0, kind: str = "") -> None:
+def prepare(bench: Any, db: Any, projections: int, history: int = 0, kind: str = "key") -> None:
     """Creates the application and the database "steady", with every stream projected."""
     folder = bench.WORK / "app-steady"
     shutil.rmtree(folder, ignore_errors=True)
@@ -79,7 +81,7 @@ def prepare(bench: Any, db: Any, projections: int, history: int = 0, kind: str =
     streams = [("old", f"o{n % 10_000}") for n in range(history)]
     streams += [(f"a{t}", f"k{k}") for k in range(STREAMS) for t in range(TYPES)]
     db.create("steady")
-    if kind not in ("", "by"):
+    if kind not in ("key", "by"):
         db.rows("steady", ";".join(f"CREATE TABLE p{n} (id text PRIMARY KEY, total bigint,"
                                    " seen bigint)" for n in range(projections)))
     bench.must(bench.host(db, "steady", "steady", "append"), input="".join(
@@ -92,12 +94,15 @@ def prepare(bench: Any, db: Any, projections: int, history: int = 0, kind: str =
 @contextlib.contextmanager
 def warmed_up(bench: Any, db: Any, name: str, command: list[Any] | None = None) -> Iterator[Any]:
     """Runs the host, or another command, until it has filled its caches."""
+    has_workers = command is None and db.name != "sqlite"
     if command is None:
         command = bench.host(db, "steady", name, "run")
         command.remove("--quiet")
     bench.wait_until_quiet(bench.QUIET_LIMIT)
     with Running(bench, command) as program:
         program.until_it_says("running")
+        if has_workers:
+            program.until(lambda: db.rows(name, WORKERS).strip() == "2", "second worker", 0.2)
         bench.must([*CLIENTS, "write", db.url(name), FAST, WARM_UP])
         yield program
 
@@ -192,7 +197,7 @@ def peak_mib(pid: int) -> float:
 
 
 def postgres_round(bench: Any, db: Any, server: int, kinds: bool = False) -> dict[str, Figures]:
-    """Measures the default projection, or each of the other kinds, beside the bare loop."""
+    """Measures the default projection, or each kind of consumer, beside the bare loop."""
     def window(program: Any, name: str, rate: int) -> Figures:
         first = last_position(db, name)
         total = costs(bench, db, server, name, rate, WINDOW)
@@ -211,6 +216,7 @@ def postgres_round(bench: Any, db: Any, server: int, kinds: bool = False) -> dic
             prepare(bench, db, PROJECTIONS, kind=kind)
             with warmed_up(bench, db, bench.fresh(db, "steady", "host")) as host:
                 found[kind] = window(host, "host", FAST)
+                found[kind]["peak"] = max(map(peak_mib, host.pids()))
         return found
     with warmed_up(bench, db, bench.fresh(db, "steady", "host")) as host:
         fast, slow = window(host, "host", FAST), window(host, "host", SLOW)
@@ -244,7 +250,7 @@ def on_postgres(bench: Any, options: argparse.Namespace) -> list[dict[str, Any]]
         return [(scale * found[one][key], scale * found[other][key]) for found in rounds]
 
     return [
-        ratio("steady-p50", "{:.1f} ms, bare {:.1f}", pairs("fast", "bare", "p50"), 4),
+        ratio("steady-p50", "{:.1f} ms, bare {:.1f}", pairs("fast", "bare", "p50"), 3),
         ratio("steady-p99", "{:.1f} ms, bare {:.1f}", pairs("fast", "bare", "p99"), 4),
         ratio("steady-cpu", "{:.2f} server cores, bare {:.2f}",
               pairs("fast", "bare", "cpu", FAST), 2),
@@ -290,4 +296,5 @@ def other_kinds(bench: Any, options: argparse.Namespace, db: Any) -> list[dict[s
             ratio(f"{kind}-cpu", f"{wal:.0f} WAL bytes per event; {{:.2f}} cores, bare {{:.2f}}",
                   [(FAST * found[kind]["cpu"], FAST * found["bare"]["cpu"]) for found in rounds],
                   cpu_goal)]
-    return reports
+    peak = max(found[kind]["peak"] for found in rounds for kind in KINDS)
+    return [*reports, limit("kinds-memory", "peak MiB of a process", [peak], MEMORY_GOAL)]
