@@ -158,10 +158,22 @@ def statement(text: str) -> str:
     return keyed(ordered(merge(unnest(apply(STATEMENT_RULES, text))))) + "\n"
 
 
+def limited(text: str) -> str:
+    """Adds LIMIT 1 to each EXISTS, for which HSQLDB otherwise reads all rows."""
+    for match in reversed(list(re.finditer(r"EXISTS \((?=\s*SELECT)", text))):
+        end, depth = match.end(), 1
+        while depth := depth + (text[end] == "(") - (text[end] == ")"):
+            end += 1
+        if not re.search(r"\b(LIMIT|OFFSET) [?\d]+\s*$", text[match.end():end]):
+            text = f"{text[:end]} LIMIT 1{text[end:]}"
+    return text
+
+
 def finish(name: str, text: str) -> str:
     """Takes an expanded statement. The bridge answers UNPORTED with an error that names it."""
     if FOREIGN.search(re.sub(r"--.*", "", text)):
         return f"UNPORTED {name}\n"
+    text = limited(text)
     # A source on HSQLDB may pad the shorter of two literals.
     return re.sub(r"\b(THEN|ELSE) ('[^']*')(?! \|\|)", r"\1 CAST(\2 AS VARCHAR(255))", text)
 
