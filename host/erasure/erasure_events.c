@@ -361,20 +361,27 @@ static bool convert_subject(const struct declaration_field *field,
     return true;
 }
 
-/* Some databases print a time with all six digits of its fraction. */
+/* Some databases print a time with all six digits of its fraction, and one
+ * drops the leading zero of its hour. */
 static enum status find_padded_time(const struct typed_env *env,
                                     const struct db_sql *sql,
                                     const struct tag *subject,
                                     struct typed_search *s, struct diag *diag)
 {
     char padded[] = "00:00:00.000000";
-    const struct db_value value = db_string(padded);
+    const struct db_value value = db_string(padded),
+                          shorter = db_string(padded + 1);
+    enum status status = STATUS_OK;
 
-    if (subject->kind != CANONICAL_TIME ||
-        subject->canonical.len == strlen(padded))
+    if (subject->kind != CANONICAL_TIME)
         return STATUS_OK;
     memcpy(padded, subject->canonical.data, subject->canonical.len);
-    return db_rows_each(env->db, sql, &value, 1, take_typed_id, s, diag);
+    if (subject->canonical.len != strlen(padded))
+        status = db_rows_each(env->db, sql, &value, 1, take_typed_id, s, diag);
+    if (status == STATUS_OK && padded[0] == '0')
+        status = db_rows_each(env->db, sql, &shorter, 1, take_typed_id, s,
+                              diag);
+    return status;
 }
 
 static enum status find_typed(struct erasure_work *work,

@@ -54,10 +54,15 @@ static enum status run_lines(const struct table_swap *swap,
 enum status table_swap_check(const struct table_swap *swap, struct diag *diag)
 {
     struct generated_ddl lost = {.count = 0};
-    enum status status = read_lines(
+    enum status status;
+
+    if ((db_abilities(swap->db) & DB_SWAPS_NO_TABLES) != 0)
+        return diag_set(diag, STATUS_REFUSED,
+                        "this database cannot exchange two tables atomically; "
+                        "rebuild the projection in place");
+    status = read_lines(
         swap, is_set(swap) ? SQL_SWAP_SET_OBSTACLES : SQL_SWAP_OBSTACLES, 2,
         &lost, diag);
-
     if (status == STATUS_OK && lost.count > 0) {
         status = diag_set(diag, STATUS_REFUSED,
                           "%s%s cannot be replaced; rebuild %s in place, "

@@ -51,6 +51,9 @@ static struct text cell_of(struct db_rows *row, size_t column,
     case DB_DOUBLE:
         (void)snprintf(out, CELL_SIZE, "%.17g", db_get_double(row, column));
         return text_of(out);
+    case DB_TIMESTAMP:
+        clock_format(db_get_timestamp(row, column), out);
+        return text_of(out);
     default: /* the queries cast all other types to text */
         return db_get_text(row, column);
     }

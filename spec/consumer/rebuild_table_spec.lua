@@ -289,6 +289,7 @@ dialect.each(function(database)
     before_each(function() start(handlers(), { ["t.sql"] = tables "id VARCHAR(9) PRIMARY KEY, n BIGINT" }) end)
 
     it("is refused until the table has the columns of its script", function()
+      if database.name == "hsqldb" then database.skip "needs an expression as a default" end
       rig.app:write("t.sql", tables [[id VARCHAR(9), n BIGINT DEFAULT (1 + 2), kind VARCHAR(9) DEFAULT 'a, (b',
         CONSTRAINT named PRIMARY KEY (id), CHECK (n IN (1, 2))]])
       assert.matches("table models lacks the column kind VARCHAR(9)", refused(handlers "kind = 'k'"), 1, true)

@@ -126,6 +126,7 @@ dialect.each(function(database)
     end
 
     it("because there is no space left", function()
+      if database.jdbc then database.skip "needs a trigger" end
       start()
       local function limit(bytes)
         local pids = host:workers()

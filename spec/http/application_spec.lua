@@ -190,7 +190,7 @@ dialect.each(function(database)
       end
       assert.equal(5, #app:json("read", "items", "--where", "price>=10"))
       assert.matches("6 digits before the point and 2 after", api:get("/v1/read-models/items?where=price>1.001").body)
-      assert.equal("123456789", keys "where=day>0000-01-01")
+      assert.equal("123456789", keys(database.name == "hsqldb" and "where=day>=0001-01-01" or "where=day>0000-01-01"))
       local cursor = api:get("/v1/read-models/items?limit=1").json.cursor
       for _, query in ipairs { "cursor=x", "order=n&cursor=" .. cursor, "where=n>x", "where=m=1", "order=;" } do
         assert.equal(400, api:get("/v1/read-models/items?" .. query).code, query)

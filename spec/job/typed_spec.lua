@@ -137,9 +137,13 @@ dialect.each(function(database)
     local payload = { eventId = "concert", occurred_at = "0000-01-01T00:00:00.000000001Z", xmin = 0.5, db_row_id = 1,
       ["2fa"] = true, ["имя"] = "a", ["код"] = "b", pupil = { present = false },
       [long .. 1] = { { "2025-03-01" } }, [long .. 2] = { "x" } }
+    if database.name == "hsqldb" then
+      assert.error_matches(function() rig.host:emit("Said", payload) end, "its calendar lacks that day")
+      payload.occurred_at = "0001-01-01T00:00:00.000000001Z"
+    end
     rig.host:emit("Said", payload)
     assert.same(payload, rig.host:jobs()[1].payload)
-    assert.equal(1, rig.count "p_typed_said WHERE field_event_id = 'concert' AND _9155d183 = 'a'")
+    assert.equal(1, rig.count [[p_typed_said WHERE field_event_id = 'concert' AND "_9155d183" = 'a']])
     payload[long .. 1][1][1] = "0000-01-01"
     assert.error_matches(function() rig.host:emit("Said", payload) end, "long1[1][1]: expected a date", 1, true)
   end)

@@ -85,15 +85,13 @@ dialect.jdbc(function(database)
     end)
   end
 
-  if database.name == "hsqldb" then
-    it("refuses an account that cannot interrupt its statements", function()
-      app.db:execute "CREATE USER plain PASSWORD ''"
-      local refused = app:moontide("status", "--database", app.db.url .. ";user=PLAIN")
-      app.db:execute "DROP USER plain"
-      assert.matches('GRANT DBA TO "PLAIN"', refused.err)
-      assert.not_matches("run SET", refused.err)
-    end)
-  end
+  it("refuses an account that is no administrator", function()
+    app.db:execute "CREATE USER plain PASSWORD 'secret'"
+    local refused = app:moontide("status", "--database", app.db.url:match "^[^;]*" .. ";user=PLAIN;password=secret")
+    app.db:execute "DROP USER plain"
+    assert.matches('only an administrator.*: run .*"PLAIN"', refused.err)
+    assert.not_matches("run SET", refused.err)
+  end)
 
   it("interrupts a statement at the time limit, and fails only its message", function()
     app:configure 'limits = { time = "2s" }, on_error = "dead_letter"'
@@ -200,7 +198,7 @@ dialect.jdbc(function(database)
 
   it("ends the transaction of a suspended host", function()
     append "a"
-    local session = jdbc_session.open(app.db.url, 0.3)
+    local session = jdbc_session.open(app.db.url, 2)
     finally(function() session:close() end)
     session:begin(true)
     session:run "DELETE FROM EVENT_STORE"

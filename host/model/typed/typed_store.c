@@ -108,10 +108,23 @@ static struct text unscale(struct arena *arena, struct text text, size_t scale)
     return (struct text){out, len};
 }
 
+/* One database prints the hour without its leading zero. */
+static struct text with_full_hour(struct arena *arena, struct text time)
+{
+    const size_t zeros = time.len > 1 && time.data[1] == ':';
+    char *out = arena_alloc_zero(arena, zeros + time.len + 1);
+
+    memset(out, '0', zeros);
+    memcpy(out + zeros, time.data, time.len);
+    return (struct text){out, zeros + time.len};
+}
+
 static struct db_value read_value(struct db_rows *row, size_t i,
                                   const struct db_shape_column *column,
                                   struct arena *arena)
 {
+    if (column->kind == DB_KIND_TIME && !db_is_null(row, i))
+        return db_text_value(with_full_hour(arena, db_get_text(row, i)));
     switch (db_is_null(row, i) ? DB_NULL : type_of(column->kind)) {
     case DB_NULL:
         return db_null();

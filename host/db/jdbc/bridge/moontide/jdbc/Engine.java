@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,12 +23,16 @@ enum Engine {
         @Override
         List<String> corrections(Connection db, boolean durable) throws SQLException {
             Map<String, String> settings = pairs(db,
-                "SELECT setting_name, setting_value FROM information_schema.settings"
+                "SELECT setting_name, min(setting_value) FROM information_schema.settings GROUP BY setting_name"
                 + " UNION ALL SELECT 'PATH', DATABASE_PATH() UNION ALL SELECT 'RELEASE', H2VERSION()");
             List<String> found = new ArrayList<>();
             String release = settings.get("RELEASE");
-            boolean stored = durable && settings.get("PATH") != null;
+            boolean stored = durable && settings.get("PATH") != null && !db.isReadOnly();
 
+            // Other accounts cannot see all settings either.
+            if (pairs(db, "SELECT 1, 1 FROM information_schema.users WHERE user_name = USER AND is_admin").isEmpty())
+                return List.of("only an administrator can turn the write delay off: run ALTER USER \""
+                    + db.getMetaData().getUserName() + "\" ADMIN TRUE");
             if (stored && release.startsWith("2.1."))
                 finishRecovery(db, settings);
             // After a crash, 2.5.252 misses the commits that it wrote into reused space.
@@ -36,8 +41,9 @@ enum Engine {
                 found.add("H2 " + release + " may lose commits when the server is killed: use H2 2.4.240, or add "
                     + ";REUSE_SPACE=FALSE to the URL and restart the server");
             if (stored && !"0".equals(settings.get("WRITE_DELAY")))
-                found.add("a write delay loses commits when the server is killed: run SET WRITE_DELAY 0, and add "
-                    + ";WRITE_DELAY=0 to the URL");
+                found.add("a write delay loses commits when the server is killed: run SET WRITE_DELAY 0");
+            else if (stored)
+                set(db, "WRITE_DELAY 0"); // a reopened database reports the stored value, but uses its default
             if (!"REGULAR".equalsIgnoreCase(settings.getOrDefault("MODE", "REGULAR")))
                 found.add("a compatibility mode changes how values compare: run SET MODE REGULAR");
             if (!"OFF".equals(settings.getOrDefault("COLLATION", "OFF"))
@@ -54,16 +60,18 @@ enum Engine {
          */
         private void finishRecovery(Connection db, Map<String, String> settings) throws SQLException {
             final int versions = 12, writesPerVersion = 2;
+            long retention = Long.parseLong(settings.get("RETENTION_TIME"));
 
             if (Long.parseLong(settings.getOrDefault("info.FILE_WRITE", "0")) >= versions * writesPerVersion)
                 return;
+            for (int i = 1; i <= versions; i++)
+                set(db, "RETENTION_TIME " + (retention ^ i % 2) + "; COMMIT; CHECKPOINT");
+        }
+
+        /** It commits at once, because other sessions cannot connect meanwhile. */
+        private void set(Connection db, String setting) throws SQLException {
             try (Statement statement = db.createStatement()) {
-                for (int i = 1; i <= versions; i++)
-                    statement.execute("SET RETENTION_TIME " + (Long.parseLong(settings.get("RETENTION_TIME")) ^ i % 2)
-                        + "; COMMIT; CHECKPOINT");
-            } catch (SQLException failure) {
-                if (classify(failure.getSQLState(), failure.getErrorCode()) != Kind.DENIED && !db.isReadOnly())
-                    throw failure;
+                statement.execute("SET " + setting + "; COMMIT");
             }
         }
 
@@ -114,6 +122,14 @@ enum Engine {
             if (!"false".equals(settings.get("sql.char_literal")))
                 found.add("CASE and UNION would pad text with spaces: run SET DATABASE SQL CHARACTER LITERAL FALSE");
             return found;
+        }
+
+        /** The driver would silently store another day. */
+        @Override
+        void checkStorable(Object value) throws Failure {
+            if (value instanceof LocalDateTime time && (time.getYear() < 1 || time.getYear() == 1582
+                && time.getMonthValue() == 10 && time.getDayOfMonth() > 4 && time.getDayOfMonth() < 15))
+                throw new Failure(Kind.PERMANENT, "HSQLDB cannot store " + time + ", because its calendar lacks that day");
         }
 
         /** A statement's `cancel` waits for the statement to end, and then closes the session. */
@@ -176,6 +192,8 @@ enum Engine {
     Canceller canceller(Connection db, Connector connector) throws SQLException {
         return Statement::cancel;
     }
+
+    void checkStorable(Object value) throws Failure {}
 
     abstract boolean meansMissingTable(String state);
 

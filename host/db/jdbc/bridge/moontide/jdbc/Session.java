@@ -317,6 +317,9 @@ final class Session {
     private long runBulk(List<Sql> parts, List<Object[]> rows) throws SQLException, Failure {
         List<Object[]> rest = rows;
 
+        for (Object[] row : rows)
+            for (Object value : row)
+                engine.checkStorable(value);
         lock.relock();
         for (Sql part : parts)
             rest = statements.runEach(part, rest);

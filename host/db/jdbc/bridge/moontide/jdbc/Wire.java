@@ -103,7 +103,7 @@ final class Wire {
 
         return switch (type) {
             case INT64 -> Long.valueOf(number());
-            case DOUBLE -> Double.valueOf(in.getDouble());
+            case DOUBLE -> Double.valueOf(in.getDouble() + 0.0); // HSQLDB compares -0.0 and 0.0 as different
             case BOOL -> Boolean.valueOf(number() != 0);
             case TEXT -> text();
             case BYTES -> bytes();
