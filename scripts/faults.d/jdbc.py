@@ -29,6 +29,10 @@ HANDLER = """return require("moontide").sql_projection "seen" {
 }
 """
 FAULTS = ("server", "bridge", "host")
+# H2 loses commits only in reused space, which by default takes 45 seconds to appear.
+H2_REUSES = ";RETENTION_TIME=20"
+# The database closes after each subcommand, and has no time to compact its file.
+H2_CLOSES = ("DB_CLOSE_DELAY=-1", "MAX_COMPACT_TIME=0")
 
 
 class Campaign:
@@ -44,6 +48,8 @@ class Campaign:
         (folder / "handlers/seen.lua").write_text(HANDLER)
         (folder / "seen.sql").write_text("CREATE TABLE IF NOT EXISTS seen (id VARCHAR(36))")
         self.run("run", "--until-idle").check_returncode()
+        # H2 has stored the setting, but does not apply it after a restart.
+        self.env["DATABASE_URL"] = url.replace(";WRITE_DELAY=0", "")
         self.host = self.start()
 
     def run(self, *words: str, given: str = "") -> subprocess.CompletedProcess[str]:
@@ -80,7 +86,8 @@ class Campaign:
         return killed
 
     def kill_host(self) -> None:
-        os.killpg(self.host.pid, signal.SIGKILL)
+        if self.host.poll() is None:
+            os.killpg(self.host.pid, signal.SIGKILL)
         self.host.wait()
 
     def inject(self, fault: str) -> None:
@@ -106,8 +113,8 @@ class Campaign:
         jar = os.environ.get(f"MOONTIDE_{self.engine.upper()}_JAR",
                              f"/usr/share/java/{self.engine}.jar")
         return collections.Counter(subprocess.check_output(
-            ["java", "-cp", jar, ROOT / "examples/bank/Query.java", f"SELECT id FROM {table}"],
-            env=self.env, text=True).split())
+            ["java", "-XX:TieredStopAtLevel=1", "-cp", jar, ROOT / "examples/bank/Query.java",
+             f"SELECT id FROM {table}"], env=self.env, text=True).split())
 
 
 def strike(campaign: Campaign, kills: int, chance: random.Random) -> int:
@@ -128,6 +135,22 @@ def strike(campaign: Campaign, kills: int, chance: random.Random) -> int:
     return exits
 
 
+def reopen(campaign: Campaign, kills: int) -> int:
+    """Returns after how many kills H2 lost events when only a reader opened and closed it."""
+    closing = campaign.env["DATABASE_URL"].replace(*H2_CLOSES)
+    line = json.dumps({"aggregate_type": "t", "aggregate_id": "r", "type": "Put", "payload": {}})
+    losses = 0
+    for number in range(kills):
+        campaign.run("append", "--batch", "1", given=f"{line}\n" * (30 + number)).check_returncode()
+        words = ("events", "--json", "--aggregate-type", "t", "--aggregate", "r")
+        before = campaign.run(*words)
+        before.check_returncode()
+        scripts_servers("crash", "h2")
+        losses += any(campaign.run(*words, "--database", closing).stdout != before.stdout
+                      for _ in range(2))
+    return losses
+
+
 def run(rule: Callable[[str, bool, str], object], program: pathlib.Path, folder: pathlib.Path,
         engine: str, kills: int, chance: random.Random) -> None:
     os.environ.setdefault("MOONTIDE_SERVERS", "faults-jdbc")
@@ -136,7 +159,7 @@ def run(rule: Callable[[str, bool, str], object], program: pathlib.Path, folder:
         stack.callback(scripts_servers, "stop", engine)
         scripts_servers("start", engine)
         url = shlex.split(scripts_servers("env", engine))[1].partition("=")[2]
-        campaign = Campaign(program, folder, engine, url)
+        campaign = Campaign(program, folder, engine, url + H2_REUSES * (engine == "h2"))
         stack.callback(campaign.kill_host)
         exits = strike(campaign, kills, chance)
         stored = campaign.ids("EVENT_STORE")
@@ -149,3 +172,8 @@ def run(rule: Callable[[str, bool, str], object], program: pathlib.Path, folder:
              not lost, f"{len(lost)} are lost")
         rule(f"{engine}: each stored event is applied once", campaign.ids("seen") == stored,
              f"{len(stored)} events")
+        if engine == "h2":
+            campaign.kill_host()
+            losses = reopen(campaign, kills // 2)
+            rule("h2: a database that closes soon after a crash keeps its events", losses == 0,
+                 f"{losses} losses in {kills // 2} kills")

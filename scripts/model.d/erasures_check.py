@@ -17,8 +17,7 @@ LABELS = "CREATE TABLE IF NOT EXISTS labels (customer VARCHAR(9) PRIMARY KEY, na
 
 def violations(target: product.Target, steps: list[erasures.Step]) -> list[str]:
     """Returns the violations of the first run that has any, and its reports."""
-    environment = {name: value for name, value in os.environ.items()
-                   if not name.startswith("MOONTIDE_")}
+    environment = product.variables(target)
     with tempfile.TemporaryDirectory(prefix="moontide-model-", dir=MEMORY) as name:
         folder = pathlib.Path(name)
         environment["DATABASE_URL"] = target.server or f"sqlite:{name}/model.db"

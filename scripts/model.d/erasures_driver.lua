@@ -29,6 +29,7 @@ local host = testing.host { app = folder, database = database }
 local LISTINGS = {
   sqlite = "SELECT name FROM sqlite_master WHERE type = 'table'",
   postgr = "SELECT table_name::text AS name FROM information_schema.tables WHERE table_schema = current_schema()",
+  ["jdbc:h"] = "SELECT table_name AS name FROM information_schema.tables WHERE table_schema = CURRENT_SCHEMA",
 }
 local LISTING = LISTINGS[database:sub(1, 6)] or [[SELECT table_name AS name FROM information_schema.tables
   WHERE table_schema = DATABASE() AND table_type = 'BASE TABLE']]

@@ -52,12 +52,16 @@ def write(application: Application, dialect: str, folder: pathlib.Path) -> histo
     return prediction
 
 
+def variables(target: Target) -> dict[str, str]:
+    """The environment of a driver. All drivers share one JDBC bridge."""
+    kept = {name: value for name, value in os.environ.items()
+            if not name.startswith("MOONTIDE_") or name.endswith("_JAR")}
+    return kept | {"DATABASE_URL": target.server, "MOONTIDE_JDBC_OWNER": str(os.getpid())}
+
+
 def drive(target: Target, folder: pathlib.Path, *database: str) -> tuple[list[Tables], str]:
     """Returns the observations, and the end of the log if the driver failed."""
-    environment = {name: value for name, value in os.environ.items()
-                   if not name.startswith("MOONTIDE_") or name.endswith("_JAR")}
-    # The drivers share one JDBC bridge.
-    environment |= {"DATABASE_URL": target.server, "MOONTIDE_JDBC_OWNER": str(os.getpid())}
+    environment = variables(target)
     command = [target.program, "lua", str(HERE / "driver.lua"), str(folder), *database]
     try:
         done = subprocess.run(command, capture_output=True, text=True, env=environment,

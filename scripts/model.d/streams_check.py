@@ -1,7 +1,6 @@
 """Runs a history of archives.py on the product, and finds the first result that differs."""
 
 import json
-import os
 import pathlib
 import subprocess
 import tempfile
@@ -14,8 +13,7 @@ LENGTH = 200
 
 
 def drive(target: product.Target, checks: list[Check], batch: int) -> tuple[list[object], str]:
-    environment = {name: value for name, value in os.environ.items()
-                   if not name.startswith("MOONTIDE_")} | {"DATABASE_URL": target.server}
+    environment = product.variables(target)
     with tempfile.TemporaryDirectory(prefix="moontide-model-") as name:
         folder = pathlib.Path(name)
         (folder / "handlers").mkdir()

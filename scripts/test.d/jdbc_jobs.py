@@ -1,6 +1,7 @@
 """The jobs on H2 and HSQLDB. Each starts its own server, so that no JVM stays idle."""
 
 import contextlib
+import fnmatch
 import re
 import shlex
 from collections.abc import Callable, Iterator
@@ -13,17 +14,21 @@ from outcome import Outcome, count_summary, count_tap
 
 ENGINES = ("h2", "hsqldb")
 OWN_SPECS = ("spec/storage/jdbc_statements_spec.lua", "spec/storage/jdbc_spec.lua")
-SHORT_MODEL = 40  # consumers
+FOLDERS = ("abuse", "cli", "compat", "consumer", "erasure", "host", "http", "inbox", "job", "model",
+           "outbox", "script", "source", "storage")
+SHORT_MODEL = ["--application", "0"]
+# A spec that ends at the refusal of a side-by-side rebuild.
+SIDE_BY_SIDE = re.compile(r"(?m)^not ok (.*)(?=\n(?:#.*\n)*#.*cannot exchange two tables)")
 
 Step = Callable[[str, dict[str, str], Log], Outcome]
 
 
 @contextlib.contextmanager
-def server(engine: str, newest: bool, log: Log) -> Iterator[dict[str, str]]:
-    """Yields the variables that name the server."""
+def server(engine: str, download: str, log: Log) -> Iterator[dict[str, str]]:
+    """Yields the variables that name the server. Without `download`, it uses Debian's jar."""
     jar = f"MOONTIDE_{engine.upper()}_JAR"
-    if newest:
-        _, printed = log.run(["/usr/bin/python3", "-B", "scripts/servers.d/downloads.py", engine])
+    if download:
+        _, printed = log.run(["/usr/bin/python3", "-B", "scripts/servers.d/downloads.py", download])
         log.lane.env[jar] = str(next((ROOT / printed.split()[-1]).glob(f"{engine}*.jar")))
     try:
         log.lane.servers("start", engine)
@@ -34,8 +39,8 @@ def server(engine: str, newest: bool, log: Log) -> Iterator[dict[str, str]]:
         log.lane.env.pop(jar, None)
 
 
-def on_server(steps: list[Step], engine: str, newest: bool, log: Log) -> Outcome:
-    with server(engine, newest, log) as env:
+def on_server(steps: list[Step], engine: str, download: str, log: Log) -> Outcome:
+    with server(engine, download, log) as env:
         return sum((step(engine, env, log) for step in steps), Outcome())
 
 
@@ -52,7 +57,7 @@ def demo(engine: str, env: dict[str, str], log: Log) -> Outcome:
     return log.succeeds("scripts/demo", 3000, env={"DATABASE_URL": env[f"{engine.upper()}_URL"]})
 
 
-def model(words: list[object], engine: str, env: dict[str, str], log: Log) -> Outcome:
+def model(words: list[str], engine: str, env: dict[str, str], log: Log) -> Outcome:
     return count_summary(*log.run(["scripts/model", "--database", engine, *words], env=env))
 
 
@@ -61,20 +66,36 @@ def spec_file(file: str, words: list[str], engine: str, env: dict[str, str], log
                                 ["-o", "TAP", f"--filter=on {engine} ", *words, file],
                                 MOONTIDE_DIALECTS=engine, **env)
     # A spec that needs a trigger or a proxy skips itself.
+    output, refused = SIDE_BY_SIDE.subn(r"ok \1 # SKIP", output)
     skipped = len(re.findall(r"^ok .*# SKIP", output, re.MULTILINE))
-    outcome = count_tap(code, output.replace("# SKIP", ""))
+    outcome = count_tap(0 if refused else code, output.replace("# SKIP", ""))
     return Outcome(outcome.passed - skipped, outcome.failed, outcome.lines)
 
 
-def shared_specs() -> dict[str, list[str]]:
-    """The files of jdbc-specs.txt, with the options that leave tests out."""
-    files: dict[str, list[str]] = {}
-    for line in listed("jdbc-specs.txt"):
-        if not line.startswith(" "):
-            words = files[line] = ["--exclude-tags=slow"]
-        else:
-            words.append("--filter-out=" + re.sub(r"[^\w ]", r"%\g<0>", line.strip()))
-    return files
+def spec_folder(folder: str, engine: str, env: dict[str, str], log: Log) -> Outcome:
+    """Runs the database specs of a folder, except those of jdbc-specs.txt."""
+    left_out = [*OWN_SPECS, *listed("jdbc-specs.txt")]
+    files = [file for file in specs.files() if file.startswith(folder)
+             and not any(fnmatch.fnmatch(file, line) for line in left_out)]
+    words = ["--exclude-tags=slow"] + ["--filter-out=" + re.sub(r"[^\w ]", r"%\g<0>", line)
+                                       for line in left_out if not line.startswith("spec/")]
+    code, output = specs.busted(log, "release", ".",
+                                ["--list", f"--filter=on {engine} ", *words, *files],
+                                MOONTIDE_DIALECTS=engine, **env)
+    # A file that does not load lists no test. It must run, and so report its error.
+    return sum((spec_file(file, words, engine, env, log) for file in files
+                if code != 0 or f"{file}:" in output), Outcome())
+
+
+def refusal(engine: str, env: dict[str, str], log: Log) -> Outcome:
+    code, output = log.run([ROOT / "build/release/moontide", "schema", "upgrade", "--database",
+                            env[f"{engine.upper()}_URL"]])
+    refused = code == 78 and "may lose commits" in output
+    return Outcome(1) if refused else Outcome(0, 1, ["the release is not refused", output])
+
+
+def bench(engine: str, log: Log) -> Outcome:
+    return log.succeeds("scripts/bench-jdbc", engine, "--rounds", 1, "--events", 10_000)
 
 
 def campaign(engine: str, log: Log) -> Outcome:
@@ -82,16 +103,17 @@ def campaign(engine: str, log: Log) -> Outcome:
 
 
 def jobs() -> Iterator[Job]:
-    short: list[Step] = [examples, partial(model, ["--consumers", SHORT_MODEL])]
+    own: list[Step] = [partial(spec_file, file, ["--exclude-tags=slow"]) for file in OWN_SPECS]
+    short: list[Step] = [examples, partial(model, SHORT_MODEL), *own]
+    long: list[Step] = [partial(spec_file, OWN_SPECS[1], ["--tags=slow"]), partial(model, [])]
+    yield Job("jdbc-refused", "h2", partial(on_server, [refusal], "h2", "h2-refused"))
     for engine in ENGINES:
-        own: list[Step] = [partial(spec_file, file, ["--exclude-tags=slow"]) for file in OWN_SPECS]
-        yield Job("jdbc", engine, partial(on_server, short + own, engine, False))
-        yield Job("jdbc-newest", engine, partial(on_server, short + own, engine, True))
-        yield Job("jdbc-demo", engine, partial(on_server, [demo], engine, False), alone=True)
-        slow = partial(spec_file, OWN_SPECS[1], ["--tags=slow"])
-        yield Job("jdbc-long", engine,
-                  partial(on_server, [slow, partial(model, [])], engine, False))
+        yield Job("jdbc", engine, partial(on_server, short, engine, ""))
+        yield Job("jdbc-newest", engine, partial(on_server, short, engine, engine))
+        yield Job("jdbc-demo", engine, partial(on_server, [demo], engine, ""), alone=True)
+        yield Job("jdbc-long", engine, partial(on_server, long, engine, ""))
+        yield Job("jdbc-bench", engine, partial(bench, engine))
         yield Job("faults", f"jdbc {engine}", partial(campaign, engine))
-        for file, words in shared_specs().items():
-            yield Job(f"jdbc-specs-{engine}", file,
-                      partial(on_server, [partial(spec_file, file, words)], engine, False))
+        for folder in FOLDERS:
+            yield Job(f"jdbc-specs-{engine}", folder,
+                      partial(on_server, [partial(spec_folder, f"spec/{folder}/")], engine, ""))
