@@ -195,7 +195,7 @@ class Campaign:
 def check_model(rule: Rule, program: pathlib.Path, node: Node) -> None:
     """The model's applications reach the locking statements that the load does not."""
     done = subprocess.run(
-        [str(ROOT / "scripts/model"), "--database", "mysql", "--consumers", "1", "--shrink", "0",
+        [str(ROOT / "scripts/model"), "--database", "mysql", "--application", "0", "--shrink", "0",
          "--program", str(program)], capture_output=True, text=True, check=False,
         env=os.environ | {"MARIADB_URL": f"mysql://root@127.0.0.1:{node.port}/test"})
     rule("an application agrees with the model", done.returncode == 0,
