@@ -93,10 +93,11 @@ static void build_view(struct builder *b)
 {
     static const char *const plain[] = {"outbox_route", "created_at", "hlc",
                                         NULL};
-    static const char *const texts[] = {
-        "event_id",     "event_type",   "payload",     "ordering_key",
-        "tenant_id",    "execution_id", "traceparent", "correlation_id",
-        "causation_id", "content_type", NULL};
+    static const char *const texts[] = {"event_id",     "event_type",
+                                        "payload",      "ordering_key",
+                                        "tenant_id",    "execution_id",
+                                        "traceparent",  "correlation_id",
+                                        "causation_id", NULL};
     const struct found_column *c;
 
     buffer_printf(&b->text, "(SELECT %s AS id", b->id);
@@ -110,6 +111,9 @@ static void build_view(struct builder *b)
         buffer_printf(&b->text, ", %s AS %s", c != NULL ? c->content : "NULL",
                       texts[i]);
     }
+    c = column_of(b, "content_type");
+    buffer_printf(&b->text, ", %s AS metadata",
+                  c != NULL ? c->content : "NULL");
     append_time(b, "occurred_at");
     append_time(b, "available_at");
     if (shows_parked(b))

@@ -55,7 +55,6 @@ dialect.jdbc(function(kind)
     local names = json.decode(place:moontide("schema", "names", "--json").out)
     local statements = json.decode(place:exec("python3", "-B", "-c", LIST, folder.source "sql", database.name).out)
     local session, refused = jdbc_session.open(database.url), {}
-    session:run "ALTER TABLE OUTBOX ADD content_type VARCHAR(9)" -- it stands for a foreign outbox in foreign_read
     for _, item in ipairs(statements) do
       local name, text = item[1], item[2]:gsub("%${(.-)}", names)
       local ok, problem = pcall(session.run, session, text, TYPES[name] or types_of(text, item[3]))
