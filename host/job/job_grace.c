@@ -6,6 +6,7 @@
 #define OWNER_RETRY_US (3 * CLOCK_SECOND)
 /* A slow worker has a gap before every poll, and must still recover jobs. */
 #define DOUBTS_MAX 3
+#define PROBES     6 /* per wait */
 
 static int64_t least(int64_t a, int64_t b)
 {
@@ -74,16 +75,22 @@ enum status job_grace_horizon(struct job_grace *grace,
                               struct diag *diag)
 {
     const int64_t wait = least(OWNER_RETRY_US, poll->lease_us * 3 / 2);
+    bool begins;
 
     *until = horizon_of_polls(grace, poll);
+    begins = poll->first_expiry > grace->probed_horizon;
     if (poll->in_kit || poll->first_expiry > poll->now)
         return STATUS_OK;
-    if (poll->first_expiry > grace->probed_horizon) {
+    /* An outage can also begin and end within the wait. */
+    if (begins || clock_monotonic() - grace->written_at >= wait / PROBES) {
         enum status status = probe(env, poll, diag);
 
         if (status != STATUS_OK)
             return status;
-        grace->probed_at = clock_monotonic();
+        grace->written_at = clock_monotonic();
+    }
+    if (begins) {
+        grace->probed_at = grace->written_at;
         grace->probed_horizon = poll->now;
     }
     *until = clock_monotonic() - grace->probed_at < wait

@@ -13,7 +13,8 @@ struct job_grace {
     int64_t polled_at, polled_horizon;
     int64_t starting_until;   /* nothing is recovered before this time */
     int64_t ends_at, horizon; /* after a gap, later leases wait for `ends_at` */
-    int64_t probed_at, probed_horizon; /* of the last write to an expired job */
+    int64_t probed_at, probed_horizon; /* of the write that began the wait */
+    int64_t written_at;                /* of the last write to an expired job */
     int doubts; /* probes in a row that a gap has followed */
 };
 
