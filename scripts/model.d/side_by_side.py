@@ -86,7 +86,7 @@ class Versions(Model):
     def restart(self) -> None:
         for version in self.running():
             version.world.version = self.world.version
-            version.restart()
+        self.live.restart()  # a halted shadow waits for `resume`
 
     def deploy(self) -> None:
         if self.projection.change == "side-by-side":
