@@ -33,6 +33,25 @@ dialect.only("postgres", function(database)
       assert.matches("rejected: taken", app:fails(3, register "b"))
     end)
 
+    it("notices that it was enabled again, also without the table of seals", function()
+      app:configure "schema = { create = false }"
+      app.db:execute("DROP TABLE MOONTIDE_STATE;" .. DISABLE .. registered "a" .. ENABLE)
+      assert.matches("rejected: taken", app:fails(3, register "a"))
+    end)
+
+    it("indexes the events of a session in the replica role", function()
+      app.db:execute("SET session_replication_role = replica;" .. registered "a" .. "RESET session_replication_role")
+      assert.matches("rejected: taken", app:fails(3, register "a"))
+    end)
+
+    it("lets such a session restore events whose tags are indexed already", function()
+      app:ok(register "second")
+      app.db:execute [[CREATE TABLE dump AS TABLE event_store; DELETE FROM event_store;
+        UPDATE moontide_tag_heads SET decided = 2; SET session_replication_role = replica;
+        INSERT INTO event_store TABLE dump; RESET session_replication_role]]
+      assert.matches("rejected: taken", app:fails(3, register "first"))
+    end)
+
     it("indexes the events that it missed before it was enabled again", function()
       app.db:execute(DISABLE .. registered "a" .. ENABLE)
       assert.matches("rejected: taken", app:fails(3, register "a"))

@@ -147,7 +147,7 @@ enum status tag_trigger_survey(const struct tag_index *index,
 const char *tag_trigger_problem(const struct tag_trigger_survey *survey)
 {
     return survey->state == TAG_TRIGGER_MISSING    ? "is missing"
-           : survey->state == TAG_TRIGGER_DISABLED ? "is disabled"
+           : survey->state == TAG_TRIGGER_DISABLED ? "is or was disabled"
                                                    : "was disabled or replaced";
 }
 

@@ -5,7 +5,8 @@
  * MOONTIDE_STATE has a seal per event table: the version of its trigger, and a
  * position up to which that version was in place. Disabling or replacing the
  * trigger changes its version, so the events after that position are indexed
- * again. Without the table, only the present state of a trigger is known.
+ * again. Without the table, all events are, if tag_trigger_read.sql notices the
+ * change.
  */
 #ifndef HOST_MODEL_TAGS_TAG_TRIGGER_H
 #define HOST_MODEL_TAGS_TAG_TRIGGER_H
@@ -41,7 +42,7 @@ enum status tag_trigger_survey(const struct tag_index *index,
                                struct tag_trigger_survey *survey,
                                struct diag *diag) MUST_CHECK;
 
-/** Describes a survey that is not sound, for example "is disabled". */
+/** Describes a survey that is not sound, for example "is missing". */
 const char *tag_trigger_problem(const struct tag_trigger_survey *survey);
 
 /** For a reader of the index, in its transaction: REFUSED with the cause

@@ -274,6 +274,15 @@ BEGIN
     IF current_setting('moontide.restoring', true) = 'on' THEN
         RETURN NULL;
     END IF;
+    -- A subscription or a restored dump brings its own copy of the index.
+    IF current_setting('session_replication_role') = 'replica' THEN
+        IF EXISTS (SELECT FROM pg_catalog.pg_stat_subscription WHERE pid = pg_backend_pid())
+           OR EXISTS (SELECT FROM new_events JOIN ${event_tags_table} USING (global_position))
+           OR NOT EXISTS (SELECT FROM ${tag_rules_table})
+        THEN
+            RETURN NULL;
+        END IF;
+    END IF;
     PERFORM ${event_tags_table}_add(
                 array_agg(e.event_type::text),
                 array_agg(e.event_revision::bigint),
@@ -294,6 +303,27 @@ BEGIN
     PERFORM ${event_tags_table}_add(types, revisions, payloads, NULL);
 END
 $lock$;
+
+-- Makes the trigger fire under session_replication_role = replica too. A later
+-- ENABLE TRIGGER undoes that, which the comment lets tag_trigger_read notice.
+CREATE OR REPLACE FUNCTION ${event_tags_table}_always(store regclass) RETURNS void
+LANGUAGE plpgsql
+AS $always$
+BEGIN
+    IF (SELECT pg_has_role(relowner, 'USAGE') FROM pg_catalog.pg_class WHERE oid = store) THEN
+        EXECUTE format('ALTER TABLE %s ENABLE ALWAYS TRIGGER moontide_tags', store);
+        EXECUTE format('COMMENT ON TRIGGER moontide_tags ON %s IS %L', store, 'always enabled');
+    END IF;
+END
+$always$;
+
+DO $upgrade$
+BEGIN
+    PERFORM ${event_tags_table}_always(tgrelid) FROM pg_catalog.pg_trigger
+      WHERE tgfoid = '${event_tags_table}_guard()'::regprocedure AND tgname = 'moontide_tags'
+        AND tgenabled = 'O' AND obj_description(oid, 'pg_trigger') IS NULL;
+END
+$upgrade$;
 
 -- Creates or drops the trigger, for a host that may change the rules but does
 -- not own the event table. An application without tags has no trigger.
@@ -316,6 +346,7 @@ BEGIN
         EXECUTE format('CREATE TRIGGER moontide_tags AFTER INSERT ON %s '
             'REFERENCING NEW TABLE AS new_events FOR EACH STATEMENT '
             'EXECUTE FUNCTION ${event_tags_table}_guard()', store);
+        PERFORM ${event_tags_table}_always(store);
     ELSE
         EXECUTE format('DROP TRIGGER moontide_tags ON %s', store);
     END IF;
