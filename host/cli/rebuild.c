@@ -48,7 +48,7 @@ static void print_rebuilt(struct buffer *out, const struct rebuild_keys *order,
     if (rebuilt->keys == 0) {
         buffer_append_string(out, "was given no keys: nothing changed");
     } else if (rebuilt->keys == 1 &&
-               rebuilt->messages + rebuilt->skipped == 0) {
+               rebuilt->messages + rebuilt->skipped + rebuilt->left_out == 0) {
         buffer_printf(
             out,
             "has no messages with the key '%.*s', so there is no read model",
@@ -70,6 +70,11 @@ static void print_rebuilt(struct buffer *out, const struct rebuild_keys *order,
     if (rebuilt->skipped > 0) {
         buffer_append_string(out, "; on_error skipped ");
         operator_count(out, rebuilt->skipped, "failed message");
+    }
+    if (rebuilt->left_out > 0) {
+        buffer_append_string(out, "; it left out ");
+        operator_count(out, rebuilt->left_out, "skipped message");
+        buffer_append_string(out, ", which a full rebuild would replay");
     }
 }
 

@@ -321,8 +321,11 @@ static enum status replay_page(struct pass *p, struct diag *diag)
     for (size_t i = 0; i < reader->nunits; i++) {
         const struct unit unit = reader->units[i];
 
-        if (has_passed(p, unit.message, unit.partition) &&
-            !skips_hold(&p->skips, unit.message->position, unit.key))
+        if (!has_passed(p, unit.message, unit.partition))
+            continue;
+        if (skips_hold(&p->skips, unit.message->position, unit.key))
+            p->repair->result->left_out++;
+        else
             reader->units[count++] = unit;
     }
     if (status != STATUS_OK || count == 0)

@@ -21,6 +21,7 @@ struct rebuilt {
     int64_t absent;   /* keys that have no read model afterwards */
     int64_t messages; /* applied messages, once per key */
     int64_t skipped;  /* failed messages that the error policy skipped */
+    int64_t left_out; /* messages whose earlier skip is still stored */
 };
 
 /**

@@ -109,6 +109,16 @@ dialect.each(function(database)
       end)
     end
 
+    it("reports a message that it leaves out because its skip is still stored", function()
+      local app = require "spec.support.application".new { handlers = { ["sums.lua"] =
+        'local moontide = require "moontide"\nreturn ' .. sums 'retry = { attempts = 1 }, on_error = "dead_letter",' } }
+      rig = app
+      app:append { { aggregate_id = "A", type = "spec.Put", payload = "{}" } }
+      app:moontide("run", "--until-idle")
+      app:ok("dead-letters", "delete", "1")
+      assert.matches("left out 1 skipped message", app:ok("rebuild", "sums", "--key", "A"))
+    end)
+
     for _, count in ipairs { 3, 300 } do
       it(("finds %d keys among captured events #slow"):format(count), function()
         rig = kit.start(database, "return " .. sums 'source = "event-capture",')
