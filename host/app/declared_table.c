@@ -107,19 +107,26 @@ enum status declared_table_fault(struct application *app,
 }
 
 enum status declared_table_check(struct application *app,
-                                 const struct declaration *d, struct diag *diag)
+                                 const struct declaration *d, bool *missing,
+                                 struct diag *diag)
 {
-    bool missing;
+    struct diag ignored;
     enum status status;
 
+    *missing = false;
     if (!app->settings->schema_create)
         return declared_table_prepare(app, d, diag);
-    status = declared_table_fault(app, d, &missing, diag);
-    if (!missing)
+    status = declared_table_fault(app, d, missing, diag);
+    if (!*missing)
         return status;
-    return query_table_check_new(
+    status = query_table_check_new(
         app->db, &app->settings->names,
         &(struct query_table){.projection = d->name, .name = d->table}, diag);
+    /* Another host may have created and used the table since. */
+    if (status == STATUS_CONFIG &&
+        declared_table_fault(app, d, missing, &ignored) == STATUS_OK)
+        return STATUS_OK;
+    return status;
 }
 
 enum status declared_table_change(struct application *app,

@@ -31,11 +31,11 @@ enum status declared_table_fault(struct application *app,
                                  const struct declaration *declaration,
                                  bool *missing, struct diag *diag) MUST_CHECK;
 
-/** Returns the error that declared_table_prepare would return. It only reads.
- */
+/** Returns the error that declared_table_prepare would return, and sets
+ * *missing if it would create the table. It only reads. */
 enum status declared_table_check(struct application *app,
                                  const struct declaration *declaration,
-                                 struct diag *diag) MUST_CHECK;
+                                 bool *missing, struct diag *diag) MUST_CHECK;
 
 /** Runs query_table_change. The caller sets only `force` and `trial`. */
 enum status declared_table_change(struct application *app,

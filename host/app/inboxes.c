@@ -91,14 +91,10 @@ enum status inboxes_check(const struct application *app,
 enum status inboxes_prepare(struct application *app,
                             const struct script *script, struct diag *diag)
 {
-    enum status status = inboxes_check(app, script, diag);
+    enum status status;
 
-    if (status != STATUS_OK || script_inboxes(script)->count == 0)
-        return status;
-    status = optional_tables_require(app, INBOX_TABLES, diag);
-    if (status != STATUS_OK)
-        return diag_wrap(diag, "inbox \"%s\"",
-                         script_inboxes(script)->items[0].name);
+    if (script_inboxes(script)->count == 0)
+        return STATUS_OK;
     status = optional_tables_require(app, INBOX_SOURCE_TABLES, diag);
     if (status == STATUS_OK || backoff_helps(status))
         return status;

@@ -16,8 +16,7 @@ enum status inboxes_check(const struct application *app,
                           const struct script *script,
                           struct diag *diag) MUST_CHECK;
 
-/** Runs inboxes_check, and prepares the tables if the script declares an
- * inbox. */
+/** Prepares the tables that inboxes can run without, or logs a warning. */
 enum status inboxes_prepare(struct application *app,
                             const struct script *script,
                             struct diag *diag) MUST_CHECK;

@@ -1,6 +1,5 @@
 #include "app/publishing.h"
 
-#include "app/optional_tables.h"
 #include "outbox/foreign_columns.h"
 #include "outbox/foreign_source.h"
 #include "outbox/foreign_table.h"
@@ -103,30 +102,23 @@ enum status publishing_check(const struct application *app,
     return status;
 }
 
-enum status publishing_prepare(struct application *app,
+enum status publishing_inspect(struct application *app,
                                const struct script *script, struct diag *diag)
 {
-    const struct settings *settings = app->settings;
     const struct publishers *publishers = script_publishers(script);
-    bool stamps = settings->outbox_relay && publishers->count > 0;
-    uint64_t tables = stamps ? TABLE_BIT(TABLE_HLC_CHECKPOINT) : 0;
-    enum status status = publishing_check(app, script, diag);
+    enum status status = STATUS_OK;
 
-    if (publishing_sends(app, script))
-        tables |= TABLE_BIT(TABLE_OUTBOX_PUBLISHERS);
     for (size_t i = 0; status == STATUS_OK && i < publishers->noutboxes; i++) {
         struct foreign_table table;
 
         if (app->stages_only || publishers->outboxes[i].table == NULL ||
             publishing_skips(app, &publishers->outboxes[i]))
             continue;
-        tables |= TABLE_BIT(TABLE_OUTBOX_CLAIMS);
         status = foreign_table_open(&app->outbox, &publishers->outboxes[i],
                                     &table, diag);
         foreign_table_close(&table);
     }
-    return status == STATUS_OK ? optional_tables_require(app, tables, diag)
-                               : status;
+    return status;
 }
 
 struct opening {

@@ -36,9 +36,8 @@ enum status publishing_check(const struct application *app,
                              const struct script *script,
                              struct diag *diag) MUST_CHECK;
 
-/** Runs publishing_check, and prepares the tables that the script's publishing
- * needs. */
-enum status publishing_prepare(struct application *app,
+/** CONFIG unless the tables of other outboxes fit their declarations. */
+enum status publishing_inspect(struct application *app,
                                const struct script *script,
                                struct diag *diag) MUST_CHECK;
 

@@ -39,8 +39,9 @@ struct typed_env typed_events_env(struct application *app,
 struct review {
     struct typed_env env;
     bool create;
-    bool previews, has_jobs; /* for the plan */
-    int64_t types, checked, unreadable;
+    bool previews;  /* for the plan */
+    bool has_types; /* each_stored has found one */
+    int64_t checked, unreadable;
     struct diag first;
 };
 
@@ -61,8 +62,10 @@ static enum status each_stored(struct review *review, type_fn fn,
     for (size_t i = 0; status == STATUS_OK && i < types->count; i++) {
         const struct event_type *type = &types->items[i];
 
-        if (type->layout != NULL && typed_is_stored(types, type))
+        if (type->layout != NULL && typed_is_stored(types, type)) {
+            review->has_types = true;
             status = fn(review, type, diag);
+        }
         if (status != STATUS_OK)
             diag_wrap(diag, "%s:%d: event type \"%s\"", type->file, type->line,
                       type->name);
@@ -75,7 +78,6 @@ static enum status each_stored(struct review *review, type_fn fn,
 static enum status check_names(struct review *review,
                                const struct event_type *type, struct diag *diag)
 {
-    review->types++;
     return typed_schema_check_names(&review->env, type, diag);
 }
 
@@ -126,23 +128,27 @@ static enum status check_jobs(struct review *review,
                     review->first.message);
 }
 
-static enum status check_type(struct review *review,
-                              const struct event_type *type, struct diag *diag)
+static enum status prepare_type(struct review *review,
+                                const struct event_type *type,
+                                struct diag *diag)
 {
-    enum status status = typed_schema_prepare(
-        &review->env, type,
-        review->create ? TYPED_MAY_BE_NEW : TYPED_MUST_EXIST, diag);
+    const enum typed_creation creation = review->previews ? TYPED_MAY_BE_NEW
+                                                          : TYPED_CREATE;
 
-    return status == STATUS_OK ? check_jobs(review, type, diag) : status;
+    return typed_schema_prepare(
+        &review->env, type, review->create ? creation : TYPED_MUST_EXIST, diag);
 }
 
 enum status typed_events_check(struct application *app, int64_t *checked,
                                struct diag *diag)
 {
     struct review review = {.env = typed_events_env(app, app->script, NULL),
-                            .create = app->settings->schema_create};
-    enum status status = each_stored(&review, check_type, diag);
+                            .create = app->settings->schema_create,
+                            .previews = true};
+    enum status status = each_stored(&review, prepare_type, diag);
 
+    if (status == STATUS_OK)
+        status = each_stored(&review, check_jobs, diag);
     *checked = review.checked;
     return status;
 }
@@ -173,16 +179,9 @@ static enum status accept_type(struct review *review,
     const struct db_value row[] = {db_string(type->name),
                                    db_string(type->layout->digest)};
     struct acceptance accepted = {type->layout->digest, false};
-    const enum typed_creation creation = review->previews ? TYPED_MAY_BE_NEW
-                                                          : TYPED_CREATE;
-    enum status status = typed_schema_prepare(
-        env, type, review->create ? creation : TYPED_MUST_EXIST, diag);
+    enum status status = db_lookup(env->db, &table, &row->as.text, 1,
+                                   take_digest, &accepted, diag);
 
-    if (review->previews && !review->has_jobs)
-        return status;
-    if (status == STATUS_OK)
-        status = db_lookup(env->db, &table, &row->as.text, 1, take_digest,
-                           &accepted, diag);
     if (status != STATUS_OK || accepted.same)
         return status;
     status = check_jobs(review, type, diag);
@@ -202,10 +201,12 @@ enum status typed_events_inspect(struct application *app,
                             .previews = true};
     enum status status = each_stored(&review, check_names, diag);
 
-    if (status != STATUS_OK || review.types == 0)
+    if (status == STATUS_OK)
+        status = each_stored(&review, prepare_type, diag);
+    if (status != STATUS_OK || !review.has_types ||
+        !optional_tables_can_read(app, TABLE_TYPED_TYPES) ||
+        !optional_tables_can_read(app, TABLE_JOBS))
         return status;
-    review.has_jobs = optional_tables_can_read(app, TABLE_TYPED_TYPES) &&
-                      optional_tables_can_read(app, TABLE_JOBS);
     return each_stored(&review, accept_type, diag);
 }
 
@@ -268,36 +269,54 @@ static enum status prepare_details(struct application *app,
     return optional_tables_try(app, DETAIL_TABLES, &app->has_job_details, diag);
 }
 
-enum status typed_events_prepare(struct application *app,
-                                 const struct script *script, struct diag *diag)
+enum status typed_events_create(struct application *app,
+                                const struct script *script, struct diag *diag)
 {
     struct review review = {.env = typed_events_env(app, script, NULL),
                             .create = app->settings->schema_create};
     const struct event_types *types = script_event_types(script);
-    enum status status;
+    enum status status = each_stored(&review, check_names, diag);
 
-    if (strcmp(app->typed_version, script_version(script)) == 0)
-        return STATUS_OK;
-    status = each_stored(&review, check_names, diag);
-    if (status == STATUS_OK && review.types > 0)
+    if (status == STATUS_OK && review.has_types)
         status = optional_tables_require(app, TABLES, diag);
-    if (status == STATUS_OK && review.types > 0)
+    if (status == STATUS_OK && review.has_types)
         status = prepare_details(app, types, diag);
-    if (status == STATUS_OK && review.types > 0)
+    if (status == STATUS_OK && review.has_types)
         status = optional_tables_try(app, TABLE_BIT(TABLE_STATE),
                                      &app->job_routes.usable, diag);
     /* Subcommands run synchronous listeners too, and those may publish. */
     if (status == STATUS_OK && script_publishers(script)->count > 0)
         status = optional_tables_try(app, TABLE_BIT(TABLE_OUTBOX_DELAYS),
                                      &app->outbox.has_delays, diag);
-    if (status == STATUS_OK)
-        status = each_stored(&review, accept_type, diag);
-    if (status == STATUS_OK && review.types > 0)
+    return status == STATUS_OK ? each_stored(&review, prepare_type, diag)
+                               : status;
+}
+
+enum status typed_events_record(struct application *app,
+                                const struct script *script, struct diag *diag)
+{
+    struct review review = {.env = typed_events_env(app, script, NULL)};
+    enum status status = each_stored(&review, accept_type, diag);
+
+    if (status == STATUS_OK && review.has_types)
         status = register_listeners(app, script, diag);
-    for (size_t i = 0; status == STATUS_OK && i < types->nlisteners; i++)
-        status = declared_table_script(app, &types->listeners[i], diag);
     if (status == STATUS_OK)
         memcpy(app->typed_version, script_version(script),
                sizeof(app->typed_version));
     return status;
+}
+
+enum status typed_events_prepare(struct application *app,
+                                 const struct script *script, struct diag *diag)
+{
+    const struct event_types *types = script_event_types(script);
+    enum status status;
+
+    if (strcmp(app->typed_version, script_version(script)) == 0)
+        return STATUS_OK;
+    status = typed_events_create(app, script, diag);
+    for (size_t i = 0; status == STATUS_OK && i < types->nlisteners; i++)
+        status = declared_table_script(app, &types->listeners[i], diag);
+    return status == STATUS_OK ? typed_events_record(app, script, diag)
+                               : status;
 }

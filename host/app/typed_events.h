@@ -34,4 +34,13 @@ enum status typed_events_prepare(struct application *app,
                                  const struct script *script,
                                  struct diag *diag) MUST_CHECK;
 
+/** The steps of typed_events_prepare before and after the listeners' `tables`
+ * files. The first only creates tables. */
+enum status typed_events_create(struct application *app,
+                                const struct script *script,
+                                struct diag *diag) MUST_CHECK;
+enum status typed_events_record(struct application *app,
+                                const struct script *script,
+                                struct diag *diag) MUST_CHECK;
+
 #endif

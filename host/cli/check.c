@@ -5,7 +5,7 @@
 #include "app/typed_events.h"
 #include "cli/check_report.h"
 #include "cli/printer.h"
-#include "schedule/schedules.h"
+#include "schedule/schedule_event.h"
 
 enum status cli_check(struct cli *cli, struct diag *diag)
 {
@@ -26,7 +26,7 @@ enum status cli_check(struct cli *cli, struct diag *diag)
     if (status == STATUS_OK)
         status = typed_events_check_names(&app, app.script, diag);
     if (status == STATUS_OK)
-        status = schedules_check(&app, app.script, diag);
+        status = schedule_event_check(&app, app.script, diag);
     if (status != STATUS_OK) {
         application_close(&app);
         return status;

@@ -2,8 +2,23 @@
 #include "deploy/plan.h"
 
 #include "cli/printer.h"
+#include "schema/schema.h"
 
 #define EXIT_BLOCKED 3
+
+static bool awaits_first_start(const struct settings *settings)
+{
+    struct db *db;
+    struct diag ignored;
+    bool exists = false;
+    enum status status = application_connect(settings, true, &db, &ignored);
+
+    for (enum table_id id = 0;
+         status == STATUS_OK && !exists && id < TABLE_FIRST_OPTIONAL; id++)
+        status = schema_has_table(db, &settings->names, id, &exists, &ignored);
+    db_close(db);
+    return status == STATUS_OK && !exists && settings->schema_create;
+}
 
 enum status cli_plan(struct cli *cli, struct diag *diag)
 {
@@ -13,8 +28,7 @@ enum status cli_plan(struct cli *cli, struct diag *diag)
     struct plan plan;
     struct op_call call;
     bool deployable;
-    enum status status = cli_open(
-        cli, APPLICATION_SCRIPTS | APPLICATION_READ_ONLY, &app, diag);
+    enum status status = cli_open(cli, APPLICATION_SCRIPTS, &app, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -22,7 +36,11 @@ enum status cli_plan(struct cli *cli, struct diag *diag)
                          .script = app.script,
                          .occasion = PLAN_PREVIEW,
                          .user = cli_value(cli, "user")};
-    status = plan_make(&plan, diag);
+    status = application_reach(&app, APPLICATION_READ_ONLY, diag);
+    if (status == STATUS_OK)
+        status = plan_make(&plan, diag);
+    else if (status == STATUS_REFUSED && awaits_first_start(app.settings))
+        status = plan_make_first(&plan, diag);
     op_begin(&call, &report);
     deployable = plan_is_deployable(&plan);
     buffer_append_string(&call.json, "{\"changes\":");

@@ -20,6 +20,7 @@ struct contract {
 
 struct review {
     struct application *app;
+    struct plan *plan; /* gets the findings; NULL while storing */
     struct arena arena;
     struct db_table table;
     struct contract *items;
@@ -71,11 +72,11 @@ static enum status take_stored(void *arg, size_t index, struct db_rows *row,
     return STATUS_OK;
 }
 
-static void take_former(struct review *review, const struct script *former)
+static void take_running(struct review *review, const struct script *running)
 {
     for (size_t i = 0; i < review->count; i++) {
         const struct event_type *type = event_types_find(
-            script_event_types(former), review->names[i]);
+            script_event_types(running), review->names[i]);
 
         if (!has_contract(type))
             continue;
@@ -99,7 +100,8 @@ static enum status read_stored(struct review *review, struct diag *diag)
                                    review->count, take_stored, review, diag);
 
     /* A newly created table is empty, so the lookup need not be repeated. */
-    if (is_unusable(status) && app->settings->schema_create)
+    if (is_unusable(status) && review->plan == NULL &&
+        app->settings->schema_create)
         return optional_tables_require(app, TABLE_BIT(TABLE_EVENT_CONTRACTS),
                                        diag);
     return status;
@@ -115,13 +117,14 @@ static bool is_compatible(const struct review *review,
         event_contract_compare(contract->earlier, type, &changes);
     if (changes.len == 0)
         return true;
-    log_write(&review->app->log, LOG_WARN, &(struct log_about){.every = true},
-              "%s:%d: the fields of event type \"%s\" changed incompatibly "
-              "without a new revision, so stored events may not match them: "
-              "%s. Set revision = %lld and add upcast[%d], or restore the "
-              "fields",
-              type->file, type->line, type->name, changes.data,
-              (long long)type->revision + 1, type->revision);
+    if (review->plan != NULL)
+        plan_add(review->plan, CHANGE_FIELDS, type->name,
+                 "%s:%d: the fields of event type \"%s\" changed incompatibly "
+                 "without a new revision, so stored events may not match them: "
+                 "%s. Set revision = %lld and add upcast[%d], or restore the "
+                 "fields",
+                 type->file, type->line, type->name, changes.data,
+                 (long long)type->revision + 1, type->revision);
     buffer_free(&changes);
     return false;
 }
@@ -167,8 +170,7 @@ static enum status store(struct review *review, const struct db_value *rows,
                                                                 : status;
 }
 
-static enum status run(struct review *review, const struct script *former,
-                       struct diag *diag)
+static enum status run(struct review *review, struct diag *diag)
 {
     struct db_value *rows = arena_alloc(
         &review->arena, review->count * NCOLUMNS * sizeof(*rows));
@@ -177,9 +179,12 @@ static enum status run(struct review *review, const struct script *former,
 
     if (status != STATUS_OK && !is_unusable(status))
         return status;
-    if (status != STATUS_OK && former != NULL)
-        take_former(review, former);
+    if (status != STATUS_OK && review->plan != NULL &&
+        review->plan->occasion == PLAN_RELOAD)
+        take_running(review, review->app->script);
     nrows = judge(review, rows);
+    if (review->plan != NULL)
+        return STATUS_OK;
     if (status == STATUS_OK && nrows > 0)
         status = store(review, rows, nrows, diag);
     if (!is_unusable(status))
@@ -191,12 +196,13 @@ static enum status run(struct review *review, const struct script *former,
     return STATUS_OK;
 }
 
-enum status contracts_review(struct application *app,
-                             const struct script *script,
-                             const struct script *former, struct diag *diag)
+static enum status review_all(struct application *app,
+                              const struct script *script, struct plan *plan,
+                              struct diag *diag)
 {
     struct review review = {
         .app = app,
+        .plan = plan,
         .arena = ARENA_EMPTY,
         .table = {app->settings->names.table[TABLE_EVENT_CONTRACTS], COLUMNS,
                   NCOLUMNS, DB_HOST},
@@ -205,7 +211,18 @@ enum status contracts_review(struct application *app,
 
     collect(&review, script_event_types(script));
     if (review.count > 0)
-        status = run(&review, former, diag);
+        status = run(&review, diag);
     arena_free(&review.arena);
     return status;
+}
+
+enum status contracts_inspect(struct plan *plan, struct diag *diag)
+{
+    return review_all(plan->app, plan->script, plan, diag);
+}
+
+enum status contracts_store(struct application *app,
+                            const struct script *script, struct diag *diag)
+{
+    return review_all(app, script, NULL, diag);
 }

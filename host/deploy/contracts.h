@@ -5,16 +5,15 @@
 #ifndef HOST_DEPLOY_CONTRACTS_H
 #define HOST_DEPLOY_CONTRACTS_H
 
-#include "app/application.h"
+#include "deploy/plan.h"
 
-/**
- * Compares the script's event types with the stored contracts, and stores the
- * compatible ones. Without the table or its privileges, it compares with
- * `former` (may be NULL). No transaction may be open.
- */
-enum status contracts_review(struct application *app,
-                             const struct script *script,
-                             const struct script *former,
-                             struct diag *diag) MUST_CHECK;
+/** Compares the event types with the stored contracts. Without the table or its
+ * privileges, a reload compares them with the running scripts. */
+enum status contracts_inspect(struct plan *plan, struct diag *diag) MUST_CHECK;
+
+/** Stores the compatible contracts. No transaction may be open. */
+enum status contracts_store(struct application *app,
+                            const struct script *script,
+                            struct diag *diag) MUST_CHECK;
 
 #endif

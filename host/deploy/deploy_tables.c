@@ -1,10 +1,8 @@
 #include "deploy/deploy_tables.h"
 
-#include "app/declared_consumer.h"
 #include "app/declared_table.h"
 #include "app/inboxes.h"
 #include "app/optional_tables.h"
-#include "app/publishing.h"
 #include "app/tagging.h"
 #include "app/typed_events.h"
 #include "consumer/store/former.h"
@@ -15,30 +13,15 @@
 #include "rebuild/old_rows.h"
 #include "rebuild/projection_rename.h"
 #include "rebuild/side_by_side.h"
+#include "rebuild/table_setup.h"
 #include "schema/statistics.h"
 
-/* Prepares a query table, unless a rebuild will recreate it; see host_open. */
-static enum status prepare_query_table(struct application *app,
-                                       const struct declaration *declaration,
-                                       struct diag *diag)
-{
-    bool recreate;
-    enum status status = declared_table_on_change(app, declaration, &recreate,
-                                                  diag);
-
-    if (status == STATUS_OK && !recreate)
-        status = side_by_side_read_defers(app, declaration, &recreate, diag);
-    if (status != STATUS_OK || recreate)
-        return status;
-    return declared_table_prepare(app, declaration, diag);
-}
-
-static bool has_shape_of(const struct script *former,
+static bool has_shape_of(const struct script *previous,
                          const struct declaration *declaration)
 {
     size_t count = 0;
-    const struct declaration *list = former != NULL
-                                         ? script_declarations(former, &count)
+    const struct declaration *list = previous != NULL
+                                         ? script_declarations(previous, &count)
                                          : NULL;
 
     for (size_t i = 0; i < count; i++)
@@ -49,31 +32,93 @@ static bool has_shape_of(const struct script *former,
     return false;
 }
 
-static enum status prepare_tables(struct application *app,
-                                  const struct script *script,
-                                  const struct script *former,
-                                  const struct declaration *declaration,
-                                  struct diag *diag)
+/* Sets *creates unless the tables exist, or a rebuild will create them. */
+static enum status inspect_projection(const struct deploy_tables *t,
+                                      const struct declaration *d,
+                                      struct old_rows *found, bool *creates,
+                                      struct diag *diag)
 {
+    bool skips = false;
+    enum status status;
+
     /* This is a replacement worker; a later deployment may have changed the
      * table. */
-    if (declaration_is_projection(declaration) && former == script)
+    if (t->previous == t->script)
         return STATUS_OK;
-    if (declaration_is_projection(declaration)) {
-        struct old_rows found;
-        enum status status = old_rows_check(app, script, declaration, true,
-                                            &found, diag);
-        bool skips = status != STATUS_OK || found.renamed ||
-                     has_shape_of(former, declaration);
-        /* The tables file of another version may not fit the live tables. */
-        if (!skips && declaration->kind == DECLARATION_SQL_PROJECTION)
-            status = side_by_side_read_defers(app, declaration, &skips, diag);
-        if (status != STATUS_OK || skips)
-            return status;
+    status = old_rows_check(t->app, t->script, d, found, diag);
+    if (status != STATUS_OK || t->exist || found->renamed ||
+        has_shape_of(t->previous, d))
+        return status;
+    status = declared_table_on_change(t->app, d, &skips, diag);
+    if (status == STATUS_OK && !skips)
+        status = side_by_side_read_defers(t->app, d, &skips, diag);
+    if (status != STATUS_OK || skips)
+        return status;
+    *creates = true;
+    return d->kind == DECLARATION_PROJECTION
+               ? declared_table_check(t->app, d, creates, diag)
+               : STATUS_OK;
+}
+
+static enum status locate(const struct declaration *d, enum status status,
+                          struct diag *diag)
+{
+    return status != STATUS_OK && d != NULL
+               ? diag_wrap(diag, "%s:%d", d->file, d->line)
+               : status;
+}
+
+static enum status run_setup(struct table_setup *setup, struct diag *diag)
+{
+    enum status status = table_setup_run(setup, diag);
+
+    if (status == STATUS_REFUSED || status == STATUS_FAILED) {
+        diag->status = STATUS_REFUSED;
+        status = diag_wrap(diag, "on_change");
     }
-    if (declaration->kind == DECLARATION_PROJECTION)
-        return prepare_query_table(app, declaration, diag);
-    return declared_table_script(app, declaration, diag);
+    return locate(setup->failed, status, diag);
+}
+
+/* Prepares the first `ntyped` listeners of typed events, and `list`. */
+static enum status prepare_declared(const struct deploy_tables *t,
+                                    size_t ntyped,
+                                    const struct declaration *list,
+                                    size_t count, struct diag *diag)
+{
+    const size_t total = ntyped + count;
+    struct arena arena = ARENA_EMPTY;
+    struct table_setup_item *items = arena_alloc_zero(
+        &arena, (total + 1) * sizeof(*items));
+    struct old_rows *found = arena_alloc_zero(&arena,
+                                              (total + 1) * sizeof(*found));
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < total; i++) {
+        const struct declaration *d = i < ntyped
+                                          ? &script_event_types(t->script)
+                                                 ->listeners[i]
+                                          : &list[i - ntyped];
+
+        items[i].declaration = d;
+        items[i].tried = t->plan != NULL &&
+                         d->kind == DECLARATION_SQL_PROJECTION &&
+                         plan_has(t->plan, CHANGE_REBUILD, d->name);
+        if (declaration_is_projection(d))
+            status = inspect_projection(t, d, &found[i], &items[i].creates,
+                                        diag);
+        else
+            items[i].creates = !t->exist;
+        status = locate(d, status, diag);
+    }
+    if (status == STATUS_OK)
+        status = run_setup(
+            &(struct table_setup){t->app, t->script, items, total, NULL}, diag);
+    for (size_t i = 0; status == STATUS_OK && i < total; i++)
+        if (found[i].returns)
+            status = old_rows_subscribe(t->app, items[i].declaration, &found[i],
+                                        diag);
+    arena_free(&arena);
+    return status;
 }
 
 enum status deploy_tables_restore(struct application *app,
@@ -81,6 +126,7 @@ enum status deploy_tables_restore(struct application *app,
                                   struct diag *diag)
 {
     const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
+    const struct deploy_tables tables = {.app = app, .script = app->script};
     const char *successor = NULL;
     struct arena arena = ARENA_EMPTY;
     struct consumer_row row;
@@ -97,7 +143,7 @@ enum status deploy_tables_restore(struct application *app,
     if (!*lost)
         return status;
     status = projection_rename(app, app->script, diag);
-    return status == STATUS_OK ? prepare_tables(app, app->script, NULL, d, diag)
+    return status == STATUS_OK ? prepare_declared(&tables, 0, d, 1, diag)
                                : status;
 }
 
@@ -113,25 +159,21 @@ static enum status prepare_call_keys(struct application *app, struct diag *diag)
     return status;
 }
 
-static enum status prepare_all(struct application *app,
-                               const struct script *script,
-                               const struct script *former, struct diag *diag)
+static enum status prepare_host_tables(struct application *app,
+                                       const struct script *script,
+                                       struct diag *diag)
 {
-    size_t count = 0;
-    const struct declaration *declarations = script_declarations(script,
-                                                                 &count);
     bool has_state;
-    enum status status = publishing_prepare(app, script, diag);
+    enum status status = optional_tables_survey(app, diag);
 
-    if (status == STATUS_OK)
-        status = inboxes_prepare(app, script, diag);
+    app->typed_version[0] = '\0'; /* a failover may have lost those tables */
     if (status == STATUS_OK)
         status = optional_tables_require(app, needed_rights_tables(app, script),
                                          diag);
     if (status == STATUS_OK)
-        status = typed_events_prepare(app, script, diag);
+        status = inboxes_prepare(app, script, diag);
     if (status == STATUS_OK)
-        status = declared_consumer_prepare_commands(app, script, diag);
+        status = typed_events_create(app, script, diag);
     if (status == STATUS_OK)
         status = optional_tables_try(app, TABLE_BIT(TABLE_FAILURE_TRACES),
                                      &app->has_failure_traces, diag);
@@ -141,57 +183,54 @@ static enum status prepare_all(struct application *app,
     if (status == STATUS_OK && app->settings->http_allow != NULL &&
         app->settings->http_allow[0] != NULL)
         status = prepare_call_keys(app, diag);
-    if (status != STATUS_OK)
-        return status;
-    for (size_t i = 0; i < count; i++) {
-        const struct declaration *declaration = &declarations[i];
-
-        status = prepare_tables(app, script, former, declaration, diag);
-        if (status != STATUS_OK)
-            return diag_wrap(diag, "%s:%d", declaration->file,
-                             declaration->line);
-    }
-    return STATUS_OK;
-}
-
-enum status deploy_tables_create(struct application *app,
-                                 const struct script *script,
-                                 const struct script *former, struct diag *diag)
-{
-    enum status status = optional_tables_survey(app, diag);
-
-    app->typed_version[0] = '\0'; /* a failover may have lost those tables */
-    if (status == STATUS_OK)
-        status = prepare_all(app, script, former, diag);
     app->tables_surveyed = false;
     return status;
 }
 
-enum status deploy_tables_record(struct application *app,
-                                 const struct script *script,
-                                 const struct script *former, struct diag *diag)
+enum status deploy_tables_create(const struct deploy_tables *t,
+                                 struct diag *diag)
 {
-    enum status status = former == script ? tagging_add(app, script, diag)
-                                          : tagging_prepare(app, script, diag);
+    size_t count;
+    const struct declaration *list = script_declarations(t->script, &count);
+    enum status status = t->exist
+                             ? STATUS_OK
+                             : prepare_host_tables(t->app, t->script, diag);
+
+    if (status == STATUS_OK)
+        status = prepare_declared(t, script_event_types(t->script)->nlisteners,
+                                  list, count, diag);
+    return status == STATUS_OK && !t->exist
+               ? typed_events_record(t->app, t->script, diag)
+               : status;
+}
+
+enum status deploy_tables_record(const struct deploy_tables *t,
+                                 struct diag *diag)
+{
+    struct application *app = t->app;
+    const struct script *script = t->script;
+    enum status status = t->previous == script
+                             ? tagging_add(app, script, diag)
+                             : tagging_prepare(app, script, diag);
 
     if (status == STATUS_OK)
         status = closing_prepare(app, script, diag);
     if (status == STATUS_OK)
         status = typed_names_update(app, script, diag);
     if (status == STATUS_OK)
-        status = contracts_review(app, script, former, diag);
-    if (status == STATUS_OK && former == NULL)
+        status = contracts_store(app, script, diag);
+    if (status == STATUS_OK && t->previous == NULL)
         status = statistics_refresh(app->db, &app->settings->names, diag);
     return status;
 }
 
 enum status deploy_tables_prepare(struct application *app,
                                   const struct script *script,
-                                  const struct script *former,
+                                  const struct script *previous,
                                   struct diag *diag)
 {
-    enum status status = deploy_tables_create(app, script, former, diag);
+    const struct deploy_tables tables = {app, script, previous, NULL, false};
+    enum status status = deploy_tables_create(&tables, diag);
 
-    return status == STATUS_OK ? deploy_tables_record(app, script, former, diag)
-                               : status;
+    return status == STATUS_OK ? deploy_tables_record(&tables, diag) : status;
 }

@@ -4,27 +4,29 @@
 #ifndef HOST_DEPLOY_DEPLOY_TABLES_H
 #define HOST_DEPLOY_DEPLOY_TABLES_H
 
-#include "app/application.h"
+#include "deploy/plan.h"
 
-/**
- * Prepares the tables of the declarations in `script` that are new or whose
- * shape differs from `former` (may be NULL). CONFIG, with file and line, if a
- * table does not match. REFUSED, before anything is created, if the user lacks
- * a privilege that a host needs.
- */
-enum status deploy_tables_create(struct application *app,
-                                 const struct script *script,
-                                 const struct script *former,
+struct deploy_tables {
+    struct application *app;
+    const struct script *script;
+    const struct script *previous; /* the running scripts, or NULL */
+    const struct plan *plan; /* its SQL rebuilds get a trial; may be NULL */
+    bool exist;              /* deploy_tables_prepare has created the tables */
+};
+
+/** Prepares the tables of the declarations that are new or whose shape differs
+ * from `previous`. CONFIG, with file and line, if a table does not match or a
+ * `tables` file fails. REFUSED if a privilege is missing or a trial fails. */
+enum status deploy_tables_create(const struct deploy_tables *tables,
                                  struct diag *diag) MUST_CHECK;
-/** Stores the tags and event types of `script`. This affects running hosts. */
-enum status deploy_tables_record(struct application *app,
-                                 const struct script *script,
-                                 const struct script *former,
+/** Stores the tags and event types of the scripts. This affects running hosts.
+ */
+enum status deploy_tables_record(const struct deploy_tables *tables,
                                  struct diag *diag) MUST_CHECK;
 /** Calls both functions above. */
 enum status deploy_tables_prepare(struct application *app,
                                   const struct script *script,
-                                  const struct script *former,
+                                  const struct script *previous,
                                   struct diag *diag) MUST_CHECK;
 
 /** Sets *lost if a projection of the running scripts is unknown to the

@@ -111,6 +111,69 @@ static enum status claim(const struct deployment *deployment,
     return fence(deployment, &name, rekeys, diag);
 }
 
+static enum status lock_owner(struct application *app,
+                              const struct consumer_name *name,
+                              struct owner *owner, struct diag *diag)
+{
+    enum status status = db_begin(app->db, diag);
+
+    if (status == STATUS_OK)
+        status = owner_read(app->db, app->catalog, name, owner, diag);
+    if (status != STATUS_OK || owner->consumer_id[0] == '\0')
+        return status;
+    status = checkpoint_lock_all(app->db, app->catalog, owner->consumer_id,
+                                 diag);
+    return status == STATUS_OK
+               ? owner_read(app->db, app->catalog, name, owner, diag)
+               : status;
+}
+
+enum status deployment_hold(const struct deployment *deployment,
+                            struct held_consumer *hold, struct diag *diag)
+{
+    struct application *app = deployment->app;
+    const struct declaration *d = hold->declaration;
+    const struct consumer_name name = name_of(d);
+    const struct key_change change = {app, deployment->script, d, &hold->before,
+                                      deployment->accept};
+    enum status status = lock_owner(app, &name, &hold->before, diag);
+
+    if (status != STATUS_OK || strcmp(hold->before.version, d->version) == 0 ||
+        strlen(hold->before.version) < FINGERPRINT_VERSION_PREFIX) {
+        db_rollback(app->db);
+        return status;
+    }
+    /* This version has the owner's key, and code that no host has. */
+    hold->held = hold->before;
+    memcpy(hold->held.version + FINGERPRINT_VERSION_PREFIX, "!", sizeof("!"));
+    status = key_change_check(&change, diag);
+    if (status == STATUS_OK)
+        status = owner_write(app->db, app->catalog, hold->held.consumer_id,
+                             hold->held.version, true, diag);
+    if (status == STATUS_OK)
+        status = fence(deployment, &name, true, diag);
+    if (status == STATUS_OK)
+        status = db_commit(app->db, NULL, diag);
+    db_rollback(app->db);
+    return status;
+}
+
+void deployment_release(struct application *app,
+                        const struct held_consumer *hold)
+{
+    const struct consumer_name name = name_of(hold->declaration);
+    struct owner owner;
+    struct diag ignored;
+
+    if (hold->held.version[0] != '\0' &&
+        lock_owner(app, &name, &owner, &ignored) == STATUS_OK &&
+        strcmp(owner.version, hold->held.version) == 0 &&
+        owner_write(app->db, app->catalog, owner.consumer_id,
+                    hold->before.version, true, &ignored) == STATUS_OK)
+        (void)!db_commit(app->db, NULL, &ignored);
+    db_rollback(app->db);
+}
+
 static enum status deploy_routes(void *arg, struct diag *diag)
 {
     const struct typed_env *env = arg;

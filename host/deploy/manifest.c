@@ -73,6 +73,14 @@ struct manifest manifest_describe(const struct script *script,
         buffer_append_char(&names, ']');
         add(&manifest, arena, d->name, MANIFEST_DEADLINES, names.data);
     }
+    for (size_t i = 0; i < script_publishers(script)->noutboxes; i++) {
+        const struct foreign_outbox *o = &script_publishers(script)
+                                              ->outboxes[i];
+
+        if (o->table != NULL &&
+            manifest_get(&manifest, o->table, MANIFEST_OUTBOX) == NULL)
+            add(&manifest, arena, o->table, MANIFEST_OUTBOX, o->name);
+    }
     buffer_free(&names);
     add_spellings(&manifest, arena, script);
     return manifest;

@@ -20,6 +20,8 @@
 
 /* Of an aggregate or decision: how `strict` spells its arguments, or "-". */
 #define MANIFEST_SPELLING "spelling"
+/* Under the name of another program's table: the outbox that reads it. */
+#define MANIFEST_OUTBOX "outbox"
 
 struct manifest {
     struct state_row *entries;

@@ -3,6 +3,7 @@
 #include "app/publishing.h"
 #include "app/tagging.h"
 #include "app/typed_events.h"
+#include "rebuild/projection_rename.h"
 #include "schema/columns.h"
 #include "schema/keys.h"
 #include "schema/rights.h"
@@ -40,6 +41,8 @@ enum feature {
     SIDE_BY_SIDE = 1 << 23,
     CLOSING = 1 << 24,
     STRICT_COMMANDS = 1 << 25,
+    RENAME = 1 << 26,         /* of a projection, until it is applied */
+    RENAME_COUNTER = 1 << 27, /* the same, without sequences */
 };
 
 /* Every host also reads all core tables. */
@@ -58,7 +61,13 @@ static const struct {
     {TABLE_MEMBERS, ALL, HOST, 0},
     {TABLE_SCRIPT_VERSIONS, ALL, HOST, 0},
     {TABLE_COMMAND_RESULTS, U | D, HOST, 0},
-    {TABLE_EPOCHS, ALL, KEYED, 0},
+    {TABLE_EPOCHS, ALL, KEYED | RENAME, 0},
+    {TABLE_CONSUMERS, D, RENAME, 0},
+    {TABLE_OWNERSHIP, D, RENAME, 0},
+    {TABLE_READ_MODEL_RECORDS, U, RENAME, 0},
+    {TABLE_READ_MODEL_TOPICS, U | D, RENAME, 0},
+    {TABLE_TOPIC_COMPACTION, U | D, RENAME, 0},
+    {TABLE_READ_MODEL_POSITIONS, U | D, RENAME_COUNTER, 0},
     {TABLE_SAGA_INSTANCES, ALL, SAGAS, 0},
     {TABLE_SAGA_DEADLINES, ALL, SAGAS, 0},
     {TABLE_SAGA_STEPS, ALL, SAGAS, 0},
@@ -266,12 +275,30 @@ static void want_declared(struct wants *w, const struct script *script)
     }
 }
 
+/* A user who cannot read the consumers is told the other privileges first. */
+static unsigned rename_features(struct application *app,
+                                const struct script *script)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(script, &count);
+    const char *former;
+    struct diag ignored;
+
+    for (size_t i = 0; app->catalog != NULL && i < count; i++)
+        if (projection_rename_pending(app, &list[i], &former, &ignored) ==
+                STATUS_OK &&
+            former != NULL)
+            return RENAME | when((db_abilities(app->db) & DB_CAN_SEQUENCE) == 0,
+                                 RENAME_COUNTER);
+    return 0;
+}
+
 enum status needed_rights_survey(struct application *app,
                                  const struct script *script, const char *user,
                                  struct needed_rights *found, struct diag *diag)
 {
     const struct names *names = &app->settings->names;
-    const unsigned features = features_of(app, script);
+    unsigned features = features_of(app, script);
     struct wants w = {.app = app, .columns = COLUMNS_EMPTY};
     enum status status = db_begin_read(app->db, diag);
 
@@ -279,6 +306,8 @@ enum status needed_rights_survey(struct application *app,
         .tables = needed_rights_tables(app, script)};
     if (status == STATUS_OK)
         status = columns_read(app->db, &w.columns, diag);
+    if (status == STATUS_OK)
+        features |= rename_features(app, script);
     db_rollback(app->db);
     want(&w, "", RIGHT_SCHEMA, true);
     for (size_t i = 0; i < names_tables(names); i++) {

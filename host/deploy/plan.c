@@ -6,12 +6,14 @@
 #include "app/typed_events.h"
 #include "base/json_member.h"
 #include "deploy/closing.h"
+#include "deploy/contracts.h"
 #include "deploy/plan_consumer.h"
 #include "deploy/plan_database.h"
+#include "deploy/plan_jobs.h"
 #include "deploy/plan_sources.h"
 #include "deploy/plan_values.h"
 #include "deploy/undeclared.h"
-#include "schedule/schedules.h"
+#include "schedule/schedule_event.h"
 
 #include <stdio.h>
 
@@ -164,10 +166,22 @@ bool plan_has(const struct plan *plan, enum change change, const char *name)
 {
     for (size_t i = 0; i < plan->count; i++)
         if (plan->findings[i].change == change &&
-            plan->findings[i].name != NULL &&
-            strcmp(plan->findings[i].name, name) == 0)
+            (name == NULL || (plan->findings[i].name != NULL &&
+                              strcmp(plan->findings[i].name, name) == 0)))
             return true;
     return false;
+}
+
+/* Orders the refusals, and is 0 for other findings. One that --accept cannot
+ * override is reported first. A changed declaration explains an unfit table. */
+static int rank(const struct plan *plan, const struct finding *f)
+{
+    const enum verdict verdict = plan_verdict(f->change, plan->occasion);
+
+    if (verdict == VERDICT_REFUSE)
+        return f->change == CHANGE_TABLE && plan->occasion == PLAN_RELOAD ? 1
+                                                                          : 3;
+    return verdict == VERDICT_ACCEPT && !plan->accept ? 2 : 0;
 }
 
 enum status plan_refusal(const struct plan *plan, struct diag *diag)
@@ -175,13 +189,9 @@ enum status plan_refusal(const struct plan *plan, struct diag *diag)
     const struct finding *first = NULL;
     size_t count = 0, length;
 
-    /* A finding that --accept cannot override is reported first. */
-    for (enum verdict wanted = VERDICT_REFUSE;
-         wanted >= (plan->accept ? VERDICT_REFUSE : VERDICT_ACCEPT); wanted--)
+    for (int wanted = 3; wanted > 0; wanted--)
         for (size_t i = 0; i < plan->count; i++)
-            if (plan_verdict(plan->findings[i].change, plan->occasion) ==
-                    wanted &&
-                count++ == 0)
+            if (rank(plan, &plan->findings[i]) == wanted && count++ == 0)
                 first = &plan->findings[i];
     if (first == NULL)
         return STATUS_OK;
@@ -207,11 +217,11 @@ static enum status inspect_settings(struct plan *plan, struct diag *diag)
     enum status status;
 
     if (plan->for_status)
-        return schedules_check(app, plan->script, diag);
+        return schedule_event_check(app, plan->script, diag);
     status = publishing_check(app, plan->script, diag);
     if (status == STATUS_OK)
         status = inboxes_check(app, plan->script, diag);
-    return status == STATUS_OK ? schedules_check(app, plan->script, diag)
+    return status == STATUS_OK ? schedule_event_check(app, plan->script, diag)
                                : status;
 }
 
@@ -220,7 +230,7 @@ static enum status inspect_typed_events(struct plan *plan, struct diag *diag)
     return typed_events_inspect(plan->app, plan->script, diag);
 }
 
-static enum status read_former(struct plan *plan, struct diag *diag)
+static enum status read_previous(struct plan *plan, struct diag *diag)
 {
     struct application *app = plan->app;
     size_t count;
@@ -229,26 +239,28 @@ static enum status read_former(struct plan *plan, struct diag *diag)
                                           &app->settings->names, diag);
 
     if (status == STATUS_OK)
-        status = manifest_read(&plan->state, &plan->arena, &plan->former, diag);
+        status = manifest_read(&plan->state, &plan->arena, &plan->previous,
+                               diag);
     for (size_t i = 0; i < count && !plan->has_associations; i++)
         plan->has_associations = list[i].nassociations > 0 &&
                                  optional_tables_can_read(
                                      app, TABLE_SAGA_ASSOCIATIONS);
-    if (plan->former.count == 0 && plan->occasion == PLAN_RELOAD)
-        plan->former = manifest_describe(app->script, &plan->arena);
+    if (plan->previous.count == 0 && plan->occasion == PLAN_RELOAD)
+        plan->previous = manifest_describe(app->script, &plan->arena);
     return status;
 }
 
 /* Each runs outside a transaction, and only reads. It adds its findings, or
  * returns REFUSED or CONFIG for a CHANGE_ENVIRONMENT. */
 static enum status (*const INSPECTIONS[])(struct plan *, struct diag *) = {
-    read_former,          inspect_settings,
-    plan_database_tables, plan_database_routines,
-    plan_database_tags,   plan_database_schedules,
-    plan_consumers,       undeclared_inspect,
-    plan_sources,         closing_inspect,
-    inspect_typed_events, closing_inspect_archives,
-    plan_values,
+    read_previous,          inspect_settings,
+    plan_database_tables,   plan_database_routines,
+    plan_database_tags,     plan_jobs_schedules,
+    plan_consumers,         undeclared_inspect,
+    plan_sources,           closing_inspect,
+    inspect_typed_events,   closing_inspect_archives,
+    plan_database_outboxes, plan_jobs_listeners,
+    contracts_inspect,      plan_values,
 };
 
 enum status plan_make(struct plan *plan, struct diag *diag)
@@ -261,6 +273,15 @@ enum status plan_make(struct plan *plan, struct diag *diag)
         status = plan_take(plan, CHANGE_ENVIRONMENT, NULL,
                            INSPECTIONS[i](plan, diag), diag);
     return status;
+}
+
+enum status plan_make_first(struct plan *plan, struct diag *diag)
+{
+    plan_add(plan, CHANGE_NOT_CHECKED, NULL,
+             "this user sees no Moontide tables in the database, so only the "
+             "scripts were checked; the first start creates the tables");
+    return plan_take(plan, CHANGE_ENVIRONMENT, NULL,
+                     inspect_settings(plan, diag), diag);
 }
 
 void plan_free(struct plan *plan)

@@ -7,6 +7,7 @@
 #define HOST_DEPLOY_PLAN_H
 
 #include "app/application.h"
+#include "deploy/deployment.h"
 #include "deploy/manifest.h"
 #include "deploy/verdicts.h"
 
@@ -34,8 +35,10 @@ struct plan {
     struct arena arena;
     struct state_table state;
     /* The stored manifest. Without one, it describes the running scripts. */
-    struct manifest former;
-    bool has_associations; /* their optional table can be read */
+    struct manifest previous;
+    bool has_associations;         /* their optional table can be read */
+    struct held_consumer *rekeyed; /* the consumers that get other keys */
+    size_t nrekeyed;
     struct finding *findings;
     size_t count;
 };
@@ -43,6 +46,8 @@ struct plan {
 /** Fails only if the database cannot be read. Call it outside a transaction,
  * and call plan_free even after a failure. */
 enum status plan_make(struct plan *plan, struct diag *diag) MUST_CHECK;
+/** For an application that is not connected, because its database is empty. */
+enum status plan_make_first(struct plan *plan, struct diag *diag) MUST_CHECK;
 void plan_free(struct plan *plan);
 
 void plan_add(struct plan *plan, enum change change, const char *name,
@@ -54,6 +59,7 @@ void plan_add(struct plan *plan, enum change change, const char *name,
 enum status plan_take(struct plan *plan, enum change change, const char *name,
                       enum status status, struct diag *diag) MUST_CHECK;
 
+/** A NULL name matches every declaration. */
 bool plan_has(const struct plan *plan, enum change change, const char *name);
 
 /** Returns the status and message of the first finding that refuses the start

@@ -4,7 +4,6 @@
 #include "consumer/store/code_mark.h"
 #include "deploy/deploy_tables.h"
 #include "deploy/plan.h"
-#include "rebuild/old_rows.h"
 #include "rebuild/projection_rename.h"
 #include "rebuild/side_by_side.h"
 
@@ -22,9 +21,8 @@ static void log_warnings(const struct plan *plan)
                       "%s", f->message);
 }
 
-static enum status try_side_by_side(struct plan *plan,
-                                    const struct declaration *d,
-                                    struct diag *diag)
+static enum status try_rebuild(struct plan *plan, const struct declaration *d,
+                               struct diag *diag)
 {
     struct application *app = plan->app;
     struct declaration stored;
@@ -34,15 +32,15 @@ static enum status try_side_by_side(struct plan *plan,
         status = projection_rename_stored(app, plan->script, d, &plan->arena,
                                           &stored, diag);
     db_rollback(app->db);
-    return status == STATUS_OK
-               ? side_by_side_try(app, plan->script, &stored, diag)
-               : status;
+    if (status != STATUS_OK)
+        return status;
+    return plan_has(plan, CHANGE_REBUILD, d->name)
+               ? rebuild_run_check(app, &stored, true, diag)
+               : side_by_side_try(app, plan->script, &stored, diag);
 }
 
-/* A trial writes and then undoes its writes, so it is not part of the plan. The
- * handlers of a SQL projection need the new tables. */
-static enum status try_rebuilds(struct plan *plan, bool has_tables,
-                                struct diag *diag)
+/* A trial writes and then undoes its writes, so it is not part of the plan. */
+static enum status try_rebuilds(struct plan *plan, struct diag *diag)
 {
     size_t count;
     const struct declaration *list = script_declarations(plan->script, &count);
@@ -50,15 +48,15 @@ static enum status try_rebuilds(struct plan *plan, bool has_tables,
 
     for (const struct declaration *d = list;
          status == STATUS_OK && d < list + count; d++) {
-        if (!has_tables && plan_has(plan, CHANGE_SIDE_BY_SIDE, d->name))
-            status = try_side_by_side(plan, d, diag);
-        else if (has_tables == (d->kind == DECLARATION_SQL_PROJECTION) &&
-                 plan_has(plan, CHANGE_REBUILD, d->name))
-            status = rebuild_run_check(plan->app, plan->script, d, diag);
+        if (plan_has(plan, CHANGE_SIDE_BY_SIDE, d->name) ||
+            plan_has(plan, CHANGE_REBUILD, d->name))
+            status = try_rebuild(plan, d, diag);
         if (status == STATUS_REFUSED)
             diag_wrap(diag, "%s:%d: on_change", d->file, d->line);
     }
-    return status;
+    return status == STATUS_OK
+               ? projection_rename_try(plan->app, plan->script, diag)
+               : status;
 }
 
 static enum status mark_code(struct application *app,
@@ -117,33 +115,21 @@ static enum status give_up(const struct plan *plan, enum status status,
                            "reload again later");
 }
 
-static enum status resubscribe(const struct plan *plan, struct diag *diag)
-{
-    size_t count;
-    const struct declaration *list = script_declarations(plan->script, &count);
-    struct old_rows found;
-    enum status status = STATUS_OK;
-
-    for (size_t i = 0; status == STATUS_OK && i < count; i++)
-        if (declaration_is_projection(&list[i]))
-            status = old_rows_check(plan->app, plan->script, &list[i], true,
-                                    &found, diag);
-    return status;
-}
-
-static enum status apply(struct plan *plan, bool has_tables, struct diag *diag)
+static enum status apply(struct plan *plan, const struct deployment *deployment,
+                         struct diag *diag)
 {
     struct application *app = plan->app;
-    const struct script *former = plan->occasion == PLAN_RELOAD ? app->script
-                                                                : NULL;
-    enum status status = give_up(plan, try_rebuilds(plan, false, diag), diag);
+    const struct deploy_tables tables = {
+        app, plan->script, plan->occasion == PLAN_RELOAD ? app->script : NULL,
+        plan, deployment->has_tables};
+    enum status status = give_up(plan, try_rebuilds(plan, diag), diag);
 
+    for (size_t i = 0; status == STATUS_OK && i < plan->nrekeyed; i++)
+        status = deployment_hold(deployment, &plan->rekeyed[i], diag);
     if (status == STATUS_OK)
-        status = has_tables
-                     ? resubscribe(plan, diag)
-                     : deploy_tables_create(app, plan->script, former, diag);
-    if (status == STATUS_OK)
-        status = give_up(plan, try_rebuilds(plan, true, diag), diag);
+        status = deploy_tables_create(&tables, diag);
+    if (plan_has(plan, CHANGE_REBUILD, NULL)) /* that step has run its trial */
+        status = give_up(plan, status, diag);
     if (status == STATUS_OK)
         status = give_up(plan, projection_rename(app, plan->script, diag),
                          diag);
@@ -151,8 +137,10 @@ static enum status apply(struct plan *plan, bool has_tables, struct diag *diag)
         status = side_by_side_on_change(app, plan->script, diag);
     if (status == STATUS_OK)
         status = mark_projections(plan, diag);
-    if (status == STATUS_OK && !has_tables)
-        status = deploy_tables_record(app, plan->script, former, diag);
+    if (status == STATUS_OK && !tables.exist)
+        status = deploy_tables_record(&tables, diag);
+    for (size_t i = 0; status != STATUS_OK && i < plan->nrekeyed; i++)
+        deployment_release(app, &plan->rekeyed[i]);
     return status;
 }
 
@@ -178,7 +166,7 @@ static enum status run(void *arg, struct diag *diag)
     if (status == STATUS_OK)
         status = plan_refusal(&plan, diag);
     if (status == STATUS_OK)
-        status = apply(&plan, deployment->has_tables, diag);
+        status = apply(&plan, deployment, diag);
     if (status == STATUS_OK)
         log_warnings(&plan);
     plan_free(&plan);

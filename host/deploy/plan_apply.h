@@ -3,7 +3,7 @@
  * the plan, and prepares the tables and projections. deployment_claim completes
  * the deployment.
  *
- * The steps that can be refused come first, and change nothing that the former
+ * The steps that can be refused come first, and change nothing that the running
  * scripts use. Every step can be repeated, so the next start completes an
  * interrupted deployment.
  */

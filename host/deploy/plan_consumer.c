@@ -4,7 +4,6 @@
 #include "app/declared_table.h"
 #include "base/json.h"
 #include "consumer/operate/table_readers.h"
-#include "consumer/run/rebuild.h"
 #include "consumer/store/dropped_source.h"
 #include "deploy/key_change.h"
 #include "model/saga/saga_association_store.h"
@@ -12,7 +11,7 @@
 #include "rebuild/old_rows.h"
 #include "rebuild/projection_rename.h"
 #include "rebuild/side_by_side.h"
-#include "schema/table_swap.h"
+#include "rebuild/side_by_side_check.h"
 
 /* One declaration, and what the database holds about it. */
 struct subject {
@@ -28,13 +27,13 @@ struct subject {
 };
 
 /* A release that stores no manifest may have deployed other scripts since. */
-static const char *former_entry(const struct subject *s, const char *key)
+static const char *previous_entry(const struct subject *s, const char *key)
 {
-    const struct manifest *former = &s->plan->former;
-    const char *version = manifest_get(former, s->d->name, MANIFEST_VERSION);
+    const struct manifest *previous = &s->plan->previous;
+    const char *version = manifest_get(previous, s->d->name, MANIFEST_VERSION);
 
     return version != NULL && owner_allows(&s->owner, version)
-               ? manifest_get(former, s->d->name, key)
+               ? manifest_get(previous, s->d->name, key)
                : NULL;
 }
 
@@ -192,18 +191,9 @@ static enum status check_rebuild(const struct subject *s, struct diag *diag)
 {
     struct application *app = s->plan->app;
     const struct declaration *d = &s->stored;
-    enum status status = STATUS_OK;
+    enum status status = s->defers ? side_by_side_check_plan(app, d, diag)
+                                   : rebuild_run_check(app, d, false, diag);
 
-    if (!s->defers && !d->passes_gaps)
-        status = rebuild_check_history(
-            &(struct lost_history){&app->topics, app->db, app->catalog,
-                                   &app->settings->names, d->name},
-            d->sources, d->nsources, diag);
-    if (s->defers && d->kind == DECLARATION_PROJECTION)
-        status = table_swap_check(&(struct table_swap){app->db, app->catalog,
-                                                       d->table, d->table,
-                                                       NULL},
-                                  diag);
     if (status == STATUS_REFUSED)
         diag_wrap(diag, "%s:%d: on_change", d->file, d->line);
     return status;
@@ -215,10 +205,6 @@ static bool keeps_table(const struct subject *s)
     const struct declaration *running;
     struct diag ignored;
 
-    /* The refusal of the declaration has a better remedy than the table's. */
-    if (s->plan->occasion == PLAN_RELOAD &&
-        plan_refusal(s->plan, &ignored) != STATUS_OK)
-        return true;
     return s->defers ||
            (s->plan->occasion == PLAN_RELOAD &&
             declared_consumer_find(s->plan->app, s->d->name, &running,
@@ -234,9 +220,9 @@ static enum status inspect_tables(const struct subject *s, struct diag *diag)
     const struct declaration *d = s->d;
     enum change change = CHANGE_OLD_ROWS;
     struct old_rows found;
-    bool recreates = false;
-    enum status status = old_rows_check(plan->app, plan->script, d, false,
-                                        &found, diag);
+    bool recreates = false, missing;
+    enum status status = old_rows_check(plan->app, plan->script, d, &found,
+                                        diag);
 
     if (status == STATUS_OK && found.rebuilds)
         plan_add(plan, CHANGE_UNSUBSCRIBED, d->name,
@@ -246,7 +232,7 @@ static enum status inspect_tables(const struct subject *s, struct diag *diag)
         change = CHANGE_TABLE;
         status = declared_table_on_change(plan->app, d, &recreates, diag);
         if (status == STATUS_OK && !recreates)
-            status = declared_table_check(plan->app, d, diag);
+            status = declared_table_check(plan->app, d, &missing, diag);
     }
     if (status == STATUS_CONFIG)
         diag_wrap(diag, "%s:%d", d->file, d->line);
@@ -260,12 +246,12 @@ static enum status inspect_tables(const struct subject *s, struct diag *diag)
 /* The fingerprint shows that the key has changed, but not why. */
 static void explain_strict(const struct subject *s)
 {
-    const char *former = former_entry(s, MANIFEST_STRICT);
+    const char *previous = previous_entry(s, MANIFEST_STRICT);
     const bool strict = script_is_strict(s->plan->script);
 
     if (s->owner.version[0] != '\0' &&
         !key_change_keeps_text(&s->owner, s->d) &&
-        strict != (former != NULL && strcmp(former, "true") == 0))
+        strict != (previous != NULL && strcmp(previous, "true") == 0))
         plan_add(s->plan, CHANGE_KEY_CODE, s->d->name,
                  "%s: strict is now %s, which changes the values that its key "
                  "reads; %s",
@@ -283,12 +269,18 @@ static enum status inspect_key(struct subject *s, struct diag *diag)
     const struct declaration *d = s->d;
     const struct key_change change = {plan->app, plan->script, d, &s->owner,
                                       plan->accept};
-    const char *reach = former_entry(s, MANIFEST_KEY);
+    const char *reach = previous_entry(s, MANIFEST_KEY);
     enum status status = key_change_detect(&change, &s->rekeys, diag);
 
     explain_strict(s);
     if (status == STATUS_OK && s->rekeys)
         status = key_change_check(&change, diag);
+    if (status == STATUS_OK && s->rekeys) {
+        plan->rekeyed = arena_grow(&plan->arena, plan->rekeyed, plan->nrekeyed,
+                                   sizeof(*plan->rekeyed));
+        plan->rekeyed[plan->nrekeyed++] = (struct held_consumer){
+            .declaration = d};
+    }
     if (reach != NULL && strcmp(reach, d->key_reach) != 0 &&
         key_change_keeps_text(&s->owner, d)) {
         s->rekeys = true;
@@ -322,16 +314,17 @@ static enum status check_retractions(const struct subject *s, struct diag *diag)
 static enum status inspect_deadlines(const struct subject *s, struct diag *diag)
 {
     struct application *app = s->plan->app;
-    const struct text former = text_of(former_entry(s, MANIFEST_DEADLINES));
+    const struct text previous = text_of(previous_entry(s, MANIFEST_DEADLINES));
     struct buffer name = BUFFER_EMPTY;
     struct json_members items;
     struct json_value item;
     enum status status = STATUS_OK;
 
-    if (former.data == NULL || json_check(former, NULL, NULL) != STATUS_OK ||
-        json_first(former).kind != JSON_ARRAY)
+    if (previous.data == NULL ||
+        json_check(previous, NULL, NULL) != STATUS_OK ||
+        json_first(previous).kind != JSON_ARRAY)
         return STATUS_OK;
-    items = json_members_of(json_first(former));
+    items = json_members_of(json_first(previous));
     while (status == STATUS_OK && json_items_next(&items, &item) &&
            item.kind == JSON_STRING) {
         buffer_clear(&name);
@@ -430,7 +423,7 @@ enum status plan_consumer_accept(struct application *app,
 {
     const struct declaration *d;
     struct fingerprint_change change;
-    struct owner owner = {.version = ""}; /* the former key is unknown */
+    struct owner owner = {.version = ""}; /* the previous key is unknown */
     enum status status = declared_consumer_find(app, name, &d, diag);
 
     if (status != STATUS_OK)

@@ -1,11 +1,10 @@
 #include "deploy/plan_database.h"
 
 #include "app/optional_tables.h"
+#include "app/publishing.h"
 #include "app/tagging.h"
-#include "app/typed_events.h"
 #include "deploy/needed_rights.h"
 #include "model/tags/tag_trigger.h"
-#include "schedule/schedules.h"
 #include "schema/keys.h"
 #include "schema/rights.h"
 #include "schema/routines.h"
@@ -109,6 +108,50 @@ enum status plan_database_routines(struct plan *plan, struct diag *diag)
                      diag);
 }
 
+static void find_renamed_outboxes(struct plan *plan)
+{
+    const struct publishers *all = script_publishers(plan->script);
+
+    for (size_t i = 0; i < all->noutboxes; i++) {
+        const struct foreign_outbox *o = &all->outboxes[i];
+        const char *former = o->table != NULL
+                                 ? manifest_get(&plan->previous, o->table,
+                                                MANIFEST_OUTBOX)
+                                 : NULL;
+
+        for (size_t k = 0; former != NULL && k < all->noutboxes; k++)
+            if (strcmp(all->outboxes[k].name, former) == 0)
+                former = NULL;
+        if (former != NULL)
+            plan_add(
+                plan, CHANGE_OUTBOX, o->name,
+                "%s:%d: outbox '%s' does not take over the claims of '%s', so "
+                "it sends every row that table %s does not show as sent; "
+                "restore the name to avoid duplicates",
+                o->file, o->line, o->name, former, o->table);
+    }
+}
+
+enum status plan_database_outboxes(struct plan *plan, struct diag *diag)
+{
+    struct application *app = plan->app;
+    struct diag ignored;
+    bool writes;
+    enum status status = plan->for_status
+                             ? STATUS_OK
+                             : publishing_inspect(app, plan->script, diag);
+
+    find_renamed_outboxes(plan);
+    /* Another program's table may be hidden from a user who only reads. */
+    if (status != STATUS_CONFIG || plan->occasion != PLAN_PREVIEW ||
+        rights_held(app->db, app->settings->names.table[TABLE_CHECKPOINTS],
+                    RIGHT_UPDATE, &writes, &ignored) != STATUS_OK ||
+        writes)
+        return status;
+    plan_add(plan, CHANGE_NOT_CHECKED, NULL, "not checked: %s", diag->message);
+    return STATUS_OK;
+}
+
 static void judge_tag(struct plan *plan, const struct event_type *type,
                       const struct event_tag *tag,
                       const struct tag_rule *stored)
@@ -158,7 +201,8 @@ enum status plan_database_tags(struct plan *plan, struct diag *diag)
     bool exists = false;
     enum status status;
 
-    if (!tagging_is_used(plan->script))
+    if (!tagging_is_used(plan->script) &&
+        !optional_tables_can_read(app, TABLE_TAG_RULES))
         return STATUS_OK;
     status = db_begin_read(app->db, diag);
     if (status == STATUS_OK)
@@ -167,9 +211,12 @@ enum status plan_database_tags(struct plan *plan, struct diag *diag)
     if (status == STATUS_OK && exists)
         status = tag_rules_read(&index, &plan->arena, &rules, diag);
     /* The first rule installs the trigger. */
-    if (status == STATUS_OK && rules.count > 0)
+    if (status == STATUS_OK && rules.count > 0 && tagging_is_used(plan->script))
         status = tag_trigger_survey(&index, TAG_TRIGGER_READ, &survey, diag);
     db_rollback(app->db);
+    /* A table of an unused feature may have any shape. */
+    if (status == STATUS_PERMANENT && !tagging_is_used(plan->script))
+        return STATUS_OK;
     if (status == STATUS_OK)
         judge_tags(plan, &rules);
     if (status == STATUS_OK && survey.state != TAG_TRIGGER_SOUND)
@@ -180,39 +227,21 @@ enum status plan_database_tags(struct plan *plan, struct diag *diag)
     return status;
 }
 
-enum status plan_database_schedules(struct plan *plan, struct diag *diag)
+void plan_database_explain(struct application *app, struct diag *diag)
 {
-    const struct schedule_declarations *list = script_schedules(plan->script);
-    const struct typed_env env = typed_events_env(plan->app, plan->script,
-                                                  &plan->arena);
-    struct schedule_rows rows = {.count = 0};
-    enum status status = STATUS_OK;
+    struct plan plan = {.app = app};
+    struct needed_rights found;
+    struct diag other;
 
-    if (list->count > 0 && optional_tables_can_read(plan->app, TABLE_SCHEDULES))
-        status = schedule_store_list(&env, &rows, diag);
-    for (size_t i = 0; status == STATUS_OK && i < list->count; i++) {
-        const struct schedule_declaration *s = &list->items[i];
-        const struct schedule_row *row = schedule_store_find(&rows, s->name);
-        int64_t next;
-
-        if (row == NULL || strcmp(row->definition, s->digest) != 0) {
-            plan_add(plan, CHANGE_SCHEDULE, s->name, "%s:%d: schedule '%s' %s",
-                     s->file, s->line, s->name,
-                     row != NULL               ? "has changed"
-                     : s->renamed_from != NULL ? "is renamed or new"
-                                               : "is new");
-            continue;
-        }
-        if (row->next_at == CLOCK_MAX)
-            continue;
-        status = script_schedule_next(plan->script, s, row->next_at - 1, &next,
-                                      diag);
-        if (status == STATUS_OK && next != row->next_at)
-            plan_add(plan, CHANGE_TIME_ZONE, s->name,
-                     "%s:%d: schedule '%s' gets another due time, because the "
-                     "rules of its time zone differ from those of the last "
-                     "host; keep tzdata the same on all hosts",
-                     s->file, s->line, s->name);
-    }
-    return status;
+    if (application_connect(app->settings, true, &app->db, &other) != STATUS_OK)
+        return;
+    if (needed_rights_survey(app, app->script, NULL, &found, &other) ==
+        STATUS_OK)
+        add_grants(&plan, &found, NULL);
+    if (plan_refusal(&plan, &other) != STATUS_OK)
+        diag_append(diag, "; %s", other.message);
+    buffer_free(&found.required);
+    buffer_free(&found.optional);
+    plan_free(&plan);
+    application_disconnect(app);
 }

@@ -47,7 +47,7 @@ static enum status inspect_arguments(struct plan *plan,
                                      struct diag *diag)
 {
     const struct text spelling = tag_spelling_of_arguments(d, &plan->arena);
-    const char *previous = manifest_get(&plan->former, d->name,
+    const char *previous = manifest_get(&plan->previous, d->name,
                                         MANIFEST_SPELLING);
 
     if (!script_is_strict(plan->script)) {

@@ -37,12 +37,14 @@ enum verdict {
     X(ASSOCIATION, "association", HALT, ACCEPT)                                \
     X(DEADLINE, "deadline", WARN, ACCEPT)                                      \
     X(ARCHIVED, "archived", HALT, ACCEPT)                                      \
+    X(FIELDS, "fields", WARN, WARN)                                            \
     X(TAG, "tag", REBUILD, REBUILD)                                            \
     X(OLDER_TAG, "older-tag", WARN, WARN)                                      \
     X(MISSED_EVENTS, "missed-events", REFUSE, REFUSE)                          \
     X(SPELLING, "spelling", WARN, WARN)                                        \
     X(REMOVED_TAG, "removed-tag", ALLOW, ALLOW)                                \
     X(SCHEDULE, "schedule", ALLOW, ALLOW)                                      \
+    X(OUTBOX, "outbox", WARN, WARN)                                            \
     X(SOURCE, "source", HALT, HALT)                                            \
     X(SOURCE_WARNING, "source-warning", WARN, WARN)                            \
     X(ENVIRONMENT, "environment", REFUSE, REFUSE)                              \

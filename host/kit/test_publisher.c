@@ -1,6 +1,8 @@
 #include "kit/test_publisher.h"
 
+#include "app/optional_tables.h"
 #include "app/publishing.h"
+#include "deploy/needed_rights.h"
 #include "kit/core_module.h"
 #include "kit/test_host.h"
 #include "script/call/publish_call.h"
@@ -121,7 +123,9 @@ static int method_relaying(lua_State *L)
     host->settings.outbox_relay = true;
     app->outbox.hlc = &app->hlc;
     if (!app->stages_only &&
-        publishing_prepare(app, app->script, &diag) != STATUS_OK)
+        (publishing_inspect(app, app->script, &diag) != STATUS_OK ||
+         optional_tables_require(app, needed_rights_tables(app, app->script),
+                                 &diag) != STATUS_OK))
         return luaL_error(L, "%s", diag.message);
     return 0;
 }

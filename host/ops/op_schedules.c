@@ -4,6 +4,7 @@
 #include "app/typed_events.h"
 #include "base/json_member.h"
 #include "model/typed/job_store.h"
+#include "schedule/schedule_event.h"
 #include "schedule/schedules.h"
 
 static const struct op_param list_params[] = {
@@ -187,7 +188,7 @@ static enum status run_now(struct op_call *call, struct diag *diag)
 
     if (schedule == NULL)
         return unknown(call, diag);
-    status = schedules_run_now(app, schedule, &result->event_id, diag);
+    status = schedule_event_emit(app, schedule, &result->event_id, diag);
     buffer_append_char(&call->json, '{');
     json_member_id(&call->json, &first, "id", &result->event_id);
     json_member_string(&call->json, &first, "type", schedule->type);

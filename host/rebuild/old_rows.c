@@ -22,8 +22,6 @@ struct search {
     bool shared;       /* another declaration's script names that table too */
     const char *owner; /* the other projection, or NULL */
     bool own;
-    bool writes; /* false: only the refusals and `rebuilds` are determined */
-    bool rebuilds;
     struct state_table state;
     bool was_used; /* the name was renamed or unsubscribed before */
 };
@@ -256,34 +254,34 @@ static enum status find_lost_checkpoints(struct search *s,
     return *lost ? STATUS_OK : status;
 }
 
-/*
- * Subscribes to all sources at once. With `rebuild`, the first host that sees
- * the consumer's new state resets the projection. `before` is the consumer row
- * that led to this call; if the epoch has changed since, another host has done
- * the reset.
- */
-static enum status subscribe(struct search *s,
-                             const struct consumer_row *before, bool rebuild,
-                             struct diag *diag)
+/* The first host that sees the state REBUILDING resets the projection. If the
+ * epoch has changed since the check, another host has done that. */
+enum status old_rows_subscribe(struct application *app,
+                               const struct declaration *d,
+                               const struct old_rows *found, struct diag *diag)
 {
-    struct application *app = s->app;
-    const struct declaration *d = s->declaration;
+    const struct consumer_row *before = &found->row;
     const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
     int64_t now = clock_now(&app->clock);
+    struct state_table state;
     struct consumer_row row;
-    enum status status;
+    enum status status = state_table_open(&state, app->db, app->catalog,
+                                          &app->settings->names, diag);
 
-    s->rebuilds = rebuild;
-    if (!s->writes)
-        return STATUS_OK;
-    status = db_begin(app->db, diag);
-    for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
-        status = dropped_source_clear(&s->state, before, d->sources[i], diag);
+    if (found->repeats)
+        log_write(&app->log, LOG_WARN, &(struct log_about){.consumer = d->name},
+                  "was unsubscribed and has no reset, so it applies all events "
+                  "again to the rows that remain");
+    if (status == STATUS_OK)
+        status = db_begin(app->db, diag);
+    for (size_t i = 0; status == STATUS_OK && before->exists && i < d->nsources;
+         i++)
+        status = dropped_source_clear(&state, before, d->sources[i], diag);
     for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
         status = registry_subscribe(app->db, app->catalog, &name, d->sources[i],
                                     app->settings->partitions, &app->ids, now,
                                     &row, diag);
-    if (status == STATUS_OK && rebuild && d->nsources > 0 &&
+    if (status == STATUS_OK && found->rebuilds && d->nsources > 0 &&
         (before->exists ? row.epoch == before->epoch : !row.has_fingerprint))
         status = registry_set_state(app->db, app->catalog, &row,
                                     CONSUMER_REBUILDING, HALT_NONE, now, diag);
@@ -296,7 +294,7 @@ static enum status subscribe(struct search *s,
 /* Lets a SQL projection run again after an unsubscribe. If its tables have
  * rows, it needs a `reset`. Without a tables file, the host cannot look for
  * rows. */
-static enum status return_sql(struct search *s, const struct consumer_row *row,
+static enum status return_sql(const struct search *s, struct old_rows *found,
                               struct diag *diag)
 {
     const struct declaration *d = s->declaration;
@@ -308,12 +306,10 @@ static enum status return_sql(struct search *s, const struct consumer_row *row,
                         "still holds rows, and their events would count twice; "
                         "empty its tables, or add a reset function",
                         d->name, s->table);
-    if (s->writes && !d->resettable && !empty)
-        log_write(&s->app->log, LOG_WARN,
-                  &(struct log_about){.consumer = d->name},
-                  "was unsubscribed and has no reset, so it applies all events "
-                  "again to the rows that remain");
-    return subscribe(s, row, d->resettable && !empty, diag);
+    found->returns = true;
+    found->repeats = !d->resettable && !empty;
+    found->rebuilds = d->resettable && !empty;
+    return STATUS_OK;
 }
 
 /* --- the check ------------------------------------------------------------ */
@@ -333,12 +329,11 @@ static enum status refuse_owner(const struct search *s, struct diag *diag)
 }
 
 enum status old_rows_check(struct application *app, const struct script *script,
-                           const struct declaration *d, bool writes,
-                           struct old_rows *found, struct diag *diag)
+                           const struct declaration *d, struct old_rows *found,
+                           struct diag *diag)
 {
     const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
-    struct search s = {
-        .app = app, .script = script, .declaration = d, .writes = writes};
+    struct search s = {.app = app, .script = script, .declaration = d};
     struct consumer_row row = {.exists = false};
     const char *former = NULL;
     bool keyed = d->kind == DECLARATION_PROJECTION, lost = false;
@@ -358,15 +353,15 @@ enum status old_rows_check(struct application *app, const struct script *script,
         status = projection_rename_check_former(app, script, d, diag);
     if (status == STATUS_REFUSED)
         status = diag->status = STATUS_CONFIG;
+    *found = (struct old_rows){.renamed = former != NULL, .row = row};
     if (status == STATUS_OK && s.own)
-        status = subscribe(&s, &row, true, diag);
+        found->returns = found->rebuilds = true;
     else if (status == STATUS_OK && s.owner != NULL && !row.exists)
         status = refuse_owner(&s, diag);
     else if (status == STATUS_OK && lost && !keyed)
-        status = return_sql(&s, &row, diag);
+        status = return_sql(&s, found, diag);
     else if (status == STATUS_OK && s.was_used && (lost || !row.exists))
-        status = subscribe(&s, &row, false, diag);
-    *found = (struct old_rows){former != NULL, s.rebuilds};
+        found->returns = true;
     arena_free(&s.arena);
     return status;
 }

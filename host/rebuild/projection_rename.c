@@ -413,7 +413,7 @@ static enum status prepare(struct application *app, const struct script *script,
  * locked and read again. */
 static enum status rename_all(struct application *app,
                               const struct script *script, struct rename *list,
-                              size_t count, struct arena *arena,
+                              size_t count, bool trial, struct arena *arena,
                               struct diag *diag)
 {
     enum status status = prepare(app, script, list, count, arena, diag);
@@ -428,8 +428,9 @@ static enum status rename_all(struct application *app,
                 app->db, catalog_sql(app->catalog, SQL_TABLE_RENAME), tables, 2,
                 diag);
     }
-    if (status == STATUS_OK)
-        status = prepare(app, script, list, count, arena, diag);
+    if (status != STATUS_OK || trial)
+        return status;
+    status = prepare(app, script, list, count, arena, diag);
     for (struct rename *r = list; status == STATUS_OK && r < list + count;
          r++) {
         status = store_fingerprint(app, r, diag);
@@ -439,8 +440,8 @@ static enum status rename_all(struct application *app,
     return status == STATUS_OK ? db_commit(app->db, NULL, diag) : status;
 }
 
-enum status projection_rename(struct application *app,
-                              const struct script *script, struct diag *diag)
+static enum status run(struct application *app, const struct script *script,
+                       bool trial, struct diag *diag)
 {
     size_t count;
     const struct declaration *declarations = script_declarations(script,
@@ -461,14 +462,29 @@ enum status projection_rename(struct application *app,
         list[i].declaration = &declarations[i];
     status = db_begin_schema(app->db, diag);
     if (status == STATUS_OK)
-        status = rename_all(app, script, list, count, &arena, diag);
+        status = rename_all(app, script, list, count, trial, &arena, diag);
     db_rollback(app->db);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
-        if (list[i].former != NULL)
+        if (list[i].former != NULL && !trial)
             log_write(&app->log, LOG_INFO,
                       &(struct log_about){.consumer = declarations[i].name},
                       "continues the work of '%s' because of renamed_from",
                       list[i].former);
     arena_free(&arena);
     return status;
+}
+
+enum status projection_rename_try(struct application *app,
+                                  const struct script *script,
+                                  struct diag *diag)
+{
+    return (db_abilities(app->db) & DB_CAN_UNDO_DDL) != 0
+               ? run(app, script, true, diag)
+               : STATUS_OK;
+}
+
+enum status projection_rename(struct application *app,
+                              const struct script *script, struct diag *diag)
+{
+    return run(app, script, false, diag);
 }

@@ -36,4 +36,9 @@ enum status projection_rename(struct application *app,
                               const struct script *script,
                               struct diag *diag) MUST_CHECK;
 
+/** Renames only the tables and rolls back, if the database can undo DDL. */
+enum status projection_rename_try(struct application *app,
+                                  const struct script *script,
+                                  struct diag *diag) MUST_CHECK;
+
 #endif

@@ -7,8 +7,8 @@
 #include "consumer/run/rebuild.h"
 #include "consumer/run/start.h"
 #include "rebuild/projection_rename.h"
-#include "rebuild/rebuild_trial.h"
 #include "rebuild/side_by_side.h"
+#include "rebuild/table_setup.h"
 #include "schema/table_definition.h"
 #include "sql_statements.h"
 
@@ -42,7 +42,7 @@ static enum status check(const struct declaration *declaration,
 }
 
 static enum status check_sql_tables(struct application *app,
-                                    const struct declaration *d,
+                                    const struct declaration *d, bool writes,
                                     struct diag *diag)
 {
     struct fingerprint_change change;
@@ -52,7 +52,8 @@ static enum status check_sql_tables(struct application *app,
 
     if (status == STATUS_OK)
         status = table_definition_check(app->db, d->tables_sql,
-                                        change.part[FINGERPRINT_SHAPE] &&
+                                        writes &&
+                                            change.part[FINGERPRINT_SHAPE] &&
                                             app->settings->schema_create,
                                         diag);
     if (status != STATUS_REFUSED)
@@ -93,7 +94,7 @@ static enum status refuse_table(struct application *app,
 
 static enum status check_start(struct application *app,
                                const struct declaration *d, bool force,
-                               bool trial, bool *unfit, struct diag *diag)
+                               bool writes, bool *unfit, struct diag *diag)
 {
     enum status status = declared_table_unfit(app, d, unfit, diag);
 
@@ -109,26 +110,20 @@ static enum status check_start(struct application *app,
             app, d, false, &(struct archived_rebuild){.table_changes = *unfit},
             diag);
     if (status == STATUS_OK && !force && d->tables_file != NULL)
-        status = check_sql_tables(app, d, diag);
-    return status == STATUS_OK && *unfit && trial
-               ? try_table(app, d, force, diag)
-               : status;
+        status = check_sql_tables(app, d, writes, diag);
+    return status;
 }
 
 enum status rebuild_run_check(struct application *app,
-                              const struct script *script,
-                              const struct declaration *declaration,
+                              const struct declaration *d, bool trial,
                               struct diag *diag)
 {
     bool unfit;
-    enum status status = check_start(app, declaration, false, true, &unfit,
-                                     diag);
+    enum status status = check_start(app, d, false, trial, &unfit, diag);
 
-    if (status == STATUS_OK && declaration->kind == DECLARATION_SQL_PROJECTION)
-        status = rebuild_trial(app, script, declaration, diag);
-    if (status == STATUS_FAILED)
-        status = diag->status = STATUS_REFUSED;
-    return status;
+    return status == STATUS_OK && unfit && trial
+               ? try_table(app, d, false, diag)
+               : status;
 }
 
 struct table_task {
@@ -147,29 +142,26 @@ static enum status change_table(void *arg, bool *changed, struct diag *diag)
     return status;
 }
 
-/* Creates the tables that a changed tables file adds. An unchanged file is
- * skipped: it has run before, and could fail now if it lacks IF NOT EXISTS. */
-static enum status run_tables_file(struct application *app,
-                                   const struct declared_consumer *declared,
-                                   struct diag *diag)
+/* An unchanged tables file has run before, so it may fail now if it lacks IF
+ * NOT EXISTS. */
+static enum status prepare_sql(struct application *app,
+                               const struct declaration *d, bool force,
+                               struct diag *diag)
 {
-    const struct declaration *d = declared->declaration;
-    struct consumer_row row = {.exists = false};
+    struct table_setup_item item = {d, true, !force};
+    struct table_setup setup = {app, app->script, &item, 1, NULL};
     struct fingerprint_change change;
-    struct diag ignored;
-    enum status read, status = declared_table_script(app, d, diag);
+    bool runs;
+    enum status status = declared_table_read_change(app, d, &change, &runs,
+                                                    diag);
 
-    if (status != STATUS_CONFIG)
+    if (status == STATUS_OK)
+        status = table_setup_run(&setup, diag);
+    if (status != STATUS_CONFIG || change.verdict == FINGERPRINT_NEW ||
+        change.part[FINGERPRINT_SHAPE])
         return status;
-    read = db_begin_read(app->db, &ignored);
-    if (read == STATUS_OK)
-        read = registry_read(app->db, app->catalog, &declared->consumer.name,
-                             &row, &ignored);
-    db_rollback(app->db);
-    if (read != STATUS_OK || !row.has_fingerprint)
-        return status;
-    change = fingerprint_compare(registry_fingerprint(&row), &d->fingerprint);
-    return change.part[FINGERPRINT_SHAPE] ? status : STATUS_OK;
+    item.creates = false;
+    return table_setup_run(&setup, diag);
 }
 
 static enum status start(struct application *app,
@@ -179,14 +171,14 @@ static enum status start(struct application *app,
 {
     const struct declaration *d = declared->declaration;
     struct table_task task = {app, d, {.force = terms.force}};
-    bool trial = (db_abilities(app->db) & DB_CAN_UNDO_DDL) == 0, unfit;
-    enum status status = check_start(app, d, terms.force, trial, &unfit, diag);
+    bool unfit;
+    enum status status = check_start(app, d, terms.force, true, &unfit, diag);
 
-    if (status == STATUS_OK)
-        status = run_tables_file(app, declared, diag);
-    if (status == STATUS_OK && !terms.force &&
-        d->kind == DECLARATION_SQL_PROJECTION)
-        status = rebuild_trial(app, app->script, d, diag);
+    if (status == STATUS_OK && unfit &&
+        (db_abilities(app->db) & DB_CAN_UNDO_DDL) == 0)
+        status = try_table(app, d, terms.force, diag);
+    if (status == STATUS_OK && d->kind == DECLARATION_SQL_PROJECTION)
+        status = prepare_sql(app, d, terms.force, diag);
     if (status != STATUS_OK)
         return status;
     terms.change_table = unfit ? change_table : NULL;

@@ -37,11 +37,11 @@ enum status rebuild_run(struct application *app,
                         struct rebuild_report *report,
                         struct diag *diag) MUST_CHECK;
 
-/** REFUSED if an in-place rebuild without --force would be refused or its
- * `reset` would fail. `declaration` belongs to `script`. Changes nothing. */
+/** REFUSED if an in-place rebuild without --force would be refused before it
+ * runs a handler. A `trial` also changes tables and undoes that; otherwise it
+ * only reads. */
 enum status rebuild_run_check(struct application *app,
-                              const struct script *script,
-                              const struct declaration *declaration,
+                              const struct declaration *declaration, bool trial,
                               struct diag *diag) MUST_CHECK;
 
 /** Changes the query table and starts the rebuild, unless another process has

@@ -189,14 +189,15 @@ static enum status try_message(struct sample_run *r, struct message *message,
 /* The checkpoints are locked first, so the trial cannot deadlock with a
  * batch. */
 static enum status run(struct sample_run *r, const struct script *script,
-                       struct diag *diag)
+                       rebuild_trial_fn prepare, void *arg, struct diag *diag)
 {
     struct application *app = r->app;
     const struct declaration *d = r->declaration;
     struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
     struct consumer_row row = {.exists = false};
     const char *former = NULL, *filled = NULL, *kept = NULL;
-    enum status status = db_begin(app->db, diag);
+    enum status status = prepare != NULL ? db_begin_schema(app->db, diag)
+                                         : db_begin(app->db, diag);
 
     if (status == STATUS_OK)
         status = projection_rename_pending(app, d, &former, diag);
@@ -205,6 +206,8 @@ static enum status run(struct sample_run *r, const struct script *script,
         status = registry_read(app->db, app->catalog, &name, &row, diag);
     if (status == STATUS_OK && row.exists)
         status = checkpoint_lock_all(app->db, app->catalog, row.id, diag);
+    if (status == STATUS_OK && prepare != NULL)
+        status = prepare(arg, diag);
     if (status == STATUS_OK)
         status = old_rows_table(app, script, d, &r->arena, &filled, diag);
     if (status == STATUS_OK)
@@ -230,7 +233,8 @@ static enum status run(struct sample_run *r, const struct script *script,
 }
 
 enum status rebuild_trial(struct application *app, const struct script *script,
-                          const struct declaration *d, struct diag *diag)
+                          const struct declaration *d, rebuild_trial_fn prepare,
+                          void *arg, struct diag *diag)
 {
     struct sql_projection *projection = sql_projection_new(
         d, script_handler((struct script *)script), app->db, NULL);
@@ -240,7 +244,7 @@ enum status rebuild_trial(struct application *app, const struct script *script,
     enum status status = read_sample(&r, diag);
 
     if (status == STATUS_OK)
-        status = run(&r, script, diag);
+        status = run(&r, script, prepare, arg, diag);
     if (status == STATUS_REFUSED)
         diag_wrap(diag, "sql_projection '%s' cannot be rebuilt", d->name);
     sql_projection_free(projection);

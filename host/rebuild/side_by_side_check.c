@@ -79,12 +79,11 @@ static enum status check_erasures(const struct side_by_side_check *check,
         diag);
 }
 
-enum status side_by_side_check_request(const struct side_by_side_check *check,
-                                       struct diag *diag)
+static enum status check_declaration(const struct side_by_side_check *check,
+                                     struct diag *diag)
 {
     const struct declaration *d = check->declaration;
     bool unfit;
-    enum status status;
 
     if (is_sql(d) && (d->tables_file == NULL || !d->resettable))
         return refuse(check, "it needs a `tables` file and a `reset` function",
@@ -94,7 +93,14 @@ enum status side_by_side_check_request(const struct side_by_side_check *check,
             check, "that creates and renames tables, and schema.create is off",
             diag);
     /* Called only to refuse a table that is not a query table. */
-    status = declared_table_unfit(check->app, d, &unfit, diag);
+    return declared_table_unfit(check->app, d, &unfit, diag);
+}
+
+enum status side_by_side_check_request(const struct side_by_side_check *check,
+                                       struct diag *diag)
+{
+    enum status status = check_declaration(check, diag);
+
     if (status == STATUS_OK)
         status = optional_tables_require(check->app, TABLE_BIT(TABLE_REBUILDS),
                                          diag);
@@ -212,4 +218,30 @@ enum status side_by_side_check_start(const struct side_by_side_check *check,
          !shadow_matches(s, &d->fingerprint)))
         return refuse(check, "restore its previous scripts first", diag);
     return STATUS_OK;
+}
+
+enum status side_by_side_check_plan(struct application *app,
+                                    const struct declaration *d,
+                                    struct diag *diag)
+{
+    const struct rebuild_order order = {.side_by_side = true};
+    struct shadow shadow = shadow_step_of(app, d->name);
+    const struct side_by_side_check check = {app, d, &order, &shadow};
+    enum status status = check_declaration(&check, diag);
+
+    if (status == STATUS_OK)
+        status = db_begin_read(app->db, diag);
+    if (status == STATUS_OK)
+        status = shadow_read(&shadow, diag);
+    /* The deployment completes an interrupted switch before it checks. */
+    if (status == STATUS_OK && shadow.phase != SHADOW_SWITCHING)
+        status = side_by_side_check_start(&check, diag);
+    if (status == STATUS_OK && !is_sql(d))
+        status = table_swap_check(&(struct table_swap){app->db, app->catalog,
+                                                       d->table, d->table,
+                                                       NULL},
+                                  diag);
+    db_rollback(app->db);
+    shadow_free(&shadow);
+    return status;
 }

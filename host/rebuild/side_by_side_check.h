@@ -29,4 +29,9 @@ enum status side_by_side_check_request(const struct side_by_side_check *check,
 enum status side_by_side_check_start(const struct side_by_side_check *check,
                                      struct diag *diag) MUST_CHECK;
 
+/** Outside a transaction: the checks for on_change that only read. */
+enum status side_by_side_check_plan(struct application *app,
+                                    const struct declaration *declaration,
+                                    struct diag *diag) MUST_CHECK;
+
 #endif

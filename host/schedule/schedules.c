@@ -3,14 +3,12 @@
 #include "app/optional_tables.h"
 #include "app/typed_events.h"
 #include "base/backoff.h"
-#include "base/json_member.h"
-#include "command/append_batch.h"
 #include "command/emit.h"
 #include "consumer/store/failure.h"
-#include "input/event_record.h"
 #include "model/typed/job_store.h"
 #include "model/typed/typed_emit.h"
 #include "schedule/emit_attempts.h"
+#include "schedule/schedule_event.h"
 #include "sql_statements.h"
 
 #define BATCH      100 /* events per transaction with missed = "all" */
@@ -29,82 +27,12 @@ const struct schedule_declaration *schedules_find(const struct script *script,
     return NULL;
 }
 
-/* The id derives from the name and the time, so that a synchronous listener
- * sends the same idempotency keys when its transaction is repeated. */
-static struct append_event make_event(const struct schedule_declaration *s,
-                                      int64_t time, bool manual,
-                                      struct arena *arena)
-{
-    struct append_event event = {
-        .type = text_of(s->type),
-        .key = text_of(s->key),
-        .payload = s->payload,
-        .has_id = true,
-        .has_occurred_at = true,
-        .occurred_at = time,
-    };
-    struct buffer metadata = BUFFER_EMPTY;
-    char due[CLOCK_TEXT_SIZE];
-    bool first = true;
-
-    buffer_append_char(&metadata, '{');
-    if (manual)
-        json_member_bool(&metadata, &first, "manual", true);
-    json_member_string(&metadata, &first, "schedule", s->name);
-    buffer_append_char(&metadata, '}');
-    event.metadata = arena_copy(arena, buffer_text(&metadata));
-    buffer_free(&metadata);
-    clock_format(time, due);
-    event.id = event_record_id(event.metadata, text_of(due));
-    return event;
-}
-
-/* --- checking and deploying ----------------------------------------------- */
-
-enum status schedules_check(struct application *app,
-                            const struct script *script, struct diag *diag)
-{
-    const struct schedule_declarations *list = script_schedules(script);
-    const int64_t limit = app->settings->limit_payload;
-    struct arena arena = ARENA_EMPTY;
-    const struct typed_env env = typed_events_env(app, script, &arena);
-    enum status status = STATUS_OK;
-
-    for (size_t i = 0; status == STATUS_OK && i < list->count; i++) {
-        const struct schedule_declaration *s = &list->items[i];
-        struct append_event event = make_event(s, 0, false, &arena);
-        const struct event_type *type = typed_find(env.types, event.type);
-        const char *former = s->renamed_from;
-        struct typed_event typed;
-        size_t bad;
-
-        if (former != NULL && schedules_find(script, former) != NULL)
-            status = diag_set(diag, STATUS_CONFIG,
-                              "renamed_from: \"%s\" is still declared", former);
-        else if (s->skips_overlap && type == NULL)
-            status = diag_set(diag, STATUS_CONFIG,
-                              "overlap = \"skip\" waits for jobs, so declare "
-                              "%s with store = \"typed\"",
-                              s->type);
-        else
-            status = capture_check(&event, limit, diag);
-        if (status == STATUS_OK && type != NULL)
-            status = typed_emit_make(&env, type, &event, limit, &typed, diag);
-        else if (status == STATUS_OK)
-            status = script_check_events(script, &event, 1, &bad, diag);
-        if (status == STATUS_OK)
-            continue;
-        diag_wrap(diag, "%s:%d: schedule \"%s\"", s->file, s->line, s->name);
-        status = diag->status = STATUS_CONFIG;
-    }
-    arena_free(&arena);
-    return status;
-}
+/* --- deploying ------------------------------------------------------------ */
 
 enum status schedules_prepare(struct application *app,
                               const struct script *script, struct diag *diag)
 {
-    enum status status = schedules_check(app, script, diag);
+    enum status status = schedule_event_check(app, script, diag);
 
     if (status != STATUS_OK || script_schedules(script)->count == 0)
         return status;
@@ -243,19 +171,20 @@ static void ask_for_turn(struct change *c)
     c->row->wanted = c->schedule->digest;
 }
 
-/* Returns the row that the schedule continues, or NULL for a new schedule. */
-static const struct schedule_row *find_row(const struct change *c,
-                                           const struct schedule_rows *rows)
+const struct schedule_row *
+schedules_row(const struct script *script,
+              const struct schedule_declaration *schedule,
+              const struct schedule_rows *rows)
 {
-    const char *name = c->schedule->name;
-    const char *former = c->schedule->renamed_from;
+    const char *name = schedule->name;
+    const char *former = schedule->renamed_from;
     const struct schedule_row *row = schedule_store_find(rows, name);
 
     if (row == NULL && former != NULL)
         row = schedule_store_find(rows, former);
     /* Scripts can give a former name to another schedule. */
     if (row != NULL && strcmp(row->name, name) != 0 &&
-        schedules_find(c->script, row->name) != NULL)
+        schedules_find(script, row->name) != NULL)
         return NULL;
     return row;
 }
@@ -265,7 +194,7 @@ static enum status deploy_one(struct change *c,
                               struct diag *diag)
 {
     const struct schedule_declaration *s = c->schedule, *running;
-    const struct schedule_row *listed = find_row(c, rows);
+    const struct schedule_row *listed = schedules_row(c->script, s, rows);
     struct schedule_row fresh = {
         .name = s->name, .definition = "", .former = "", .next_at = CLOCK_MAX};
     enum status status;
@@ -434,7 +363,7 @@ static enum status overlaps(struct change *c, bool *unfinished,
         struct uuid id;
 
         named.name = names[i];
-        id = make_event(&named, c->row->last_at, false, &c->arena).id;
+        id = schedule_event_make(&named, c->row->last_at, false, &c->arena).id;
         ids[i] = typed_store_id(&c->arena, &id);
     }
     status = job_store_read(&c->env, SQL_JOB_BY_EVENTS, &list, 1, &jobs, diag);
@@ -477,7 +406,7 @@ static enum status fire(struct change *c, struct diag *diag)
         status = next_after(c, due, &row->next_at, diag);
         if (skips || (s->missed == SCHEDULE_SKIP && is_missed(c, due)))
             continue;
-        events[count++] = make_event(s, due, false, &c->arena);
+        events[count++] = schedule_event_make(s, due, false, &c->arena);
         row->last_at = due;
     }
     row->error = NULL;
@@ -600,24 +529,5 @@ enum status schedules_step(struct application *app,
     else if (status != STATUS_OK && status != STATUS_LOST && c.claimed)
         record_failure(&c, NULL);
     *worked |= status == STATUS_OK && advances;
-    return status;
-}
-
-enum status schedules_run_now(struct application *app,
-                              const struct schedule_declaration *schedule,
-                              struct uuid *id, struct diag *diag)
-{
-    struct arena arena = ARENA_EMPTY;
-    int64_t now = clock_now(&app->clock);
-    struct append_event event = make_event(schedule, now, true, &arena);
-    struct append_result result;
-    struct append_batch batch = {
-        .kind = INPUT_EMIT, .events = &event, .results = &result, .count = 1};
-    enum status status;
-    size_t bad;
-
-    *id = event.id = uuid_v7(&app->ids, now);
-    status = append_batch_write(&batch, app, &bad, diag);
-    arena_free(&arena);
     return status;
 }

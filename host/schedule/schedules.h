@@ -16,12 +16,14 @@
 const struct schedule_declaration *schedules_find(const struct script *script,
                                                   const char *name);
 
-/** CONFIG if a schedule's payload does not fit its event type. Needs no
- * database. */
-enum status schedules_check(struct application *app,
-                            const struct script *script,
-                            struct diag *diag) MUST_CHECK;
-/** Like schedules_check, and also requires the table if there are schedules. */
+/** Returns the row that the schedule continues, or NULL for a new schedule. */
+const struct schedule_row *
+schedules_row(const struct script *script,
+              const struct schedule_declaration *schedule,
+              const struct schedule_rows *rows);
+
+/** Like schedule_event_check, and also requires the table if there are
+ * schedules. */
 enum status schedules_prepare(struct application *app,
                               const struct script *script,
                               struct diag *diag) MUST_CHECK;
@@ -50,10 +52,5 @@ enum status schedules_step(struct application *app,
                            const struct schedule_declaration *schedule,
                            const char *stored_as, bool *worked,
                            struct diag *diag) MUST_CHECK;
-
-/** Emits an extra event now, without changing the due times. */
-enum status schedules_run_now(struct application *app,
-                              const struct schedule_declaration *schedule,
-                              struct uuid *id, struct diag *diag) MUST_CHECK;
 
 #endif

@@ -569,3 +569,15 @@ enum status schema_has_table(struct db *db, const struct names *names,
     *exists = false;
     return db_query_int64(db, &sql, &table, 1, &one, exists, diag);
 }
+
+enum status schema_lock(struct db *db, struct diag *diag)
+{
+    enum status status = db_begin_schema(db, diag);
+
+    /* With transactional DDL, a driver may lock only at the first script. */
+    if (status == STATUS_OK && (db_abilities(db) & DB_CAN_UNDO_DDL) != 0)
+        status = db_script(db, TEXT_LITERAL(""), DB_HOST, diag);
+    if (status != STATUS_OK)
+        db_rollback(db);
+    return status;
+}

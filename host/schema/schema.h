@@ -44,6 +44,9 @@ enum status schema_has_table(struct db *db, const struct names *names,
                              enum table_id id, bool *exists,
                              struct diag *diag) MUST_CHECK;
 
+/** Like db_begin_schema, but takes the lock at once on every database. */
+enum status schema_lock(struct db *db, struct diag *diag) MUST_CHECK;
+
 /** Creates all missing tables, including the optional ones. Appends one line
  * per change to `report`. */
 enum status schema_upgrade(struct db *db, const struct schema_options *options,

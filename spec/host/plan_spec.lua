@@ -75,6 +75,19 @@ local function typed(field)
   return ('m.event_type "Due" { store = "typed", recorded = true, fields = { %s = m.types.integer() } }'):format(field)
 end
 
+local function worker(name, rest)
+  return typed "n" .. (', m.listener %q { delivery = "deferred", on = { Due = function() end }, %s }')
+    :format(name, rest or "")
+end
+
+local function enqueue(app) app:ok("emit", "--after", "1h", { stdin = '{"type":"Due","payload":{"n":1}}\n' }) end
+
+local function outbox(name)
+  return OUT .. ('m.outbox %q { table = "legacy", layout = "debezium", to = "out" }'):format(name)
+end
+
+local function fielded(kind) return ('m.event_type "Paid" { fields = { who = m.types.%s() } }'):format(kind) end
+
 -- The finding, the declarations before and after, and what happens in between.
 local CASES = {
   { "added", PLAIN, PLAIN .. ', totals("d", {})' },
@@ -113,6 +126,16 @@ local CASES = {
   { "older-tag", tagged('who = "other"', "revision = 1, upcast = { [0] = { remove = { 'x' } } }"), tagged '"who"',
     says = "decisions are refused until" },
   { "removed-tag", tagged '"who", "other"', tagged '"who"' },
+  { "removed-tag", tagged '"who"', PLAIN, name = "the last one" },
+  { "added", typed "n", worker "w", name = "a deferred listener" },
+  { "renamed", worker "w", worker("v", 'renamed_from = "w"'), name = "a deferred listener" },
+  { "removed", worker "w", worker "v", enqueue, name = "a listener with jobs" },
+  { "schedule", DAILY, PLAIN, name = "a removed one" },
+  { "fields", fielded "text", fielded "integer", says = "changed incompatibly" },
+  { "environment", PLAIN, outbox "a", code = 78, name = "another outbox", not_in_status = true },
+  { "outbox", outbox "a", outbox "b", sql = [[CREATE TABLE legacy (id VARCHAR(36) PRIMARY KEY, aggregatetype TEXT,
+    aggregateid TEXT, type TEXT, payload TEXT)]] },
+  { "cannot-rebuild", PLAIN, 'totals("c", { on_change = "side-by-side", table = "other" })', name = "another table" },
   { "time-zone", DAILY, DAILY .. PLAIN, shift, again = true, says = "gets another due time" },
 }
 
@@ -157,6 +180,7 @@ dialect.each(function(database)
     local function prepare(case)
       app = application.new { database = database, config = "partitions = 4, reload = { watch = false }" }
       write(case[2])
+      if case.sql then app.db:execute(case.sql) end
       app:append { { type = "Paid", payload = '{"who":"Ann"}' } }
       app:ok("run", "--until-idle")
       if case[4] then case[4](app) end
@@ -182,7 +206,10 @@ dialect.each(function(database)
       local before = stored()
       local result = app:expect(case.code or 3, ...)
       assert.matches(found.message, result.err, 1, true)
-      if ... == "reload" and not case.by_trial then assert.matches(found.message, result.out, 1, true) end
+      if ... == "reload" and not case.by_trial then
+        assert.matches(found.message, result.out, 1, true)
+        assert.equal(app:moontide("plan").out, result.out)
+      end
       assert.same(before, stored())
     end
 
@@ -192,7 +219,8 @@ dialect.each(function(database)
       it("follows the plan at a start: " .. name .. (database.name == "sqlite" and "" or " #slow"), function()
         prepare(case)
         local found = plan(case)
-        if found.change ~= "removed" and (found.start == "refuse" or found.start == "warn") then
+        if found.change ~= "removed" and not case.not_in_status
+          and (found.start == "refuse" or found.start == "warn") then
           local status = application.json.decode(app:moontide("status", "--json").out)
           local sentences = table.concat(status.problems, "\n") .. table.concat(status.notes, "\n")
           assert.matches(case.status or found.message, sentences, 1, true)
@@ -234,6 +262,16 @@ dialect.each(function(database)
       write('totals("c", { ' .. WIDER .. " })")
       assert.matches("^declaration %(start: halt, reload: accept%): handlers/c.lua:%d+: projection 'c' [^\n]*\n$",
         app:expect(3, "plan").out)
+    end)
+
+    it("allows the first start on an empty database, unless schema.create is off", function()
+      app = application.new { database = database }
+      write(PLAIN)
+      app.db:execute "CREATE TABLE unrelated (n INT)"
+      assert.equal("not-checked", app:json "plan".changes[1].change)
+      assert.equal(1, #app.db:tables())
+      app:configure "schema = { create = false }"
+      assert.matches("has no Moontide tables", app:fails(3, "plan"))
     end)
 
     if database.name == "postgres" then

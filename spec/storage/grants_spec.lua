@@ -133,6 +133,24 @@ dialect.servers(function(database)
       assert.same({}, findings(0, "--database", url))
     end)
 
+    it("is told all missing privileges by a start that cannot check the schema", function()
+      create(JOBS, "partitions = 4,")
+      grant_missing()
+      revoke("SELECT", "HIGH_WATER_MARK_STORE")
+      revoke("DELETE", "PARTITION_MEMBERS")
+      app.db:execute(app:fails(1, "run", "--until-idle", "--database", url):match "run: (GRANT [^\n]*)")
+      app:ok("run", "--until-idle", "--database", url)
+    end)
+
+    it("is told the privileges for renaming a projection, and they are enough", function()
+      local projection = 'm.projection %s table = "sums", on = { Paid = function() end } }'
+      create(projection:format '"a" {', "partitions = 4,")
+      grant_missing()
+      app:write("handlers/all.lua", PRELUDE .. projection:format '"b" { renamed_from = "a",' .. " }")
+      app.db:execute(findings(3, "--user", role)[1].message:match "GRANT .*")
+      app:ok("run", "--until-idle", "--database", url)
+    end)
+
     it("who only reads can plan, and is told to name the hosts' user", function()
       create(JOBS, "partitions = 4,")
       local statements = findings(3, "--user", role)[1].message:match "GRANT .*"

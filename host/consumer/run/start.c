@@ -5,6 +5,7 @@
 #include "consumer/store/deadline.h"
 #include "consumer/store/former.h"
 #include "consumer/store/owner.h"
+#include "schema/schema.h"
 #include "sql_statements.h"
 #include "topic/archived_streams.h"
 #include "topic/compaction.h"
@@ -161,6 +162,21 @@ static enum status subscribe(struct consumer *c, struct diag *diag)
     return status;
 }
 
+/* First registrations of projections take turns. Otherwise a former and a new
+ * name could miss each other in `subscribe`, and both fill the same tables. */
+static enum status begin_start(const struct consumer *c, struct diag *diag)
+{
+    struct db *db = c->env->db;
+    struct consumer_row row = {.exists = true};
+    enum status status = STATUS_OK;
+
+    if (strcmp(c->name.type, CONSUMER_TYPE_PROJECTION) == 0)
+        status = registry_read(db, c->env->catalog, &c->name, &row, diag);
+    if (status != STATUS_OK)
+        return status;
+    return row.exists ? db_begin(db, diag) : schema_lock(db, diag);
+}
+
 static enum status start_once(struct consumer *c, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
@@ -174,7 +190,7 @@ static enum status start_once(struct consumer *c, struct diag *diag)
     else if (status == STATUS_OK)
         status = find_saga_history(c, &end, diag);
     if (status == STATUS_OK)
-        status = db_begin(env->db, diag);
+        status = begin_start(c, diag);
 
     if (status != STATUS_OK)
         return status;

@@ -402,6 +402,9 @@ enum status postgres_statement_script(struct db_session *session,
                         "the script is too long or holds a NUL byte");
     postgres_columns_forget(session);
     if (origin == DB_SCRIPT && script.len > 0) {
+        /* The script may recreate a type that was rolled back. */
+        for (int place = 0; place < POSTGRES_CACHE_MAX; place++)
+            postgres_cache_forget(session, place);
         buffer_append_text(&copy, script);
         status = blank_existing_indexes(session, &copy, diag);
         script = buffer_text(&copy);

@@ -2,6 +2,7 @@
 
 #include "base/system.h"
 #include "deploy/plan_apply.h"
+#include "deploy/plan_database.h"
 
 #define FIRST_PAUSE (CLOCK_SECOND / 200)
 #define PAUSE_CAP   (CLOCK_SECOND / 4)
@@ -81,6 +82,8 @@ enum status start_application(struct start *start,
         tried = application_reach(app, needs, diag);
         status = wait_for_others(start, app, tried, diag);
     } while (tried != STATUS_OK && status == STATUS_OK);
+    if (status == STATUS_PERMANENT && diag->denied && app->script != NULL)
+        plan_database_explain(app, diag);
     if (status != STATUS_OK)
         application_close(app);
     return status;

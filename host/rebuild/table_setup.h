@@ -1,0 +1,33 @@
+/*
+ * Table setup -- creates the query tables and runs the `tables` files of some
+ * declarations, all or none. A unique index or a trigger that remained after a
+ * refusal could break the running scripts.
+ *
+ * Where DDL commits at once, a refusal drops the new views, indexes and empty
+ * tables instead. Rows that a file has written stay there.
+ */
+#ifndef HOST_REBUILD_TABLE_SETUP_H
+#define HOST_REBUILD_TABLE_SETUP_H
+
+#include "app/application.h"
+
+struct table_setup_item {
+    const struct declaration *declaration; /* belongs to `script` */
+    bool creates; /* its query table, or the objects of its file */
+    bool tried;   /* rebuild/rebuild_trial.h must pass with the new tables */
+};
+
+struct table_setup {
+    struct application *app;
+    const struct script *script;
+    const struct table_setup_item *items;
+    size_t count;
+    const struct declaration *failed; /* set with an error, if it has one */
+};
+
+/** CONFIG if a file fails; REFUSED or FAILED if a trial does. Call it outside a
+ * transaction. */
+enum status table_setup_run(struct table_setup *setup,
+                            struct diag *diag) MUST_CHECK;
+
+#endif

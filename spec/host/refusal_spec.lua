@@ -1,0 +1,126 @@
+-- A deployment that fails after its plan leaves nothing that could break the running scripts.
+local application = require "spec.support.application"
+local await = require "spec.support.await"
+local dialect = require "spec.support.dialect"
+
+local NOTES = "CREATE TABLE IF NOT EXISTS notes (n INT);"
+local STRICTER = NOTES .. [[CREATE UNIQUE INDEX one_note ON notes (n);
+  CREATE TABLE IF NOT EXISTS a_parent (id INT PRIMARY KEY);
+  CREATE TABLE IF NOT EXISTS b_child (id INT, FOREIGN KEY (id) REFERENCES a_parent (id));]]
+local ON = 'on = { Paid = function(_, ctx) ctx:execute "INSERT INTO notes VALUES (1)" end }'
+local BROKEN = ', m.listener "z" { start = "now", tables = "broken.sql", on = { Paid = function() end } }'
+
+local function listener(key)
+  return ('m.listener "c" { start = "beginning", tables = "c.sql", key = function() return %q end, %s }')
+    :format(key, ON)
+end
+
+local function projection(emptied)
+  return ([[m.sql_projection "c" { on_change = "rebuild", tables = "c.sql", %s,
+    reset = function(ctx) ctx:execute "DELETE FROM %s" end }]]):format(ON, emptied)
+end
+
+dialect.each(function(database)
+  local app, host
+
+  local function write(declarations, sql)
+    app:write("handlers/c.lua", 'local m = require "moontide"\nreturn { ' .. declarations .. " }")
+    app:write("c.sql", sql)
+  end
+
+  local function pay(notes)
+    app:append { { type = "Paid" } }
+    await.value(host, app.db, "SELECT count(*) FROM notes", notes)
+  end
+
+  local function start(declarations)
+    write(declarations, NOTES)
+    app:write("broken.sql", "CREATE INDEX nowhere ON missing (n);")
+    host = await.running(app, "run", "--workers", "1")
+    pay "1"
+  end
+
+  local function refused(code, ...)
+    local function stored()
+      return { app.db:tables(), app.db:value "SELECT version FROM SCRIPT_VERSIONS WHERE outcome = 'OWNER' ORDER BY 1" }
+    end
+    local before = stored()
+    assert.matches("missing", app:expect(code, ...).err)
+    assert.same(before, stored())
+  end
+
+  before_each(function()
+    app = application.new { database = database, config = [[partitions = 4, reload = { watch = false },
+      lease = { heartbeat = "200ms", rebalance = "200ms" }]] }
+  end)
+  after_each(function() app:close() end)
+
+  describe("a refused deployment", function()
+    it("undoes the other tables files and query tables if a file fails", function()
+      start(listener "a")
+      write(listener "a" .. ', m.projection "d" { on = { Paid = function() end } }' .. BROKEN, STRICTER)
+      refused(78, "reload")
+      refused(78, "run", "--until-idle")
+      pay "2"
+    end)
+
+    it("undoes the tables file if the trial of a rebuild fails", function()
+      start(projection "notes")
+      write(projection "missing", STRICTER)
+      refused(3, "reload")
+      refused(3, "run", "--until-idle")
+      refused(1, "rebuild", "c")
+      pay "2"
+    end)
+
+    it("returns a consumer with a new key to the running scripts", function()
+      start(listener "a")
+      write(listener "b" .. BROKEN, NOTES)
+      refused(78, "reload")
+      pay "2"
+    end)
+  end)
+
+  it("stops a consumer with a new key before the first write, so that it cannot be refused later", function()
+    start(listener "a")
+    write(listener "b", NOTES .. [[CREATE TABLE IF NOT EXISTS owners AS
+      SELECT version FROM SCRIPT_VERSIONS WHERE outcome = 'OWNER';]])
+    app:ok "reload"
+    assert.matches("!$", app.db:value "SELECT version FROM owners")
+    pay "2"
+  end)
+
+  it("is told by the plan that a SQL projection's table lacks a column for its rebuild", function()
+    start(projection "notes")
+    write(projection "notes", "CREATE TABLE IF NOT EXISTS notes (n INT, missing INT);")
+    assert.matches("cannot%-rebuild %(refuse%)[^\n]*lacks the column missing", app:expect(3, "plan").out)
+    refused(3, "reload")
+  end)
+
+  if database.name ~= "postgres" then return end
+
+  it("rebuilds with a type that the trial has created and rolled back", function()
+    start(projection "notes")
+    write(projection "notes":gsub('"INSERT INTO notes VALUES %(1%)"', '("INSERT INTO moods VALUES (?)", "good")'),
+      NOTES .. "CREATE TYPE mood AS ENUM ('good'); CREATE TABLE moods (m mood);")
+    app:ok "reload"
+    await.value(host, app.db, "SELECT count(*) FROM moods", "1")
+    assert.not_matches("cache lookup", host:err())
+  end)
+
+  it("registers one projection if its former and its new name first start together", function()
+    app:append { { type = "Paid" } }
+    app.db:execute(NOTES .. [[CREATE TABLE gate (); CREATE FUNCTION wait() RETURNS trigger LANGUAGE plpgsql
+      AS 'BEGIN PERFORM FROM gate; RETURN NULL; END'; CREATE CONSTRAINT TRIGGER wait AFTER INSERT ON consumers
+      INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION wait()]])
+    local gate, hosts = app.db:hold "BEGIN; LOCK TABLE gate;", {}
+    for i, head in ipairs { '"c" {', '"d" { renamed_from = "c",' } do
+      write(("m.sql_projection %s %s }"):format(head, ON), "")
+      hosts[i] = app:start("run", "--until-idle")
+      await.state(hosts[i], "its registration", function() return app:count "pg_locks WHERE NOT granted" >= i end)
+    end
+    gate.commit()
+    for _, one in ipairs(hosts) do one:wait() end
+    assert.same({ 1, 1 }, { app:count "consumers", app:count "notes" })
+  end)
+end)
