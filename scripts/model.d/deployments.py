@@ -6,6 +6,7 @@ from typing import Any
 
 from application import Case, Tick
 from consumers import Consumer
+from facts import case_of
 from listeners import Listener
 from projections import SqlProjection
 
@@ -33,6 +34,8 @@ def with_new_key(consumer: Consumer, chooser: random.Random) -> Consumer:
     assert isinstance(consumer, (Listener, SqlProjection))
     rule: Any = chooser.choice([rule for rule in ("stream", "first", "both", "one")
                                 if rule != consumer.key_rule])
+    if consumer.source != case_of(consumer.name):
+        rule = "one"  # emitted events lack the members that the other rules read
     halts = consumer.on_error == "halt"
     return consumer if halts else dataclasses.replace(consumer, next_rule=rule)
 
