@@ -6,6 +6,8 @@
 #include "app/tries.h"
 #include "deploy/plan.h"
 #include "schema/routines.h"
+#include "schema/schema.h"
+#include "sql_statements.h"
 #include "topic/archived_events.h"
 #include "topic/closed_streams.h"
 
@@ -115,11 +117,36 @@ enum status closing_inspect_archives(struct plan *plan, struct diag *diag)
                : status;
 }
 
+static enum status exclude_older(struct application *app, struct diag *diag)
+{
+    const struct db_value wanted = db_integer(SCHEMA_VERSION_CLOSING);
+    int64_t version = 0;
+    bool found;
+    enum status status = db_query_int64(
+        app->db, catalog_sql(app->catalog, SQL_SCHEMA_VERSION_READ), NULL, 0,
+        &version, &found, diag);
+
+    if (status != STATUS_OK || version >= SCHEMA_VERSION_CLOSING)
+        return status;
+    status = db_execute(app->db,
+                        catalog_sql(app->catalog, SQL_SCHEMA_VERSION_RAISE),
+                        &wanted, 1, NULL, diag);
+    if (status != STATUS_PERMANENT || !diag->denied)
+        return status;
+    return diag_set(diag, STATUS_REFUSED,
+                    "`closes` must exclude programs before 0.4.0; grant UPDATE "
+                    "on %s, or set its version to %d as its owner",
+                    app->settings->names.table[TABLE_SCHEMA_VERSION],
+                    SCHEMA_VERSION_CLOSING);
+}
+
 static enum status store_once(void *arg, struct diag *diag)
 {
     const struct storing *s = arg;
     enum status status = db_begin(s->app->db, diag);
 
+    if (status == STATUS_OK)
+        status = exclude_older(s->app, diag);
     if (status == STATUS_OK)
         status = closed_streams_allow(s->app->store, &s->state,
                                       s->declaration->name, diag);

@@ -60,12 +60,12 @@ static enum status find_version(struct db *db, const struct names *names,
         return status;
     if (!found)
         finding->version = SCHEMA_VERSION;
-    if (finding->version > SCHEMA_VERSION)
+    if (finding->version > SCHEMA_VERSION_CLOSING)
         return diag_set(diag, STATUS_REFUSED,
                         "the schema of this database has version %" PRId64
                         " (table %s) and this program supports %d: it belongs "
                         "to a newer moontide; upgrade this program",
-                        finding->version, table, SCHEMA_VERSION);
+                        finding->version, table, SCHEMA_VERSION_CLOSING);
     return STATUS_OK;
 }
 
@@ -417,7 +417,7 @@ static enum status mend(struct db *db, const struct schema_options *options,
 
 static bool in_place(const struct finding *finding)
 {
-    return finding->version == SCHEMA_VERSION && finding->missing == 0 &&
+    return finding->version >= SCHEMA_VERSION && finding->missing == 0 &&
            finding->seeded;
 }
 
@@ -515,17 +515,22 @@ enum status schema_upgrade(struct db *db, const struct schema_options *options,
 {
     struct buffer lines = BUFFER_EMPTY;
     struct schema_options all = *options;
+    int64_t version = SCHEMA_VERSION;
+    bool found;
     enum status status;
 
     all.optional = TABLES_ALL;
     status = make_ready(db, &all, true, &lines, diag);
     if (status == STATUS_OK)
         status = routines_upgrade(db, options->names, &lines, diag);
+    if (status == STATUS_OK)
+        status = fill_query(db, options->names, SQL_SCHEMA_VERSION_READ,
+                            &version, &found, diag);
     if (status == STATUS_OK && lines.len == 0)
         buffer_printf(report,
                       "the schema has version %d and is complete: there was "
                       "nothing to do\n",
-                      SCHEMA_VERSION);
+                      (int)version);
     else if (status == STATUS_OK)
         buffer_append_text(report, buffer_text(&lines));
     buffer_free(&lines);

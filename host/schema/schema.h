@@ -11,6 +11,9 @@
 #include "schema/names.h"
 
 #define SCHEMA_VERSION 1 /* the schema version that this program uses */
+/* The same schema with closable streams. Programs before 0.4.0 would append to
+ * closed streams, and this version makes them refuse the database. */
+#define SCHEMA_VERSION_CLOSING 2
 
 struct schema_options {
     const struct names *names;
