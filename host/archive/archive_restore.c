@@ -57,8 +57,9 @@ static enum status check_consumers(struct archive_work *work, bool marks,
                             work->file.path, s->name);
         report->incomplete[report->nincomplete++] = text_of(s->name);
         if (marks)
-            status = archived_replay_mark(app->db, app->catalog, s->id,
-                                          archived.through, diag);
+            status = archived_replay_flag(app->db, app->catalog, s->id,
+                                          TOPIC_EVENT_STORE, archived.through,
+                                          diag);
     }
     return status;
 }

@@ -97,7 +97,7 @@ static enum status check_source(struct walk *w, struct diag *diag)
     struct key_history *h = w->history;
     const struct replay_source *s = w->replay.sources;
 
-    if (s->archives != NULL && !h->partial)
+    if (s->lacks_archived && !h->partial)
         return replay_refuse_archived(&w->replay, s, "compute past states",
                                       diag);
     if (s->compacts)

@@ -73,7 +73,7 @@ static enum status check_history(struct diff_report *d, bool *trimmed,
     for (size_t i = 0; i < r->nsources; i++) {
         const struct replay_source *s = &r->sources[i];
 
-        if (s->archives != NULL && !op_flag(r->call, "partial"))
+        if (s->lacks_archived && !op_flag(r->call, "partial"))
             return replay_refuse_archived(r, s, "be compared", diag);
         if (s->deleted_through > 0 && !op_flag(r->call, "partial"))
             return diag_set(

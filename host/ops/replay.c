@@ -5,6 +5,7 @@
 #include "consumer/core/recorded.h"
 #include "consumer/store/lost_history.h"
 #include "model/handler_unit.h"
+#include "source/source.h"
 #include "sql_statements.h"
 #include "topic/event_page.h"
 #include "topic/high_water_mark.h"
@@ -86,9 +87,15 @@ enum status replay_refuse_archived(const struct replay *r,
 {
     struct buffer files = BUFFER_EMPTY;
 
-    buffer_append_string(&files, s->archives);
-    (void)archived_streams_refuse(&files, diag, "'%s' cannot %s",
-                                  r->declaration->name, action);
+    if (s->archives != NULL) {
+        buffer_append_string(&files, s->archives);
+        (void)archived_streams_refuse(&files, diag, "'%s' cannot %s",
+                                      r->declaration->name, action);
+    } else {
+        (void)source_refuse_archived(
+            topics_find(&r->call->context.app->topics, s->topic),
+            r->declaration->name, action, diag);
+    }
     buffer_free(&files);
     return diag_append(diag, ", or use %s to do without them",
                        r->call->command_line ? "--partial" : "'partial'");
@@ -144,6 +151,9 @@ static enum status read_source(struct replay *r, struct replay_source *s,
         s->topic, &s->deleted_through, diag);
     if (status == STATUS_OK && strcmp(s->topic, TOPIC_EVENT_STORE) == 0)
         status = read_archives(r, s, diag);
+    s->lacks_archived = s->archives != NULL ||
+                        (s->deleted_through > 0 &&
+                         lost_history_is_archived(&app->topics, s->topic));
     s->compacts = read_model_topic_projection(s->topic) != NULL;
     return status == STATUS_OK && s->compacts ? check_compaction(r, s, diag)
                                               : status;

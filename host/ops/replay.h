@@ -20,6 +20,7 @@ struct replay_source {
     /* The files of the archived events that the replay needs, or NULL. They
      * reach up to `deleted_through`. */
     const char *archives;
+    bool lacks_archived; /* events of this store, or of a source */
     bool is_new, compacts, holds;
 };
 

@@ -77,10 +77,10 @@ static enum status refuse_gap(const struct repair *r, const char *source,
 {
     const struct application *app = r->app;
     int64_t lost;
-    enum status status = lost_history_read(
+    enum status status = lost_history_check(
         &(struct lost_history){&app->topics, app->db, app->catalog,
                                &app->settings->names, r->declaration->name},
-        source, &lost, diag);
+        source, "rebuild these keys", &lost, diag);
 
     if (status == STATUS_OK && strcmp(source, TOPIC_EVENT_STORE) == 0) {
         status = archived_streams_hold(app->db, app->catalog, diag);

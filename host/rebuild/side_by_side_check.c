@@ -130,10 +130,10 @@ static enum status check_source(const struct side_by_side_check *check,
                       "run its source with topic = true",
                       diag);
     if (status == STATUS_OK)
-        status = lost_history_read(
+        status = lost_history_check(
             &(struct lost_history){&check->app->topics, s->db, s->catalog,
                                    s->names, s->projection},
-            source, &lost, diag);
+            source, "be rebuilt completely", &lost, diag);
     if (status == STATUS_OK && lost > 0)
         return refuse(check,
                       "messages were deleted from its topic, so the new table "

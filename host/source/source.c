@@ -1,5 +1,6 @@
 /* A source's connection, mark and searches for late rows. */
 #include "base/backoff.h"
+#include "base/refusal.h"
 #include "base/system.h"
 #include "db/url.h"
 #include "source/source_parts.h"
@@ -124,9 +125,11 @@ void source_close(struct source *source)
 static void take_report(struct source *source)
 {
     const int64_t restored_at = source->report.state.restored_at;
+    const int64_t archives = source->report.state.archives_version;
 
     source_feed_report(source->feed, &source->report);
-    if (source->report.state.restored_at != restored_at)
+    if (source->report.state.restored_at != restored_at ||
+        source->report.state.archives_version != archives)
         source_cache_clear(&source->cache, source->feed);
 }
 
@@ -295,7 +298,20 @@ bool source_is_event_store(const struct topic *topic)
 {
     const struct source *source = topic_external_self(topic);
 
-    return source != NULL && source->declared.text[SOURCE_MARKS] != NULL &&
-           text_equal(text_of(source->declared.text[SOURCE_MARKS_TOPIC]),
-                      TEXT_LITERAL(TOPIC_EVENT_STORE));
+    return source != NULL && source_archives_are_possible(&source->declared);
+}
+
+enum status source_refuse_archived(const struct topic *topic, const char *name,
+                                   const char *action, struct diag *diag)
+{
+    const struct source *source = topic_external_self(topic);
+    const char *files = source->report.state.archives;
+
+    diag_set(diag, STATUS_REFUSED,
+             "'%s' cannot %s, because the store of '%s' has deleted events "
+             "that are archived in %s; restore them there with `moontide "
+             "archive --restore FILE`",
+             name, action, topic_name(topic),
+             files[0] != '\0' ? files : "the files that its status lists");
+    return refusal_mark(diag, REFUSAL_ARCHIVED);
 }

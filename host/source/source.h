@@ -141,4 +141,8 @@ enum source_probe source_probe_take(struct source *source, const char *owner,
  * below its start are archived, or still exist. */
 bool source_is_event_store(const struct topic *topic);
 
+/** REFUSED for such a topic: "'NAME' cannot ACTION, because ... FILES". */
+enum status source_refuse_archived(const struct topic *topic, const char *name,
+                                   const char *action, struct diag *diag);
+
 #endif

@@ -96,11 +96,14 @@ static int64_t gaps_from(const struct source_feed *f,
 }
 
 /* A page that starts after a gap may have lost rows to the source's retention
- * since the last poll. */
+ * since the last poll. An archive can take rows from any part of a page, and a
+ * restore can end after the page was read. */
 static enum status read_chunk(struct source_feed *f, struct source_job *job,
                               struct diag *diag)
 {
-    const struct source_chunk *chunk = &job->chunk;
+    struct source_chunk *chunk = &job->chunk;
+    const bool archives = source_archives_are_possible(&f->declared);
+    const int64_t before = archives ? f->mark.state.mark.start : 0;
     enum status status;
 
     job->request.gaps_from = gaps_from(f, &job->request);
@@ -108,12 +111,18 @@ static enum status read_chunk(struct source_feed *f, struct source_job *job,
                                &job->chunk, diag);
     if (status == STATUS_OK && f->mark.polled &&
         (chunk->count == 0 ||
+         (archives &&
+          (int64_t)chunk->count < chunk->through - job->request.range.after) ||
          chunk->entries[0].message.position - 1 > job->request.range.after))
         status = source_mark_poll_start(&f->mark, &f->table, diag);
+    chunk->start = before > f->mark.state.mark.start ? before
+                                                     : f->mark.state.mark.start;
+    if (status == STATUS_OK && archives && !job->request.counting &&
+        !job->request.any_order)
+        status = source_archives_skip(&f->table, chunk, diag);
     for (int i = 0; i < SOURCE_DOUBTS; i++)
         if (chunk->doubts.at[i] > 0)
             f->mark.state.doubts.at[i] = chunk->doubts.at[i];
-    job->chunk.start = f->mark.state.mark.start;
     return status;
 }
 

@@ -103,15 +103,27 @@ static enum status read_stored(struct source_table *table, const char *column,
 }
 
 /* Below the last archived position of an event store, any row may be gone. */
-static enum status read_start(struct source_table *table, int64_t *start,
-                              struct diag *diag)
+static enum status read_start(struct source_table *table,
+                              struct source_state *s, struct diag *diag)
 {
-    const char *topic = table->declared->text[SOURCE_MARKS_TOPIC];
-
-    return read_stored(
+    const bool archives = source_archives_are_possible(table->declared);
+    int64_t start, version = 0;
+    enum status status = read_stored(
         table, "topic_start",
-        strcmp(topic, TOPIC_EVENT_STORE) == 0 ? ARCHIVED_STREAMS_MARK : topic,
-        start, diag);
+        archives ? ARCHIVED_STREAMS_MARK
+                 : table->declared->text[SOURCE_MARKS_TOPIC],
+        &start, diag);
+
+    if (status == STATUS_OK && archives && start > 0)
+        status = read_stored(table, "high_water_mark", ARCHIVED_STREAMS_MARK,
+                             &version, diag);
+    if (status == STATUS_OK && version != s->archives_version)
+        status = source_archives_list(table, s->archives, diag);
+    if (status != STATUS_OK)
+        return status;
+    s->mark.start = start;
+    s->archives_version = version;
+    return STATUS_OK;
 }
 
 static enum status read_counter(struct source_table *table, int64_t *value,
@@ -341,7 +353,7 @@ enum status source_mark_poll_start(struct source_mark *m,
     enum status status;
 
     if (table->marks != NULL)
-        return read_start(table, &m->state.mark.start, diag);
+        return read_start(table, &m->state, diag);
     status = read_bounds(table, &rows, diag);
     if (status == STATUS_OK)
         follow_start(m, &rows);
@@ -373,7 +385,7 @@ static enum status advance(struct source_mark *m, struct source_table *table,
         drawn < higher(higher(checkpoint, s->mark.mark), s->origin))
         status = read_drawn(table, &drawn, diag);
     if (status == STATUS_OK && table->marks != NULL)
-        status = read_start(table, &s->mark.start, diag);
+        status = read_start(table, s, diag);
     if (status != STATUS_OK)
         return status;
 

@@ -8,6 +8,7 @@
 #define HOST_SOURCE_SOURCE_MARK_H
 
 #include "source/source_anchor.h"
+#include "source/source_archives.h"
 #include "source/source_inspect.h"
 #include "topic/high_water_mark.h"
 
@@ -30,7 +31,9 @@ struct source_state {
     struct source_doubts doubts; /* the latest of each kind */
     bool saw_all;                /* see source_inspect_visibility */
     const char *rule;            /* static name of the gap rule, for `status` */
-    char blocked[MARK_BLOCKED_SIZE]; /* what keeps the mark below the end */
+    char blocked[MARK_BLOCKED_SIZE];     /* what keeps the mark below the end */
+    char archives[SOURCE_ARCHIVES_SIZE]; /* see source_archives_list */
+    int64_t archives_version; /* changes with them; 0: there are none */
 };
 
 #define SOURCE_MARK_SIGHTINGS 32

@@ -217,16 +217,24 @@ static enum status add_part(struct source_table *table, struct text names,
     return STATUS_OK;
 }
 
+enum status source_table_find(struct source_table *table, const char *name,
+                              const char **quoted, struct diag *diag)
+{
+    struct found_table found;
+    enum status status = find_table(table, text_of(name), &found, diag);
+
+    *quoted = found.name;
+    return status;
+}
+
 static enum status find_named(struct source_table *table, enum source_text text,
                               const char **quoted, struct diag *diag)
 {
     const char *name = table->declared->text[text];
-    struct found_table found = {.name = NULL};
     enum status status = name != NULL
-                             ? find_table(table, text_of(name), &found, diag)
+                             ? source_table_find(table, name, quoted, diag)
                              : STATUS_OK;
 
-    *quoted = found.name;
     return status == STATUS_CONFIG
                ? diag_wrap(diag, "%s", source_text_names[text])
                : status;

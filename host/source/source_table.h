@@ -47,8 +47,9 @@ struct source_table {
     struct arena arena;
     struct source_part *parts;
     size_t nparts;
-    const char *counter, *marks; /* quoted; NULL if not used */
-    bool indexed;                /* all parts are indexed */
+    const char *counter, *marks;   /* quoted; NULL if not used */
+    const char *archives, *closed; /* quoted; found by source_archives.c */
+    bool indexed;                  /* all parts are indexed */
     bool found_any; /* a table exists, even if the opening failed */
     /* No table has more rows in this range than one query may scan. */
     int64_t scan_after, scan_upto;
@@ -64,6 +65,10 @@ enum status source_table_open(const struct source_declaration *declared,
                               struct source_table *table,
                               struct diag *diag) MUST_CHECK;
 void source_table_close(struct source_table *table);
+/** Finds another table of the database. CONFIG if it is missing. */
+enum status source_table_find(struct source_table *table, const char *name,
+                              const char **quoted,
+                              struct diag *diag) MUST_CHECK;
 /** Empties table->memory. */
 void source_table_forget(struct source_table *table);
 

@@ -148,9 +148,10 @@ class Archives(Streams):
         needs = self.needs(reader)
         progress.halted |= needs and reader.position < self.through() and not (
             progress.replays or progress.incomplete)
-        if progress.halted:
-            return
-        skipped = self.archived() if needs else set()
+        if not progress.halted:
+            self.deliver(reader, progress, self.archived() if needs else set())
+
+    def deliver(self, reader: Reader, progress: Progress, skipped: set[Stream]) -> None:
         end = progress.end if progress.replays else reader.position
         for events in self.events[reader.position:end], self.events[end:]:
             for event in events:
@@ -177,13 +178,15 @@ class Archives(Streams):
                 self.past, self.claims, self.rebuild, self.rebuild, self.side_by_side, self.run,
                 self.run, self.deploy]
 
+    def rebuild_all(self) -> list[Check]:
+        return [*map(self.rebuild, self.readers)]
+
     def history(self, length: int) -> list[Check]:
         """Restoring every file and rebuilding must leave no trace of the archives."""
         checks = super().history(length)
         for name, reader in self.readers.items():
             checks += [(["resume", name], True)] * reader.paused
             reader.paused = False
-        checks += [self.run(), *map(self.restore, self.files), *map(self.rebuild, self.readers),
-                   self.run()]
+        checks += [self.run(), *map(self.restore, self.files), *self.rebuild_all(), self.run()]
         assert not self.archived() and not checks[-1][1]["incomplete"]
         return checks

@@ -52,4 +52,10 @@ return {
   moontide.projection "totals" { aggregates = { "account", "cart" }, key = by_type, on = { Added = note } },
   moontide.projection "notes" { aggregates = { "note" }, on = { Added = note } },
   moontide.projection "anything" { key = by_type, on = { ["*"] = note } },
+  moontide.source "store" { layout = "moontide", table = { "EVENT_STORE", "cart_events" } },
+  moontide.projection "remote" { source = "table:store", aggregates = { "account", "cart" }, on = { Added = note } },
+  moontide.projection "mirror" { source = "read-model:balances", on = {
+    ["read-model.Changed"] = function(_, event) return { amounts = event.payload.amounts } end,
+    ["read-model.Deleted"] = function() return moontide.delete end,
+  } },
 }

@@ -1,4 +1,4 @@
-"""Runs a history of archives.py on the product, and finds the first result that differs."""
+"""Runs a history of the streams model on the product, and finds the first result that differs."""
 
 import json
 import pathlib
@@ -6,7 +6,7 @@ import subprocess
 import tempfile
 
 import product
-from archives import Archives
+from archive_readers import ArchiveReaders
 from streams import Check
 
 LENGTH = 200
@@ -30,7 +30,7 @@ def drive(target: product.Target, checks: list[Check], batch: int) -> tuple[list
 
 def check(target: product.Target, seed: int, number: int) -> list[str]:
     """Returns the lines that describe the first difference."""
-    checks = Archives(f"{seed}/{number}").history(LENGTH)
+    checks = ArchiveReaders(f"{seed}/{number}").history(LENGTH)
     seen, log = drive(target, checks, (1, 3, 5000)[number % 3])
     for index, ((step, expected), result) in enumerate(zip(checks, seen)):
         if result == expected:

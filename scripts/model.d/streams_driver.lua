@@ -77,7 +77,7 @@ function steps.run(readers)
   local status = host:call "status"
   local seen = { rows = {}, events = moontide.array(), closed = moontide.object(), archived = moontide.object(),
     incomplete = moontide.array(), halted = moontide.array() }
-  for _, name in ipairs(readers) do
+  for _, name in ipairs { "remote", "mirror", unpack(readers) } do
     seen.rows[name] = moontide.object()
     for _, row in ipairs(host:query("SELECT read_model_id, state FROM " .. name)) do
       seen.rows[name][row.read_model_id] = moontide.json.decode(row.state).amounts
@@ -96,6 +96,7 @@ function steps.run(readers)
     if consumer.halt_reason == "MISSING_HISTORY" then table.insert(seen.halted, consumer.name) end
   end
   table.sort(seen.incomplete)
+  table.sort(seen.halted)
   return seen
 end
 
@@ -159,6 +160,42 @@ function steps.side_by_side(name)
   host:rebuild(name, { side_by_side = true })
   repeat host:run() until not host:query("SELECT 1 FROM MOONTIDE_REBUILDS WHERE phase <> 'KEPT'")[1]
   return host:rebuild(name, { finish = true }).changed
+end
+
+---@param key string
+---@return boolean
+function steps.rebuild_key(key) return host:rebuild("balances", { keys = { key } }) ~= nil end
+
+---@return boolean
+function steps.diff()
+  local counts = host:call("projections.diff", { projection = "balances" }).tables[1]
+  return counts.changed + counts.added + counts.removed == 0
+end
+
+-- The next three steps first let the host poll the source.
+
+---@param readers string[]
+---@return table
+function steps.accept_remote(readers)
+  host:run { failures = true }
+  host:resume("remote", { accept = true })
+  return steps.run(readers)
+end
+
+---@param readers string[]
+---@return table
+function steps.rebuild_remote(readers)
+  host:run { failures = true }
+  host:rebuild("remote", { force = true })
+  return steps.run(readers)
+end
+
+---@param readers string[]
+---@return table|string
+function steps.refuse_remote(readers)
+  local seen = steps.run(readers)
+  local _, problem = pcall(host.rebuild, host, "remote")
+  return tostring(problem):find "are archived in .*%.archive" and seen or "not refused"
 end
 
 for _, step in ipairs(plan) do

@@ -188,7 +188,8 @@ struct consumer_replay {
     int64_t through; /* last position to replay, or CHECKPOINT_NONE */
     /* consumer_time at which to poll the progress of other instances */
     int64_t finish_at;
-    bool incomplete; /* missing history was skipped */
+    bool incomplete;        /* missing history was skipped */
+    int64_t accepted_start; /* of a table source; see gap_is_met */
     /* see archived_replay_read */
     int64_t archived_through;
     bool lacks_archived;

@@ -208,9 +208,11 @@ static enum status settle_halting(struct operation *op, struct resume *resume,
 
 /* Reads the topic's start. For a source, it uses the start that hosts have
  * stored, so that an operator needs neither the scripts nor the source's
- * database. */
+ * database. Sets *sparse if rows can remain below the start. That applies to
+ * Moontide stores, which are the only sources without an origin. */
 static enum status read_start(const struct operate_env *env, const char *topic,
-                              struct high_water_mark *mark, struct diag *diag)
+                              struct high_water_mark *mark, bool *sparse,
+                              struct diag *diag)
 {
     struct source_stored stored;
     enum status status;
@@ -219,6 +221,7 @@ static enum status read_start(const struct operate_env *env, const char *topic,
         return high_water_mark_read(env->db, env->catalog, topic, mark, diag);
     status = source_store_read(env->db, env->names, topic, &stored, diag);
     mark->start = stored.start;
+    *sparse = stored.origin == 0;
     return status;
 }
 
@@ -242,8 +245,8 @@ static enum status accept_archived(struct operation *op,
         return status;
     if (through > result->incomplete_through)
         result->incomplete_through = through;
-    return archived_replay_mark(env->db, env->catalog, op->row.id, through,
-                                diag);
+    return archived_replay_flag(env->db, env->catalog, op->row.id,
+                                TOPIC_EVENT_STORE, through, diag);
 }
 
 /* Moves checkpoints that lie in missing history to the end of the gap, and
@@ -257,8 +260,9 @@ static enum status accept_gaps(struct operation *op,
     for (size_t i = 0; status == STATUS_OK && i < op->nsources; i++) {
         const struct operation_source *source = &op->sources[i];
         struct high_water_mark mark;
+        bool sparse = false;
 
-        status = read_start(env, source->name, &mark, diag);
+        status = read_start(env, source->name, &mark, &sparse, diag);
         if (status == STATUS_OK && strcmp(source->name, TOPIC_EVENT_STORE) == 0)
             status = accept_archived(op, result, diag);
         if (status != STATUS_OK || source->lowest >= mark.start)
@@ -267,9 +271,13 @@ static enum status accept_gaps(struct operation *op,
                                           db_string(source->name),
                                           db_integer(mark.start)};
 
-        status = db_execute(
-            env->db, catalog_sql(env->catalog, SQL_CHECKPOINT_ACCEPT_GAP),
-            params, 3, NULL, diag);
+        status = sparse
+                     ? archived_replay_flag(env->db, env->catalog, op->row.id,
+                                            source->name, mark.start, diag)
+                     : db_execute(
+                           env->db,
+                           catalog_sql(env->catalog, SQL_CHECKPOINT_ACCEPT_GAP),
+                           params, 3, NULL, diag);
         if (mark.start > result->incomplete_through)
             result->incomplete_through = mark.start;
     }

@@ -91,6 +91,9 @@ enum status checkpoint_cache_load(struct consumer *c, struct diag *diag)
     c->row.epoch = lock.epoch;
     c->replay.through = lock.replay_through;
     c->replay.incomplete = lock.incomplete;
+    c->replay.accepted_start = topic_table_source(c->source) != NULL
+                                   ? lock.incomplete_through
+                                   : 0;
     buffer_clear(&c->replay.swept);
     c->replay.finish_at = 0;
     page_cache_clear(env->pages);

@@ -3,11 +3,16 @@
 #include "consumer/batch/pending_commit.h"
 #include "consumer/run/checkpoint_cache.h"
 #include "consumer/store/archived_replay.h"
+#include "source/source.h"
 #include "sql_statements.h"
 
+/* A store with archives still has events below its start, which an incomplete
+ * consumer reads. */
 bool gap_is_met(const struct consumer *c, int64_t start)
 {
-    for (int p = 0; start > 0 && p < c->checkpoints.reached.partitions; p++)
+    for (int p = 0; start > c->replay.accepted_start &&
+                    p < c->checkpoints.reached.partitions;
+         p++)
         if (leases_hold(&c->leases, p) &&
             c->checkpoints.reached.position[p] < start)
             return true;
@@ -26,6 +31,9 @@ static enum status pass(struct consumer *c, int64_t start, struct diag *diag)
     const struct db_value params[] = {db_string(c->row.id),
                                       db_string(c->source), db_integer(start)};
 
+    if (source_is_event_store(c->topic))
+        return archived_replay_flag(c->env->db, c->env->catalog, c->row.id,
+                                    c->source, start, diag);
     return db_queue(c->env->db,
                     catalog_sql(c->env->catalog, SQL_CHECKPOINT_ACCEPT_GAP),
                     params, 3, DB_ANY_ROWS, -1, diag);
@@ -64,7 +72,13 @@ static void log_archived(const struct consumer *c, const struct buffer *files)
                   "incomplete");
         return;
     }
-    (void)archived_streams_refuse(files, &diag, "halted with MISSING_HISTORY");
+    if (files->len > 0) {
+        (void)archived_streams_refuse(files, &diag,
+                                      "halted with MISSING_HISTORY");
+    } else {
+        (void)source_refuse_archived(c->topic, c->name.name, "continue", &diag);
+        (void)diag_wrap(&diag, "halted with MISSING_HISTORY");
+    }
     log_write(c->env->log, LOG_ERROR, &about,
               "%s, or do without them; then run `moontide resume %s --accept`",
               diag.message, c->name.name);
@@ -83,8 +97,8 @@ static enum status settle_archived(struct consumer *c, bool *settled,
     if (status != STATUS_OK || !*settled)
         return status;
     return c->options.passes_gaps
-               ? archived_replay_mark(env->db, env->catalog, c->row.id, through,
-                                      diag)
+               ? archived_replay_flag(env->db, env->catalog, c->row.id,
+                                      TOPIC_EVENT_STORE, through, diag)
                : halt(c, diag);
 }
 
@@ -128,7 +142,8 @@ enum status gap_settle(struct consumer *c, int64_t start, struct diag *diag)
     if (status == STATUS_OK && settled)
         status = db_commit(c->env->db, NULL, diag);
     db_rollback(c->env->db);
-    if (status == STATUS_OK && settled && files.len > 0)
+    if (status == STATUS_OK && settled &&
+        (files.len > 0 || source_is_event_store(c->topic)))
         log_archived(c, &files);
     else if (status == STATUS_OK && settled)
         log_gap(c, start);

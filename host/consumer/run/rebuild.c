@@ -8,7 +8,6 @@
 #include "consumer/store/former_sources.h"
 #include "consumer/store/transition.h"
 #include "consumer/store/undelivered.h"
-#include "source/source.h"
 #include "sql_statements.h"
 #include "topic/compaction.h"
 #include "topic/high_water_mark.h"
@@ -174,7 +173,8 @@ enum status rebuild_check_history(const struct lost_history *history,
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         int64_t lost;
 
-        status = lost_history_read(history, sources[i], &lost, diag);
+        status = lost_history_check(history, sources[i],
+                                    "be rebuilt completely", &lost, diag);
         if (status == STATUS_OK && lost > 0)
             status = diag_set(
                 diag, STATUS_REFUSED,
@@ -215,9 +215,8 @@ static enum status accept_gap(const struct consumer *c, const char *source,
                               bool force, struct diag *diag)
 {
     const struct lost_history history = history_of(c);
-    const bool is_table = topic_table_source(source) != NULL &&
-                          !source_is_event_store(
-                              topics_find(history.topics, source));
+    const bool archives = lost_history_is_archived(history.topics, source);
+    const bool is_table = topic_table_source(source) != NULL && !archives;
     struct db_value params[] = {db_string(c->row.id), db_string(source),
                                 db_null()};
     struct high_water_mark mark;
@@ -237,6 +236,9 @@ static enum status accept_gap(const struct consumer *c, const char *source,
                                    diag);
     if (mark.start == 0)
         return STATUS_OK;
+    if (archives)
+        return archived_replay_flag(history.db, history.catalog, c->row.id,
+                                    source, mark.start, diag);
     params[2] = db_integer(mark.start);
     return db_queue(history.db,
                     catalog_sql(history.catalog, SQL_CHECKPOINT_ACCEPT_GAP),

@@ -58,15 +58,16 @@ enum status archived_replay_read(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-enum status archived_replay_mark(struct db *db, const struct catalog *catalog,
-                                 const char *consumer_id, int64_t through,
-                                 struct diag *diag)
+enum status archived_replay_flag(struct db *db, const struct catalog *catalog,
+                                 const char *consumer_id, const char *source,
+                                 int64_t through, struct diag *diag)
 {
     const struct db_value params[] = {
-        db_string(consumer_id), through > 0 ? db_integer(through) : db_null()};
+        db_string(consumer_id), through > 0 ? db_integer(through) : db_null(),
+        db_string(source)};
 
     return db_execute(db, catalog_sql(catalog, SQL_ARCHIVED_INCOMPLETE), params,
-                      2, NULL, diag);
+                      3, NULL, diag);
 }
 
 /* --- rebuilds ------------------------------------------------------------- */
@@ -198,8 +199,8 @@ enum status archived_rebuild_apply(const struct archived_rebuild *r,
 
     if (!r->used)
         return STATUS_OK;
-    status = archived_replay_mark(r->db, r->catalog, consumer_id, r->loses_to,
-                                  diag);
+    status = archived_replay_flag(r->db, r->catalog, consumer_id,
+                                  TOPIC_EVENT_STORE, r->loses_to, diag);
     if (status == STATUS_OK && r->keeps) {
         const struct db_value params[] = {
             db_string(r->projection), db_text_value(r->filter.aggregates[0]),

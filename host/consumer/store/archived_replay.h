@@ -24,10 +24,10 @@ enum status archived_replay_read(struct db *db, const struct catalog *catalog,
                                  struct buffer *files,
                                  struct diag *diag) MUST_CHECK;
 
-/** Marks the consumer as incomplete up to `through`. 0 removes the mark. */
-enum status archived_replay_mark(struct db *db, const struct catalog *catalog,
-                                 const char *consumer_id, int64_t through,
-                                 struct diag *diag) MUST_CHECK;
+/** Flags the consumer as incomplete up to `through`. 0 removes the flag. */
+enum status archived_replay_flag(struct db *db, const struct catalog *catalog,
+                                 const char *consumer_id, const char *source,
+                                 int64_t through, struct diag *diag) MUST_CHECK;
 
 /** A rebuild of a projection that reads the event store. Pointers are
  * borrowed. */

@@ -37,6 +37,8 @@ static enum status row_take_of(struct db_rows *rows, bool first, int expected,
     if (first) {
         lock->replay_through = CHECKPOINT_NONE;
         lock->incomplete = false;
+        lock->incomplete_through = db_is_null(rows, 3) ? 0
+                                                       : db_get_int64(rows, 3);
     }
     if (!db_is_null(rows, 2) && db_get_int64(rows, 2) > lock->replay_through)
         lock->replay_through = db_get_int64(rows, 2);

@@ -27,8 +27,9 @@ struct checkpoint_lock {
     int64_t epoch;
     int64_t replay_through; /* end of a rebuild's replay, or CHECKPOINT_NONE */
     bool incomplete;        /* missing history was skipped */
-    bool undelivered;       /* the source has undelivered messages */
-    bool skipped;           /* the source has skipped messages */
+    int64_t incomplete_through; /* its end, or 0 */
+    bool undelivered;           /* the source has undelivered messages */
+    bool skipped;               /* the source has skipped messages */
     /* Whether a projection's changes are appended to its topic; set only by
      * checkpoint_take. */
     bool topic_on;

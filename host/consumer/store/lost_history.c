@@ -2,6 +2,7 @@
 
 #include "consumer/store/shadow.h"
 #include "schema/state_table.h"
+#include "source/source.h"
 #include "sql_statements.h"
 #include "topic/message.h"
 #include "topic/topic_mark.h"
@@ -42,6 +43,25 @@ enum status lost_history_read(const struct lost_history *h, const char *topic,
         *through = 0;
     arena_free(&arena);
     return status;
+}
+
+bool lost_history_is_archived(const struct topics *topics, const char *topic)
+{
+    return topic_table_source(topic) != NULL &&
+           source_is_event_store(topics_find(topics, topic));
+}
+
+enum status lost_history_check(const struct lost_history *h, const char *topic,
+                               const char *action, int64_t *through,
+                               struct diag *diag)
+{
+    enum status status = lost_history_read(h, topic, through, diag);
+
+    if (status != STATUS_OK || *through == 0 ||
+        !lost_history_is_archived(h->topics, topic))
+        return status;
+    return source_refuse_archived(topics_find(h->topics, topic), h->projection,
+                                  action, diag);
 }
 
 enum status lost_history_accept(const struct lost_history *h,

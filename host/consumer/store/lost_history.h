@@ -12,7 +12,7 @@
 
 /** All pointers are borrowed. */
 struct lost_history {
-    const struct topics *topics; /* only lost_history_read needs it */
+    const struct topics *topics; /* needed only to read and check */
     struct db *db;
     const struct catalog *catalog;
     const struct names *names;
@@ -24,6 +24,15 @@ struct lost_history {
 enum status lost_history_read(const struct lost_history *history,
                               const char *topic, int64_t *through,
                               struct diag *diag) MUST_CHECK;
+
+/** Whether the topic is a source that loses history only to archives. */
+bool lost_history_is_archived(const struct topics *topics, const char *topic);
+
+/** Like lost_history_read, but REFUSED with the names of the files if the lost
+ * messages are archived. `action` ends "'NAME' cannot ". */
+enum status lost_history_check(const struct lost_history *history,
+                               const char *topic, const char *action,
+                               int64_t *through, struct diag *diag) MUST_CHECK;
 
 /** Accepts the start of a source, and moves the consumer's reset checkpoints
  * there without marking them as incomplete. */
