@@ -7,6 +7,7 @@
 #include "archive/archive_holds.h"
 #include "archive/archive_move.h"
 #include "archive/archive_select.h"
+#include "archive/archive_writers.h"
 #include "deploy/closing.h"
 #include "schema/rights.h"
 
@@ -78,10 +79,11 @@ static enum status complete(struct archive_work *work, struct diag *diag)
 {
     enum status status = STATUS_OK;
 
-    if (work->record.state == ARCHIVE_WRITING) {
+    if (work->record.state != ARCHIVE_ARCHIVED)
         status = archive_disk_sync_folder(work, diag);
-        if (status == STATUS_OK)
-            status = index_tags(work, diag);
+    if (status == STATUS_OK && work->record.state == ARCHIVE_WRITING) {
+        archive_writers_outlast(work);
+        status = index_tags(work, diag);
         if (status == STATUS_OK)
             status = archive_commit_file(work, diag);
     }
@@ -127,8 +129,10 @@ static enum status write_file(struct archive_work *work, struct diag *diag)
 static enum status run_new(struct archive_work *work, struct diag *diag)
 {
     struct diag ignored;
-    enum status status = archive_work_read_rules(work, diag);
+    enum status status = archive_disk_check(work, diag);
 
+    if (status == STATUS_OK)
+        status = archive_work_read_rules(work, diag);
     if (status != STATUS_OK || work->order->dry_run)
         return status == STATUS_OK ? archive_select(work, diag) : status;
     status = archive_commit_begin(work, diag);
@@ -152,6 +156,7 @@ static enum status resume(struct archive_work *work, bool *found,
     const struct archive_record *record = &work->record;
     enum status status = STATUS_OK;
 
+    work->selected_at = clock_monotonic();
     if (record->state == ARCHIVE_RESTORING)
         return diag_set(diag, STATUS_REFUSED,
                         "the restore of %s is unfinished; finish it with "
@@ -170,6 +175,9 @@ static enum status resume(struct archive_work *work, bool *found,
         return archive_work_verify(work, diag);
     if (record->state == ARCHIVE_WRITING)
         status = archive_disk_discard(work, diag);
+    /* The file may be a copy that is not durable yet. */
+    if (status == STATUS_OK && record->state != ARCHIVE_ARCHIVED)
+        status = archive_disk_sync(work, diag);
     if (status == STATUS_OK)
         status = archive_work_verify(work, diag);
     return status == STATUS_OK ? complete(work, diag) : status;

@@ -24,6 +24,23 @@ static enum status failed(const char *verb, const char *path, struct diag *diag)
                     strerror(errno));
 }
 
+static const char *folder_of(const struct archive_work *work, const char *path)
+{
+    return arena_string(
+        work->report->arena,
+        (struct text){path, (size_t)(strrchr(path, '/') - path) + 1});
+}
+
+enum status archive_disk_check(const struct archive_work *work,
+                               struct diag *diag)
+{
+    const char *path = work->report->path;
+
+    return access(folder_of(work, path), W_OK) == 0
+               ? STATUS_OK
+               : failed("create", path, diag);
+}
+
 enum status archive_disk_create(struct archive_work *work, struct diag *diag)
 {
     /* The events may hold personal data. */
@@ -70,10 +87,7 @@ enum status archive_disk_publish(struct archive_work *work, struct diag *diag)
 enum status archive_disk_sync_folder(struct archive_work *work,
                                      struct diag *diag)
 {
-    const char *path = work->file.path;
-    const char *folder = arena_string(
-        work->report->arena,
-        (struct text){path, (size_t)(strrchr(path, '/') - path) + 1});
+    const char *folder = folder_of(work, work->file.path);
     const int fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     const enum status status = fd >= 0 && fsync(fd) == 0
                                    ? STATUS_OK

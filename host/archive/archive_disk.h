@@ -8,6 +8,10 @@
 
 #include "archive/archive_work.h"
 
+/** FAILED if the folder of the order's file is missing or read-only. */
+enum status archive_disk_check(const struct archive_work *work,
+                               struct diag *diag) MUST_CHECK;
+
 /** Opens work->file for writing and reading, and locks it until it is closed.
  */
 enum status archive_disk_create(struct archive_work *work,

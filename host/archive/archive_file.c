@@ -192,12 +192,13 @@ enum status archive_file_read_header(struct archive_file *file,
         return failed(file, "read", diag);
     start(file);
     whole = read_line(file, &line);
-    if (!ferror(file->stream) &&
-        !text_equal(take_word(&line), TEXT_LITERAL(MAGIC)))
+    if (whole.len > 0 && !text_equal(take_word(&line), TEXT_LITERAL(MAGIC)))
         return diag_set(diag, STATUS_REFUSED,
                         "%s is not a Moontide archive; if it is compressed, "
                         "decompress it first",
                         file->path);
+    if (memchr(whole.data, '\r', whole.len) != NULL)
+        return damaged(file, "its line endings were converted", diag);
     version = take_number(&line, 1, INT32_MAX);
     if (version > VERSION)
         return diag_set(diag, STATUS_REFUSED,

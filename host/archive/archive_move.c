@@ -7,8 +7,9 @@
 #include "sql_statements.h"
 #include "topic/archived_events.h"
 
-#define CHUNK_EVENTS 500
-#define CHUNK_BYTES  ((size_t)4 << 20)
+#define CHUNK_EVENTS      250
+#define CHUNK_BYTES       ((size_t)4 << 20)
+#define EVENTS_PER_SECOND 40000
 
 /* Consecutive events of the file, all of one aggregate type. */
 struct chunk {
@@ -115,15 +116,25 @@ static enum status insert_chunk(struct archive_work *work, void *arg,
     return status;
 }
 
-/* A database with one writer needs pauses, or its hosts would starve. */
+/* Hosts get half the time of a database with one writer. Elsewhere, a limit on
+ * the rate leaves room for their commits. */
+static void yield_to_hosts(struct db *db, size_t events, int64_t spent_us)
+{
+    const int64_t due_us = (int64_t)events * CLOCK_SECOND / EVENTS_PER_SECOND;
+
+    if ((db_abilities(db) & DB_CAN_MANY_HOSTS) == 0)
+        system_sleep(spent_us);
+    else if (spent_us < due_us)
+        system_sleep(due_us - spent_us);
+}
+
 static enum status move_chunk(struct archive_work *work, archive_step *step,
                               struct chunk *c, struct diag *diag)
 {
     const int64_t began = clock_monotonic();
     enum status status = archive_work_transact(work, false, step, c, diag);
 
-    if ((db_abilities(work->app->db) & DB_CAN_MANY_HOSTS) == 0)
-        system_sleep(clock_monotonic() - began);
+    yield_to_hosts(work->app->db, c->count, clock_monotonic() - began);
     work->report->erased += c->erased;
     c->after += (int64_t)c->count;
     c->count = c->bytes = 0;

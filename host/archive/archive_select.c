@@ -1,6 +1,7 @@
 #include "archive/archive_select.h"
 
 #include "archive/archive_holds.h"
+#include "archive/archive_writers.h"
 #include "sql_statements.h"
 #include "topic/closed_streams.h"
 #include "topic/event_stream.h"
@@ -250,6 +251,10 @@ enum status archive_select(struct archive_work *work, struct diag *diag)
                                  TOPIC_EVENT_STORE, &end, diag);
     if (status == STATUS_OK)
         status = archive_holds_read(work, end, &s.holds, diag);
+    work->selected_at = clock_monotonic();
+    if (status == STATUS_OK && !work->order->dry_run)
+        status = archive_writers_await(work, s.holds.passed, s.closed_before,
+                                       diag);
     if (status == STATUS_OK)
         status = archive_holds_read_commands(work, &s.holds, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {

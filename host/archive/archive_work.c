@@ -7,6 +7,7 @@
 #include "sql_statements.h"
 
 #include <errno.h>
+#include <sys/stat.h>
 
 static const char *const STATES[] = {"",         "writing",   "deleting",
                                      "archived", "restoring", "restored"};
@@ -61,10 +62,16 @@ enum status archive_work_begin(const struct archive_work *work,
 {
     const struct application *app = work->app;
     struct buffer path = BUFFER_EMPTY;
+    struct stat info;
     int64_t cluster = 0;
     bool found;
     enum status status = STATUS_OK;
 
+    if (stat(work->order->path, &info) == 0 && !S_ISREG(info.st_mode))
+        return diag_set(
+            diag, STATUS_REFUSED,
+            "%s is a folder, pipe or device; an archive must be a regular file",
+            work->order->path);
     (void)path_resolve(work->order->path, &path, NULL, NULL);
     work->report->path = arena_string(work->report->arena, buffer_text(&path));
     buffer_free(&path);

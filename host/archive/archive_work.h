@@ -37,6 +37,7 @@ struct archive_work {
     struct archive_record record;
     struct archive_file file;
     struct tag_rules rules;
+    int64_t selected_at; /* a monotonic time after all its streams closed */
 };
 
 /** The body of a transaction. It must recognize its own earlier commit. */

@@ -1,5 +1,7 @@
+#include "base/clock.h"
 #include "base/refusal.h"
 #include "topic/append_call.h"
+#include "topic/archived_streams.h"
 #include "topic/event_store_parts.h"
 
 static enum status append_once(struct event_store *store, struct db *db,
@@ -18,6 +20,7 @@ static enum status append_once(struct event_store *store, struct db *db,
         .results = results,
         .bad = bad,
     };
+    const int64_t began = clock_monotonic();
     enum status status = append_call_begin(&call, diag);
 
     if (status == STATUS_OK && call.nnew > 0)
@@ -26,6 +29,10 @@ static enum status append_once(struct event_store *store, struct db *db,
         status = append_stream_number(&call, diag);
     if (status == STATUS_OK)
         status = append_call_write(&call, diag);
+    if (status == STATUS_OK && call.nnew > 0 &&
+        (db_abilities(db) & DB_CAN_MANY_HOSTS) != 0 &&
+        clock_monotonic() - began >= ARCHIVED_STREAMS_SLOW_US)
+        status = append_stream_confirm(&call, diag);
     if (status == STATUS_OK)
         status = append_closing_list(&call, diag);
     /* The conflict may come from tags that another program has declared. */

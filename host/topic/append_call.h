@@ -91,6 +91,11 @@ enum status append_repeat_find(struct append_call *call,
 enum status append_stream_number(struct append_call *call,
                                  struct diag *diag) MUST_CHECK;
 
+/** After the write. CONFLICT if the events have taken sequence numbers that an
+ * archive has freed since the streams were read. */
+enum status append_stream_confirm(struct append_call *call,
+                                  struct diag *diag) MUST_CHECK;
+
 /** closed_streams.c: lists the streams that the written events close. */
 enum status append_closing_list(struct append_call *call,
                                 struct diag *diag) MUST_CHECK;

@@ -3,6 +3,7 @@
 
 #include "base/hash.h"
 #include "base/refusal.h"
+#include "sql_statements.h"
 #include "topic/closed_streams.h"
 
 #include <inttypes.h>
@@ -241,4 +242,29 @@ enum status append_stream_number(struct append_call *call, struct diag *diag)
         call->results[i].sequence = ++stream->last;
     }
     return STATUS_OK;
+}
+
+enum status append_stream_confirm(struct append_call *call, struct diag *diag)
+{
+    int64_t *written, through = 0;
+    bool used;
+    enum status status = db_query_int64(
+        call->db, catalog_sql(call->topic->catalog, SQL_ARCHIVE_MARK), NULL, 0,
+        &through, &used, diag);
+
+    if (status != STATUS_OK || through == 0)
+        return status;
+    written = arena_alloc(&call->topic->scratch,
+                          call->nstreams * sizeof(*written));
+    for (size_t i = 0; i < call->nstreams; i++) {
+        written[i] = call->streams[i].last;
+        call->streams[i].read = false;
+    }
+    status = read_all_ends(call, diag);
+    for (size_t i = 0; status == STATUS_OK && i < call->nstreams; i++)
+        if (call->streams[i].last != written[i])
+            return diag_set(diag, STATUS_CONFLICT,
+                            "another writer closed the stream at the same "
+                            "time; run the transaction again");
+    return status;
 }

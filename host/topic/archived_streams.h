@@ -13,6 +13,10 @@
  */
 #define ARCHIVED_STREAMS_MARK TOPIC_EVENT_STORE ":archive"
 
+/** An archive deletes no stream within this time of its closing. An append that
+ * takes longer must therefore check the ends of its streams again. */
+#define ARCHIVED_STREAMS_SLOW_US INT64_C(200000)
+
 /** The events of one type in one file. */
 struct archived_type {
     const char *file;

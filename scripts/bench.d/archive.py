@@ -12,7 +12,7 @@ import live
 STREAM = 20  # events
 RATE_GOAL = 20_000
 LATENCY_GOAL = 2.0
-SAMPLES, PAUSE_MS = 80, 5
+SAMPLES, PAUSE_MS = 500, 2
 TILL = 'return require("moontide").aggregate "bench.till" { closes = true, apply = {} }\n'
 
 
@@ -79,10 +79,10 @@ def archive(bench: Any, options: argparse.Namespace, db: Any) -> list[dict[str, 
     reports = [speed(bench, db, count) for count in (events // 10, events)]
     if db.name != "postgres":
         return reports
-    alone, beside = (delays(bench, db, events, archives) for archives in (False, True))
+    alone, beside = (delays(bench, db, 2 * events, archives) for archives in (False, True))
+    ratio = max(beside[0] / alone[0], beside[1] / alone[1])
     return [*reports, {
         "name": "archive-latency", "what": "delay of a live projection beside an archive",
         "text": (f"p50 {beside[0]:.2f} ms against {alone[0]:.2f} ms, p99 {beside[1]:.2f} ms "
-                 f"against {alone[1]:.2f} ms; goal {LATENCY_GOAL:.0f} times the p50"),
-        "ratio": beside[0] / alone[0], "goal": LATENCY_GOAL,
-        "reached": beside[0] <= LATENCY_GOAL * alone[0]}]
+                 f"against {alone[1]:.2f} ms; goal {LATENCY_GOAL:.0f} times each"),
+        "ratio": ratio, "goal": LATENCY_GOAL, "reached": ratio <= LATENCY_GOAL}]
