@@ -198,7 +198,8 @@ const struct admin_shape admin_result_shapes[] = {
         "notes": ["string"]}),
     SHAPE("aggregates.show", {
         "aggregate": "string", "id": "string", "state": "any",
-        "version": "integer", "loaded": "integer", "snapshot": "integer|null"}),
+        "version": "integer", "loaded": "integer", "snapshot": "integer|null",
+        "closed?": "boolean"}),
     SHAPE("projections.wait", "Waited"),
     SHAPE("inbox.receive", {"outcome": "string", "event_id": "string|null"}),
     SHAPE("session", {"caller": "string", "scopes": ["string"]}),

@@ -1,3 +1,4 @@
+#include "app/archived_reads.h"
 #include "app/tagging.h"
 #include "base/system.h"
 #include "cli/event_print.h"
@@ -52,6 +53,56 @@ static enum status print_events(struct cli *cli, struct application *app,
     return status;
 }
 
+/* An export without the archived events would recreate their streams with other
+ * contents. */
+static enum status check_archives(struct cli *cli, struct application *app,
+                                  const struct op_event_reader *request,
+                                  struct arena *arena, struct diag *diag)
+{
+    struct archived_streams archived = archived_reads_of(app, arena);
+    const struct event_filter *filter = &request->filter;
+    struct buffer files = BUFFER_EMPTY;
+    enum status status;
+
+    if (strcmp(request->topic, TOPIC_EVENT_STORE) != 0 ||
+        cli_given(cli, "partial"))
+        return STATUS_OK;
+    status = archived_streams_read(&archived, diag);
+    if (status != STATUS_OK || request->after >= archived.through)
+        return status;
+    if (filter->key.data != NULL)
+        status = archived_streams_of_ids(&archived, filter, &filter->key, 1,
+                                         &files, diag);
+    else
+        (void)archived_streams_match(&archived, filter, &files);
+    if (status == STATUS_OK && files.len > 0 && cli_given(cli, "export")) {
+        (void)archived_streams_refuse(&files, diag,
+                                      "the export cannot be complete");
+        status = diag_append(diag, ", or use --partial to do without them");
+    } else if (files.len > 0 && !cli->quiet) {
+        fprintf(cli->err, "note: further events are archived in %s\n",
+                files.data);
+    }
+    buffer_free(&files);
+    return status;
+}
+
+/* An archive can begin during an export, which is therefore checked twice. */
+static enum status print_checked(struct cli *cli, struct application *app,
+                                 const struct op_event_reader *request,
+                                 struct arena *arena, struct diag *diag)
+{
+    struct op_event_reader reader = *request;
+    enum status status = check_archives(cli, app, request, arena, diag);
+
+    if (status == STATUS_OK)
+        status = print_events(cli, app, &reader, diag);
+    return status == STATUS_OK && cli_given(cli, "export") &&
+                   !cli_given(cli, "follow")
+               ? check_archives(cli, app, request, arena, diag)
+               : status;
+}
+
 enum status cli_events(struct cli *cli, struct diag *diag)
 {
     struct application app;
@@ -72,7 +123,7 @@ enum status cli_events(struct cli *cli, struct diag *diag)
         if (!cli_given(cli, "limit"))
             request.limit = INT64_MAX;
         if (status == STATUS_OK)
-            status = print_events(cli, &app, &request, diag);
+            status = print_checked(cli, &app, &request, &call.arena, diag);
         application_close(&app);
     }
     op_end(&call);

@@ -41,6 +41,8 @@ static void print_state(struct cli *cli, const struct op_call *call)
                 state->snapshot);
     fprintf(cli->out, "%" PRId64 " event%s\n", state->loaded,
             state->loaded == 1 ? "" : "s");
+    if (state->closed)
+        fputs("the stream is closed\n", cli->out);
 }
 
 enum status cli_state(struct cli *cli, struct diag *diag)

@@ -149,6 +149,7 @@ static const struct cli_option decide_options[] = {
 static const struct cli_option events_options[] = {
     {.name = "follow", .doc = "wait for new events until interrupted"},
     {.name = "export", .doc = "print the input format of append and emit"},
+    {.name = "partial", .doc = "export although some events are archived"},
     {.name = NULL},
 };
 

@@ -91,6 +91,8 @@ static enum status run(struct op_call *call, struct diag *diag)
     json_member_int64(out, &first, "loaded", state->loaded);
     json_member_int64_if(out, &first, "snapshot", state->snapshot >= 0,
                          state->snapshot);
+    if (state->closed)
+        json_member_bool(out, &first, "closed", true);
     buffer_append_char(out, '}');
     return STATUS_OK;
 }

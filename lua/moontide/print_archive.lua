@@ -5,7 +5,7 @@ local COLUMNS = { "aggregate", "type", ">events", ">deleted" }
 
 local REASONS = {
   { "recent", "closed too recently" },
-  { "unread", "not yet read by %s" },
+  { "unread", "not yet read by %s; an idle consumer stores its position every minute" },
   { "undelivered", "with an undelivered message; see `moontide dead-letters`" },
   { "commands", "with a command result that is younger than commands.keep" },
   { "continued", "to which an older program has appended after the closing" },
@@ -23,7 +23,7 @@ end
 local function restored(out, result)
   if result.dry_run then return out:say("%s is intact: %s", result.file, content(out, result)) end
   if not result.changed then return out:say("%s is already restored: nothing changed", result.file) end
-  out:say("restored %s; %s is no longer needed", content(out, result), result.file)
+  out:say("restored %s; only earlier backups still need %s", content(out, result), result.file)
   if result.erased > 0 then
     out:note("erased %s; run `moontide forget --resume`, and destroy the file", out:count(result.erased, "event"))
   end

@@ -48,7 +48,9 @@ enum status aggregate_state_read(struct aggregates *aggregates, struct db *db,
 
     *state = (struct aggregate_state){.version = d.last,
                                       .loaded = outcome.loaded,
-                                      .snapshot = outcome.snapshot};
+                                      .snapshot = outcome.snapshot,
+                                      .closed = d.closed &&
+                                                declaration->closes};
     if (status == STATUS_FAILED)
         diag_set(diag, status, "%s", failure.reason);
     if (status == STATUS_OK && d.last >= 0)

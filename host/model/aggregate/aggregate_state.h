@@ -12,6 +12,7 @@ struct aggregate_state {
     int64_t version;  /* last sequence number of the stream; -1: no events */
     int64_t loaded;   /* number of events that were applied */
     int64_t snapshot; /* sequence number of the snapshot used; -1: none */
+    bool closed;
 };
 
 /** The JSON lives in `arena`. FAILED if `apply` fails, or if the state is not
