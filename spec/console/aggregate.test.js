@@ -1,5 +1,6 @@
 // The screen of one aggregate, its commands, and the search in job payloads.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import fs from "node:fs";
 import { browser, follow, press, PROGRAM, region, scenario, see, violations } from "./support.js";
 
@@ -86,6 +87,21 @@ await scenario("an aggregate shows its data, and runs commands with their scope"
   await follow(region(page, "Recently changed"), "-");
   await see(region(page, "State"), "version 1");
   assert.equal(await region(page, "Commands").count(), 0);
+});
+
+await scenario("the overview counts closed and archived streams", async ({ page, folder, start, database }) => {
+  fs.mkdirSync(`${folder}/handlers`);
+  fs.writeFileSync(`${folder}/handlers/till.lua`, 'return require("moontide").aggregate "till" { closes = true, apply = {} }');
+  const run = (args, input) => execFileSync(PROGRAM, [...args, "--database", database], { cwd: folder, input });
+  const close = (id) => run(["append"], JSON.stringify({ aggregate_type: "till", aggregate_id: id, type: "stream.Closed", payload: {} }));
+  close("A");
+  run(["run", "--until-idle"]);
+  run(["archive", "--closed-before", "1ms", "--to", "tills.archive"]);
+  ["B", "C"].forEach(close);
+  const { url } = await start(PROGRAM, ["run", "--listen", "127.0.0.1:0", "--database", database]);
+  await page.goto(url);
+  await see(region(page, "Archives"), "tills.archive");
+  assert.match(await region(page, "Streams").innerText(), /till\s+2\s+1/);
 });
 
 await browser.close();

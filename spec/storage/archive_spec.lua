@@ -2,6 +2,8 @@
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local lfs = require "lfs"
+local process = require "spec.support.process"
+local proxy = require "spec.support.proxy"
 
 local THING = [[moontide.aggregate "spec.thing" { closes = true, snapshot = { every = 1 },
   commands = { touch = function() return moontide.event "thing.Happened" end },
@@ -120,11 +122,14 @@ dialect.each(function(database)
       app:write("taken", "mine")
       assert.matches("never overwritten", archive(3, "taken").err)
       assert.matches("not a Moontide archive", restore(3, "taken").err)
+      assert.matches("must be a regular file", restore(3, "handlers").err)
+      assert.matches("cannot create", archive(1, "absent/a", "--dry-run").err)
       archive(0)
       local whole = app:read "a"
       for text, problem in pairs {
         [whole:sub(1, -20)] = "damaged", [whole:gsub("1%.10e400", "1.11e400")] = "does not match its digest",
         [whole .. "\n"] = "damaged", [whole:gsub("archive 1", "archive 2")] = "newer release",
+        [whole:gsub("\n", "\r\n")] = "line endings", [""] = "ends too early",
       } do
         app:write("copy", text)
         assert.matches(problem, restore(3, "copy").err)
@@ -238,17 +243,50 @@ dialect.each(function(database)
       assert.equal(2, app:json("decide", "count").events[1].payload.n)
     end)
 
-    it("is missing history for a host that reads the store as a source", function()
+    it("refuses an export that would lack its events", function()
       fill()
+      archive(0)
+      assert.matches("archived in .*/a; restore.*partial", app:fails(3, "events", "--export"))
+      app:fails(3, "events", "--export", "--aggregate", "A-1")
+      assert.matches("archived in", app:expect(0, "events").err)
+      assert.equal(1, #application.lines(app:ok("events", "--export", "--aggregate", "B")))
+      assert.equal(3, #application.lines(app:ok("events", "--export", "--partial")))
+    end)
+
+    local function source_reader(options)
       local reader = application.new { database = dialect.sqlite(),
         config = ("databases = { other = %q }"):format(app.db.url),
         handlers = { ["a.lua"] = [[local moontide = require "moontide"
           return { moontide.source "things" { database = "other", layout = "moontide" }, ]]
-          .. COUNTS:gsub('aggregates = %b{}', 'source = "table:things"') .. "}" } }
-      finally(function() reader:close() end)
+          .. COUNTS:gsub('aggregates = %b{}', 'source = "table:things"' .. (options or "")) .. "}" } }
+      app:on_close(function() reader:close() end)
+      return reader
+    end
+
+    it("leaves the open streams to a new reader of the source that does without it", function()
+      fill()
+      archive(0)
+      local halting, passing = source_reader(), source_reader ', on_missing_history = "continue"'
+      assert.matches("MISSING_HISTORY.*archived in .*/a; restore", halting:fails(1, "run", "--until-idle"))
+      halting:ok("resume", "counts", "--accept")
+      for _, reader in ipairs { halting, passing } do
+        reader:ok("run", "--until-idle")
+        assert.equal("B1", reader.db:value "SELECT read_model_id || n FROM counts")
+        assert.matches("is incomplete", reader:ok "status")
+      end
+    end)
+
+    it("is missing history for a host that reads the store as a source", function()
+      fill()
+      local reader = source_reader()
       reader:ok("run", "--until-idle")
       archive(0)
       assert.matches("deleted", reader:fails(3, "rebuild", "counts"))
+      for _, words in ipairs { { "rebuild", "counts", "--side-by-side" }, { "rebuild", "counts", "--key", "A-1" },
+        { "diff", "counts" }, { "read", "counts", "A-1", "--history" } } do
+        assert.matches("archived in .*/a; restore", reader:fails(3, unpack(words)))
+      end
+      reader:fails(1, "read", "counts", "A-1", "--materialize")
       reader:ok("rebuild", "counts", "--force")
       assert.is_true(reader:count "CONSUMER_CHECKPOINTS WHERE incomplete_through > 0" > 0)
       restore(0)
@@ -259,11 +297,42 @@ dialect.each(function(database)
 
     it("deletes nothing if the disk is full", function()
       fill(many(600))
-      local full = app:shell("trap '' XFSZ; ulimit -f 40; $MOONTIDE archive --closed-before 1ms --to a")
+      local full = app:shell("ulimit -f 40; $MOONTIDE archive --closed-before 1ms --to a")
       assert.matches("cannot write .*; nothing was deleted", full.err)
       assert.equal(" 603 0", ("%s %d %d"):format(files(), app:count(), app:count "MOONTIDE_ARCHIVES"))
       archive(0)
     end)
+
+    it("gives no freed sequence number to a writer that was frozen since before the closing", function()
+      app:append { { type = "LastSeen" } }
+      app:write("late.ndjson", application.ndjson { { type = "Late" } })
+      local stalling = proxy.start(app, { stall = "LastSeen" })
+      local writer = app:start("append", "late.ndjson", "--database", stalling.url)
+      process.wait_until(function()
+        return process.read_file(("/proc/%d/stat"):format(stalling.process.pid)):find "%) T"
+      end, 60, "the stalled answer")
+      fill()
+      archive(database.name == "postgres" and 75 or 0) -- PostgreSQL shows the writer's snapshot
+      stalling.process:signal "CONT"
+      assert.matches("is closed", writer:wait(60).err)
+      archive(0)
+      restore(0)
+    end)
+
+    if database.name == "postgres" then
+      it("waits for a SQL writer whose snapshot is older than the closing", function()
+        app:append { {} }
+        local old = app.db:hold "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1;"
+        fill()
+        assert.matches("may still see a closed stream as open", archive(75).err)
+        old.send "SELECT moontide_append(NULL::event_store, 'spec.thing', 'A-1', 'any', '{Late}', '{1}');"
+        old.commit()
+        assert.equal(0, app:count "EVENT_STORE WHERE event_type = 'Late'")
+        local later = app.db:hold "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1;"
+        archive(0)
+        later.commit()
+      end)
+    end
 
     it("is a repeat for the SQL routine too", function()
       local function call(payload)

@@ -46,6 +46,16 @@ dialect.each(function(database)
       assert.matches(CLOSED, app:refuses({ {} }, 3))
     end)
 
+    it("gives the database a version that programs before 0.4.0 refuse", function()
+      for version, declaration in ipairs { OPEN, THING } do
+        app:write("handlers/a.lua", script(declaration))
+        app:append { {} }
+        app:ok("schema", "upgrade")
+        assert.matches("has version " .. version, app:ok("schema", "upgrade"))
+        assert.equal(tostring(version), app.db:value "SELECT version FROM MOONTIDE_SCHEMA")
+      end
+    end)
+
     it("is closed once by the command line", function()
       app:append { {}, {} }
       assert.matches("has no events", app:fails(1, "close", "spec.thing", "typo"))
@@ -53,6 +63,7 @@ dialect.each(function(database)
       assert.matches("expected sequence number 0", app:fails(3, "close", "spec.thing", "A-1", "--expected", "0"))
       assert.equal('stream spec.thing "A-1" is closed\n', app:ok("close", "spec.thing", "A-1", "--expected", "1"))
       assert.same({ aggregate = "spec.thing", id = "A-1", changed = false }, app:json("close", "spec.thing", "A-1"))
+      assert.is_true(app:json("state", "spec.thing", "A-1").closed)
       assert.equal(3, app:count())
     end)
 
