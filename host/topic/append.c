@@ -21,13 +21,16 @@ static enum status append_once(struct event_store *store, struct db *db,
         .bad = bad,
     };
     const int64_t began = clock_monotonic();
+    bool done = false;
     enum status status = append_call_begin(&call, diag);
 
     if (status == STATUS_OK && call.nnew > 0)
         status = event_tags_lock_new(&call, diag);
     if (status == STATUS_OK && call.nnew > 0)
+        status = append_next(&call, &done, diag);
+    if (status == STATUS_OK && call.nnew > 0 && !done)
         status = append_stream_number(&call, diag);
-    if (status == STATUS_OK)
+    if (status == STATUS_OK && !done)
         status = append_call_write(&call, diag);
     if (status == STATUS_OK && call.nnew > 0 &&
         (db_abilities(db) & DB_CAN_MANY_HOSTS) != 0 &&
@@ -35,6 +38,7 @@ static enum status append_once(struct event_store *store, struct db *db,
         status = append_stream_confirm(&call, diag);
     if (status == STATUS_OK)
         status = append_closing_list(&call, diag);
+    store->topic.appended |= status == STATUS_OK && call.nnew > 0;
     /* The conflict may come from tags that another program has declared. */
     if (status == STATUS_CONFLICT)
         event_tags_expect(store);

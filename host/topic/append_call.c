@@ -216,7 +216,8 @@ static enum status insert(struct append_call *call, size_t table,
 
 /* Streams and ids were checked earlier, so a unique violation means that
  * another writer came in between. The retry will see its events. */
-static enum status lost_race(const struct append_call *call, struct diag *diag)
+enum status append_call_lost_race(const struct append_call *call,
+                                  struct diag *diag)
 {
     struct diag clash = *diag;
 
@@ -245,7 +246,7 @@ static enum status insert_all(struct append_call *call, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     status = db_flush(call->db, NULL, diag);
-    return status == STATUS_UNIQUE ? lost_race(call, diag) : status;
+    return status == STATUS_UNIQUE ? append_call_lost_race(call, diag) : status;
 }
 
 /* An event that repeats an earlier event of the same call gets that event's

@@ -96,6 +96,16 @@ enum status append_stream_number(struct append_call *call,
 enum status append_stream_confirm(struct append_call *call,
                                   struct diag *diag) MUST_CHECK;
 
+/** append_next.c: writes a few events of one stream with one statement each, if
+ * they state their sequence numbers. *done is false if nothing was written. The
+ * general steps then write the events or explain the refusal. */
+enum status append_next(struct append_call *call, bool *done,
+                        struct diag *diag) MUST_CHECK;
+
+/** Turns the UNIQUE in `diag` into CONFLICT. */
+enum status append_call_lost_race(const struct append_call *call,
+                                  struct diag *diag);
+
 /** closed_streams.c: lists the streams that the written events close. */
 enum status append_closing_list(struct append_call *call,
                                 struct diag *diag) MUST_CHECK;

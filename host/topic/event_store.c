@@ -107,6 +107,7 @@ void event_store_close(struct event_store *store)
         buffer_free(&store->streams[t].read_text);
         buffer_free(&store->streams[t].many_text);
         buffer_free(&store->streams[t].at_text);
+        buffer_free(&store->streams[t].next_text);
     }
     mem_free(store->streams);
     map_free(&store->scratch_streams);

@@ -107,6 +107,7 @@ struct topic {
     const struct catalog *catalog;
     int partitions;
     bool mark_checked;          /* the first append checks the mark */
+    bool appended, followed;    /* see topic/mark_follow.h */
     struct topic_table *tables; /* [0] is the shared table */
     size_t ntables;
     struct map own; /* aggregate type -> index of its own table */

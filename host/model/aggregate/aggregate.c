@@ -15,6 +15,10 @@ enum status aggregates_open(const struct aggregates_options *options,
     enum status status;
 
     opened->options = *options;
+    opened->creations = mem_alloc((options->count + 1) * sizeof(void *));
+    for (size_t i = 0; i < options->count; i++)
+        opened->creations[i] = mem_alloc(options->declarations[i].ncommands +
+                                         1);
     status = snapshots_open(options->dialect, options->names,
                             &opened->snapshots, diag);
     if (status != STATUS_OK) {
@@ -30,6 +34,9 @@ void aggregates_close(struct aggregates *aggregates)
     if (aggregates == NULL)
         return;
     snapshots_close(aggregates->snapshots);
+    for (size_t i = 0; i < aggregates->options.count; i++)
+        mem_free(aggregates->creations[i]);
+    mem_free(aggregates->creations);
     arena_free(&aggregates->arena);
     arena_free(&aggregates->page);
     buffer_free(&aggregates->json);
@@ -341,7 +348,8 @@ static enum status append(struct dispatch **all, size_t count,
     status = append_events(a->options.store, all[0]->db, &options, events,
                            total, results, &bad, diag);
     if (status != STATUS_OK)
-        return count == 1 ? blame(all[0], status, bad, diag) : status;
+        return count == 1 && !all[0]->assumed ? blame(all[0], status, bad, diag)
+                                              : status;
     for (size_t i = 0; i < count; results += all[i++]->decision.count)
         take_results(all[i], &all[i]->decision, results);
     return STATUS_OK;
@@ -514,23 +522,4 @@ enum status aggregate_write(struct dispatch **dispatches, size_t count,
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         status = send(dispatches[i], diag);
     return status;
-}
-
-enum status aggregate_dispatch(struct aggregates *aggregates, struct db *db,
-                               const struct aggregate_command *command,
-                               struct aggregate_outcome *outcome,
-                               struct failure *failure, struct diag *diag)
-{
-    struct dispatch *d;
-    enum status status;
-
-    aggregates_reset(aggregates);
-    status = aggregates_hold_erasures(aggregates, db, diag);
-    if (status != STATUS_OK)
-        return status;
-    status = aggregate_decide(aggregates, db, command, outcome, failure, &d,
-                              diag);
-    if (status != STATUS_OK || outcome->repeated)
-        return status;
-    return aggregate_write(&d, 1, diag);
 }

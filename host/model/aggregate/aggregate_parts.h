@@ -20,6 +20,8 @@ struct aggregates {
     int64_t now_us;       /* time of all dispatches since the last reset */
     struct tag *new_tags; /* of the events that decisions have returned */
     size_t nnew_tags;
+    /* By declaration and command: how many calls in a row began a stream. */
+    unsigned char **creations;
 };
 
 /** Makes an erasure wait for this transaction. A command that has loaded the
@@ -38,6 +40,7 @@ struct dispatch {
     int64_t now_us;
     int64_t last; /* sequence number of the stream's last event, -1: none */
     bool closed;  /* that event is stream.Closed */
+    bool assumed; /* the stream was not read, but assumed to be empty */
     bool has_gap; /* events are missing, so the state is not valid */
     struct snapshot snapshot; /* to be written, if `found` */
     bool outdated; /* loaded from a snapshot written by different code */
