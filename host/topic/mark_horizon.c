@@ -13,6 +13,8 @@
 /* For this long after a poll found nothing blocking the mark, a cycle may skip
  * its first poll. */
 #define FREE_US CLOCK_SECOND
+/* The most positions that mark_follow.sql passes. */
+#define FOLLOW_MAX 1000
 /* Maximum number of lock holders named in a message. */
 #define NAMED_MAX 3
 /* Room for two quoted names of 63 bytes, with a dot between them. */
@@ -274,6 +276,22 @@ static enum status settle(struct db *db, const struct catalog *catalog,
     return end(db, catalog, topic, detector, status, diag);
 }
 
+/* Unlike `pend`, it does not wait for unrelated transactions. */
+static enum status follow(struct db *db, const struct catalog *catalog,
+                          const char *topic,
+                          const struct mark_detector *detector,
+                          struct diag *diag)
+{
+    const struct db_value params[] = {db_string(detector->owner),
+                                      db_integer(detector->lease_us)};
+    enum status status = db_begin(db, diag);
+
+    if (status == STATUS_OK)
+        status = db_queue(db, catalog_sql(catalog, SQL_MARK_FOLLOW), params, 2,
+                          DB_ANY_ROWS, 0, diag);
+    return end(db, catalog, topic, detector, status, diag);
+}
+
 static enum status repair(struct db *db, const struct catalog *catalog,
                           struct mark_detector *detector, struct diag *diag)
 {
@@ -383,6 +401,13 @@ static enum status move_to_end(struct db *db, const struct catalog *catalog,
     detector->seen.end = detector->free_at = 0;
     if (!was_free || seen.mark.end <= seen.mark.mark)
         return STATUS_OK;
+    if (high_water_mark_kind_of(topic) == HIGH_WATER_MARK_EVENTS &&
+        detector->owner != NULL &&
+        seen.mark.end - seen.mark.mark <= FOLLOW_MAX) {
+        /* A gap is usually an append that commits before the next cycle. */
+        *target = seen.mark.mark + 1;
+        return follow(db, catalog, topic, detector, diag);
+    }
     *target = seen.mark.end;
     return pend(db, catalog, topic, detector, &seen, diag);
 }

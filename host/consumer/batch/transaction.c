@@ -5,6 +5,7 @@
 #include "consumer/batch/units.h"
 #include "consumer/core/observe.h"
 #include "db/db_cluster.h"
+#include "topic/mark_follow.h"
 
 #include <assert.h>
 
@@ -213,6 +214,8 @@ static enum status run_pass(struct consumer *c, struct transaction *t,
         t->outcome = TRANSACTION_EMPTY;
         return STATUS_OK;
     }
+    if (status == STATUS_OK && !pass->repeat && c->applier.ops->has_effects)
+        status = mark_follow_queue(&c->env->topics, c->env->db, diag);
     if (status == STATUS_OK && !pass->repeat)
         status = transaction_commit(c, pass->per_unit, diag);
     if (!pass->skips_end)

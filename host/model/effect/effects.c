@@ -6,6 +6,7 @@
 #include "consumer/store/deadline.h"
 #include "model/effect/effect_tally.h"
 #include "model/typed/typed_emit.h"
+#include "topic/notify.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -22,6 +23,7 @@ struct effects {
     size_t call_messages; /* index of the running call's first message */
     int64_t staged_at;    /* timestamp of the last staged messages */
     struct aggregates *aggregates; /* opened by the first command */
+    bool appended; /* a command of this batch has appended events */
     struct typed_event *typed;
     size_t ntyped, typed_capacity, call_typed;
     struct map pinned; /* emits of the running call, per type and key */
@@ -85,6 +87,7 @@ struct http_client *effects_http(const struct effects *effects)
 void effects_batch_begin(struct effects *effects)
 {
     arena_reset(&effects->arena);
+    effects->appended = false;
     effects->count = effects->call = 0;
     effects->nmessages = effects->call_messages = 0;
     effects->ntyped = effects->call_typed = 0;
@@ -391,6 +394,7 @@ enum status effects_dispatch(struct effects *effects,
     if (status == STATUS_OK)
         status = aggregate_dispatch(effects->aggregates, effects->options.db,
                                     command, outcome, failure, diag);
+    effects->appended |= status == STATUS_OK && outcome->nevents > 0;
     /* A saga must be able to compensate, as after any other rejection. */
     if (refusal_is(status, diag, REFUSAL_CLOSED) && outcome->closed) {
         outcome->rejected = true;
@@ -480,6 +484,8 @@ enum status effects_send(struct effects *effects, struct db *db,
         class = "publish";
         status = send_messages(effects, db, diag);
     }
+    if (status == STATUS_OK && effects->appended && effects->options.notify)
+        status = notify_send(db, effects->options.aggregates.catalog, diag);
     if (status == STATUS_OK)
         effects_count(effects);
     if (status != STATUS_REFUSED && status != STATUS_INVALID &&

@@ -39,13 +39,10 @@ enum status effects_unit_send(struct effects *effects, struct db *db,
                               void *arg, struct failure *failure,
                               struct diag *diag)
 {
-    enum status status;
+    enum status status = STATUS_OK;
 
-    if (!effects_any(effects)) {
-        effects_count(effects); /* commands are written already */
-        return STATUS_OK;
-    }
-    status = effects_unit_flush(db, time_limit, where, arg, failure, diag);
+    if (effects_any(effects))
+        status = effects_unit_flush(db, time_limit, where, arg, failure, diag);
     return status == STATUS_OK ? effects_send(effects, db, failure, diag)
                                : status;
 }

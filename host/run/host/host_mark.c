@@ -1,6 +1,7 @@
 #include "base/memory.h"
 #include "consumer/run/fire_schedule.h"
 #include "run/host/host_parts.h"
+#include "topic/mark_follow.h"
 
 /* Maximum age of a cached mark while some consumers have a backlog and other
  * consumers wait for new messages. */
@@ -172,6 +173,8 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
 {
     enum status status = STATUS_OK;
 
+    if (mark_follow_take(&host->env.topics))
+        host_marks_moved(host, 1U << HIGH_WATER_MARK_EVENTS);
     host->marks_wait = false;
     for (size_t i = 0; i < host->ntopics && status == STATUS_OK; i++) {
         struct host_topic *topic = host->topics[i];
