@@ -51,6 +51,19 @@ static void take_row(struct traits_entry *entry, struct db_rows *row)
     traits->reach = (enum traits_reach)db_get_int64(row, 8);
 }
 
+/* All tables expire together. The driver forgets all its tables at once, so
+ * separate lifetimes would make it read each of them once per table. */
+static int64_t common_expiry(struct db *db)
+{
+    const int64_t now = clock_monotonic();
+
+    for (const struct traits_entry *at = db->traits; at != NULL; at = at->next)
+        if (at->expires_at > now)
+            return at->expires_at;
+    traits_expire(db);
+    return now + LIFETIME_US;
+}
+
 static enum status load(struct db *db, struct traits_entry *entry,
                         struct diag *diag)
 {
@@ -61,13 +74,13 @@ static enum status load(struct db *db, struct traits_entry *entry,
         DB_HOST);
     const struct db_value table = db_string(entry->table);
     struct db_rows *rows;
+    int64_t expires_at;
     bool more = false;
     enum status status = db_core_clear(db, diag);
 
     if (status != STATUS_OK)
         return status;
-    if (db->driver->forget_tables != NULL)
-        db->driver->forget_tables(db->session);
+    expires_at = common_expiry(db);
     status = db->driver->query(db->session, &sql, &table, 1, &rows, diag);
     if (status != STATUS_OK)
         return db_core_settle(db, status, diag);
@@ -79,7 +92,7 @@ static enum status load(struct db *db, struct traits_entry *entry,
         take_row(entry, rows);
     db_rows_close(rows);
     if (status == STATUS_OK)
-        entry->expires_at = clock_monotonic() + LIFETIME_US;
+        entry->expires_at = expires_at;
     return status;
 }
 

@@ -72,13 +72,13 @@ static void set_deadline(struct db_session *session, int64_t at_us)
 static const char *wait_statement(struct db_session *session, enum db_wait wait)
 {
     if (wait == DB_WAIT_LEAST || wait == DB_WAIT_NONE)
-        return "SELECT set_config('lock_timeout', '20', true)";
+        return "SET LOCAL lock_timeout = 20";
     if (wait == DB_WAIT_SHORT)
-        return "SELECT set_config('lock_timeout', '50', true)";
+        return "SET LOCAL lock_timeout = 50";
     if (wait != DB_WAIT_USUAL)
-        return "SELECT set_config('lock_timeout', '250', true)";
+        return "SET LOCAL lock_timeout = 250";
     (void)snprintf(session->usual_wait, sizeof(session->usual_wait),
-                   "SELECT set_config('lock_timeout', '%lld', true)",
+                   "SET LOCAL lock_timeout = %lld",
                    (long long)(session->busy_timeout / 1000));
     return session->usual_wait;
 }
@@ -222,6 +222,12 @@ static enum status savepoint(struct db_session *session, int depth,
 static enum status release(struct db_session *session, int depth,
                            struct diag *diag)
 {
+    /* A savepoint that was never sent needs no commands. */
+    if (session->nsteps > 0 &&
+        strcmp(session->steps[session->nsteps - 1].what, "SAVEPOINT") == 0) {
+        session->nsteps--;
+        return STATUS_OK;
+    }
     return add_step(session, "RELEASE", depth, diag);
 }
 

@@ -13,6 +13,10 @@
  */
 #define FIRST_PLAN 16
 
+/* The runs of a bulk statement count its rows. Scanning a few hundred more rows
+ * costs less than the six plans that follow each preparation. */
+#define FIRST_BULK_PLAN 256
+
 /* Every BYTES_PER_RUN bytes of parameters count as one more run. Otherwise a
  * burst of large arrays after a long quiet period would keep the plan made for
  * the small table. */
@@ -134,7 +138,7 @@ static void fill(struct postgres_statement *statement, const struct db_sql *sql,
     statement->hash = sql->hash;
     statement->origin = sql->origin;
     statement->sent_text = sent.data;
-    statement->plans = FIRST_PLAN;
+    statement->plans = params->rows ? FIRST_BULK_PLAN : FIRST_PLAN;
     statement->nparams = params->count;
     statement->types = mem_alloc((params->count + 1) *
                                  sizeof(*statement->types));

@@ -299,6 +299,7 @@ enum status postgres_param_encode(struct postgres_params *params,
         return diag_set(diag, STATUS_PERMANENT,
                         "a statement takes at most %d parameters", UINT16_MAX);
     grow(params, count);
+    params->rows = false;
     for (size_t i = 0; i < count; i++) {
         const char *fault = value_fault(&values[i], origin);
 
@@ -441,6 +442,7 @@ enum status postgres_param_columns(struct postgres_params *params,
                                    struct diag *diag)
 {
     grow(params, table->ncolumns);
+    params->rows = true;
     for (size_t i = 0; i < table->ncolumns; i++) {
         size_t at = params->bytes.len;
         enum status status = put_column(&params->bytes, table, values, nrows, i,

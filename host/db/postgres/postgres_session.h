@@ -115,6 +115,7 @@ struct postgres_params {
     int *formats;    /* 1: binary */
     size_t *offsets; /* offset of each value in `bytes`, unless borrowed */
     struct buffer bytes;
+    bool rows; /* the arrays are the rows of a bulk statement */
 };
 
 /** A column's name and type, for bulk statements. */

@@ -7,5 +7,5 @@
 -- drawn. Without it nextval runs in a transaction without an id, and the
 -- high-water mark, which waits for ids, passes the position.
 SELECT nextval('${event_store_global_position_table}'), 1::bigint
-  FROM generate_series(1, ?1::bigint)
+  FROM generate_series(1, @opaque(?1, bigint))
  WHERE pg_current_xact_id() IS NOT NULL

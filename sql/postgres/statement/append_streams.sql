@@ -3,7 +3,7 @@
 -- Gives: index of the id in the array (from 0), sequence number, and the type
 -- of that event; both are NULL for a stream without events.
 SELECT ids.n - 1, last.sequence_no, last.event_type
-  FROM unnest(?2::text[]) WITH ORDINALITY AS ids (id, n)
+  FROM unnest(@opaque(?2, text[])) WITH ORDINALITY AS ids (id, n)
   LEFT JOIN
        LATERAL (SELECT e.sequence_no, e.event_type
                   FROM ${event_store_table} AS e

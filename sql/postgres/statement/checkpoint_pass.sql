@@ -27,7 +27,7 @@ UPDATE ${consumer_checkpoints_table} AS k
                               AND c.consumer_type = 'projection'
                               AND t.switched_off_at IS NULL) = ?10::boolean
           FROM ${consumers_table} AS c
-         WHERE c.id = ?1::text::uuid)
+         WHERE c.id = @opaque(?1, text::uuid))
    AND EXISTS (SELECT 1 FROM ${consumer_undelivered_messages_table}
                 WHERE consumer_id = ?1::text::uuid
                   AND source_name = ?2::text

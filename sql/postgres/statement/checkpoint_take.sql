@@ -23,7 +23,7 @@ SELECT k.partition_no, k.position, k.replay_through, k.incomplete_through,
   JOIN ${partition_ownership_table} AS o
     ON o.consumer_type = c.consumer_type AND o.consumer_name = c.consumer_name
    AND o.partition_no = k.partition_no
- WHERE c.id = ?1::text::uuid AND k.source_name = ?2::text
+ WHERE c.id = @opaque(?1, text::uuid) AND k.source_name = ?2::text
    AND k.partition_no = ANY (?3::bigint[])
  ORDER BY k.partition_no
    FOR UPDATE OF k, o

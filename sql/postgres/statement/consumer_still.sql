@@ -5,7 +5,7 @@
 -- ?1 consumer id  ?2 epoch  ?3 whether its topic is on
 SELECT 1
   FROM ${consumers_table}
- WHERE id = ?1::text::uuid AND state IS NULL
+ WHERE id = @opaque(?1, text::uuid) AND state IS NULL
    AND coalesce(epoch, 0) = ?2::bigint
    AND EXISTS (SELECT 1 FROM ${read_model_topics_table} AS t
                 WHERE t.topic = consumer_name

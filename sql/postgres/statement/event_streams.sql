@@ -2,7 +2,7 @@
 -- stream index even if the plan was cached while the table was empty.
 -- ?1 aggregate type  ?2 aggregate ids
 SELECT e.*
-  FROM unnest(?2::text[]) AS ids (stream),
+  FROM unnest(@opaque(?2, text[])) AS ids (stream),
        LATERAL (SELECT global_position, id, aggregate_type, aggregate_id,
                        sequence_no, event_type, event_revision, payload,
                        metadata, occurred_at, partition_key

@@ -4,7 +4,7 @@
 -- Gives: index of the id in the array (from 0), id, version, completed_at,
 -- state.
 SELECT wanted.n - 1, s.id, s.version, s.completed_at, s.state_json
-  FROM unnest(?2::text[]) WITH ORDINALITY AS wanted (id, n)
+  FROM unnest(@opaque(?2, text[])) WITH ORDINALITY AS wanted (id, n)
  CROSS JOIN LATERAL (
        SELECT i.id, i.version, i.completed_at, i.state_json
          FROM ${saga_instances_table} AS i
