@@ -1,0 +1,124 @@
+-- The shortcuts of ctx:dispatch change no result.
+local application = require "spec.support.application"
+local await = require "spec.support.await"
+local dialect = require "spec.support.dialect"
+local proxy = require "spec.support.proxy"
+
+local SCRIPT = [[
+local m = require "moontide"
+local function counted(n) return m.event("Counted", { n = n }) end
+return {
+  m.aggregate "counter" { apply = { Counted = function(state, event) state.n = event.payload.n end },
+    commands = { add = function(state, args)
+      local n = state.n or 0
+      if args.how == "reject" and n == 0 then return m.reject "empty" end
+      if args.how == "fail" and n == 0 then error "empty" end
+      if args.how == "ignore" and n == 0 then return {} end
+      return args.how == "two" and { counted(n + 1), counted(n + 2) } or counted(n + 1)
+    end } },
+  m.listener "sender" { start = "beginning", on = { Asked = function(event, ctx)
+    local result = "failed"
+    ctx:try(function()
+      local events = ctx:dispatch("counter", event.payload.id, "add", event.payload)
+      local last = events and events[#events]
+      result = not events and "rejected" or not last and "ignored" or tostring(last.payload.n)
+      if last and event.payload.how ~= "plain" then
+        local row = ctx:query("SELECT max(global_position) AS p FROM EVENT_STORE WHERE aggregate_id = ?", event.payload.id)
+        if tonumber(row[1].p) ~= last.position then result = "misplaced" end
+      end
+      assert(event.payload.how ~= "undo")
+    end)
+    ctx:execute("INSERT INTO results VALUES (?, ?)", event.position, result)
+  end } },
+}
+]]
+
+local function create(database, config)
+  local app = application.new { database = database, handlers = { ["all.lua"] = SCRIPT }, config = config }
+  app.db:execute "CREATE TABLE results (id BIGINT, outcome VARCHAR(9));"
+  return app
+end
+
+local function ask(id, how) return { type = "Asked", payload = ('{"id":"%s","how":"%s"}'):format(id, how or "plain") } end
+
+dialect.each(function(database)
+  it("a command that has created many streams still decides on the stored state", function()
+    local app, events, wanted, counts = create(database), {}, {}, {}
+    finally(function() app:close() end)
+    local ON_EMPTY = { reject = "rejected", fail = "failed", ignore = "ignored" }
+    local function add(id, how)
+      local n = (counts[id] or 0) + (how == "two" and 2 or 1)
+      local refusal = not counts[id] and ON_EMPTY[how]
+      if not refusal and how ~= "undo" then counts[id] = n end
+      events[#events + 1], wanted[#wanted + 1] = ask(id, how), refusal or tostring(n)
+    end
+    for _, how in ipairs { "one", "two", "reject", "fail", "ignore", "undo" } do
+      for _, id in ipairs { "c0", how } do
+        for _ = 1, 5 do add("c" .. #events, "one") end
+        add(id, how)
+        add(id, "one")
+      end
+    end
+    app:append(events)
+    app:ok("run", "--until-idle")
+    local found = {}
+    for i, row in ipairs(app.db:query "SELECT outcome FROM results ORDER BY id") do found[i] = row.outcome end
+    assert.same(wanted, found)
+  end)
+end)
+
+dialect.only("postgres", function(database)
+  local MARK = "SELECT high_water_mark FROM high_water_mark_store WHERE topic_name = 'event-store'"
+  local app
+
+  after_each(function() app:close() end)
+
+  it("a dispatch takes one statement for a new stream, and two for an existing one", function()
+    app = create(database)
+    local events = {}
+    for i = 1, 40 do events[i] = ask("c" .. i % 20) end
+    app:append(events)
+    local proxied = proxy.start(app, {})
+    app:ok("run", "--until-idle", "--database", proxied.url)
+    local count = 0
+    for _, transaction in ipairs(proxied:transactions()) do
+      for _, text in ipairs(transaction.statements) do
+        if text:find "nextval" or text:find "aggregate_id = " then count = count + 1 end
+      end
+    end
+    assert.is_true(count >= 60 and count <= 68, count .. " statements")
+  end)
+
+  it("the commit of a dispatch moves the mark, but not past an open append", function()
+    app = create(database)
+    app:append { ask "a" }
+    app:ok("run", "--until-idle")
+    assert.equal("2", app.db:value(MARK))
+    app:ok("pause", "sender")
+    app:append { ask "b" }
+    app:moontide("run", "--until-idle")
+    app.db:hold "BEGIN; SELECT pg_current_xact_id(); SELECT nextval('event_store_global_position');"
+    app:ok("resume", "sender")
+    app:ok("run", "--until-idle")
+    assert.equal(2, app:count "results")
+    assert.equal("3", app.db:value(MARK))
+  end)
+
+  it("a saga continues after its own command without waiting for a poll", function()
+    app = create(database)
+    app:write("handlers/chain.lua", [[return require("moontide").saga "chain" { start = "beginning", starts = { "Counted" },
+      id = function(event) return event.key end, on = { Counted = function(_, event, ctx)
+        if event.payload.n < 5 then ctx:dispatch("counter", event.key, "add", {}) end
+      end } }]])
+    app:configure 'notify = false, poll = { max_interval = "20ms" }'
+    app:append { ask "a" }
+    app:ok("run", "--until-idle")
+    app:append { ask "b" }
+    -- Nobody else moves the mark.
+    app.db:command [[UPDATE high_water_mark_store SET high_water_mark = 7, lease_owner = 'other',
+      lease_expires_at = now() + interval '59 seconds' WHERE topic_name = 'event-store']]
+    local host = await.running(app, "run", "--workers", "1")
+    await.value(host, app.db, MARK, 12)
+    assert.equal(1, app:count "high_water_mark_store WHERE lease_owner = 'other'")
+  end)
+end)
