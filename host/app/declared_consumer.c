@@ -176,6 +176,7 @@ void declared_consumer_init(struct declared_consumer *declared,
         .policy = declaration->policy,
         .filter = declaration_filter(declaration),
         .own_key = declaration->own_key,
+        .stable_key = declaration->stable_key,
         .states_start = declaration->states_start,
         .starts_now = declaration->starts_now,
         .takes_keyless = declaration->kind == DECLARATION_LISTENER ||

@@ -182,6 +182,9 @@ struct declaration {
     /* Digest of all that the key function can read, or "". It is in no
      * fingerprint; see deploy/manifest.h. */
     const char *key_reach;
+    /* The key function reads only its message. Other keys therefore need a new
+     * text, which a deployment notices. */
+    bool stable_key;
     /* Index in the script's list; identifies the declaration in handler
      * calls. */
     size_t index;

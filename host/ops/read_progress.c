@@ -1,6 +1,8 @@
 #include "ops/read_progress.h"
 
+#include "app/key_progress.h"
 #include "base/hash.h"
+#include "base/memory.h"
 #include "base/refusal.h"
 #include "sql_statements.h"
 #include "topic/event_page.h"
@@ -29,6 +31,11 @@ static enum status take_partition(void *arg, struct db_rows *row,
     progress->halted = !db_is_null(row, 2) &&
                        text_equal(db_get_text(row, 2), TEXT_LITERAL("HALTED"));
     progress->undelivered = db_get_bool(row, 4);
+    if (p == 0 && progress->declaration->stable_key && !db_is_null(row, 5))
+        progress->may_raise = !fingerprint_compare(
+                                   db_get_text(row, 5),
+                                   &progress->declaration->fingerprint)
+                                   .part[FINGERPRINT_KEY];
     return STATUS_OK;
 }
 
@@ -79,6 +86,24 @@ int64_t read_progress_of(const struct read_progress *progress, struct text key)
         .clear;
 }
 
+static enum status raise_by_keys(struct read_progress *progress,
+                                 struct diag *diag)
+{
+    const size_t count = (size_t)progress->app->settings->partitions;
+    int64_t *positions = mem_grow(NULL, count, sizeof(*positions));
+    enum status status;
+
+    progress->may_raise = false;
+    for (size_t p = 0; p < count; p++)
+        positions[p] = progress->partitions[p].clear;
+    status = key_progress_raise(progress->app, progress->declaration, positions,
+                                diag);
+    for (size_t p = 0; p < count; p++)
+        progress->partitions[p].clear = positions[p];
+    mem_free(positions);
+    return status;
+}
+
 /* Advances the partition's `clear` to `position` if no message up to that
  * position is pending. */
 static enum status probe(struct read_progress *progress, int64_t p,
@@ -97,10 +122,13 @@ static enum status probe(struct read_progress *progress, int64_t p,
     };
     struct high_water_mark mark;
     int64_t count;
-    enum status status;
+    enum status status = STATUS_OK;
 
-    if (position <= partition->clear || position >= partition->pending)
-        return STATUS_OK;
+    if (position > partition->clear && progress->may_raise)
+        status = raise_by_keys(progress, diag);
+    if (status != STATUS_OK || position <= partition->clear ||
+        position >= partition->pending)
+        return status;
     if (progress->mark < 0) {
         status = topic_mark_read(&app->topics, app->db, app->catalog, d->source,
                                  &mark, diag);

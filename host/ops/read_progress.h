@@ -25,7 +25,8 @@ struct read_progress {
     struct read_partition *partitions;
     char consumer_id[UUID_TEXT_LEN + 1];
     bool halted, undelivered;
-    int64_t mark; /* readable end of the topic; -1: not read yet */
+    bool may_raise; /* app/key_progress.h applies, and has not run yet */
+    int64_t mark;   /* readable end of the topic; -1: not read yet */
     struct read_progress *next; /* progress in the next source topic, or NULL */
 };
 

@@ -121,6 +121,17 @@ function sources.check_saga(d)
   if fix then fail(d, "would receive %s for states that it never saw; %s", RETRACTED, fix) end
 end
 
+---@param inspect moontide.Inspect
+---@param fn function
+---@return boolean
+local function reads_only_arguments(inspect, fn)
+  local _, tokens, upvalues = inspect(fn)
+  for _, token in ipairs(tokens or {}) do
+    if token == "require" then return false end
+  end
+  return tokens ~= nil and next(upvalues) == nil
+end
+
 --- A retraction must go to the keys that its state went to, so the fingerprint of such a projection's key also covers
 --- the functions and values that its key function reads. For other consumers, only the manifest holds that digest.
 ---@param consumers table[]
@@ -130,6 +141,8 @@ function sources.digest_keys(consumers, inspect)
     if d.applies_all and d.kind ~= "saga" and d.key and not d.key_field then d.key_digest = digest(inspect, d.key) end
     local has_code = type(d.declared_key) == "function" and not d.key_field and not d.first_field
     d.key_reach = d.key_digest or has_code and digest(inspect, d.declared_key) or ""
+    d.stable_key = (d.source == "event-store" or d.source == "event-capture") and #d.sources == 1 and not d.first_field
+      and (d.key_field ~= nil or has_code and reads_only_arguments(inspect, d.declared_key))
   end
 end
 

@@ -41,3 +41,77 @@ dialect.each(function(database)
     assert.equal(2 * appended, app:count "(SELECT DISTINCT name, id FROM seen) AS pairs")
   end)
 end)
+
+local KEYED = [[
+local m = require "moontide"
+local function helper(event) return event.key .. "!" end
+local function note(name, event, ctx) ctx:execute("INSERT INTO seen VALUES (?, ?)", name, event.position) end
+local function saga(name, id)
+  return m.saga(name) { id = id, starts = { "Added" }, start = "beginning",
+    on = { Added = function(_, event, ctx) note(name, event, ctx) end } }
+end
+return {
+  saga("alone", function(event) return event.key .. "!" end),
+  saga("helped", function(event) return helper(event) end),
+  m.projection "shared" { key = function(event) return { event.key .. "!", event.key .. "?" } end,
+    fields = { n = m.types.integer() }, on = { Added = function(state) state.n = (state.n or 0) + 1 end } },
+}
+]]
+
+dialect.servers(function(database)
+  it("several workers write only the checkpoints of a key function's partitions, and report no false lag", function()
+    local app = application.new { database = database, handlers = { ["all.lua"] = KEYED },
+      config = 'partitions = 8, poll = { max_interval = "20ms" }, '
+        .. 'lease = { duration = "20s", heartbeat = "200ms", rebalance = "200ms" }' }
+    finally(function() app:close() end)
+    app.db:execute "CREATE TABLE seen (name VARCHAR(9), id BIGINT);"
+    local host, appended = running(app, "run", "--workers", "2"), 0
+    local function wait(condition) return process.wait_until(condition, 60, function() return host:err() end) end
+    local function of(name) return ("consumer_id = (SELECT id FROM CONSUMERS WHERE consumer_name = '%s')"):format(name) end
+    local function current(name)
+      return app:count(("CONSUMER_CHECKPOINTS WHERE position = %d AND %s"):format(appended, of(name)))
+    end
+    wait(function()
+      return app:count "(SELECT consumer_name FROM PARTITION_OWNERSHIP WHERE instance_id IS NOT NULL \z
+        GROUP BY consumer_name, instance_id HAVING count(*) = 4) AS shares" == 6
+    end)
+
+    local narrowed = {}
+    wait(function()
+      for _ = 1, 3 do
+        appended = appended + 1
+        app:append { { aggregate_id = "k" .. appended, type = "Added" } }
+      end
+      app:ok("read", "shared", "k1!", "--wait", tostring(appended))
+      wait(function()
+        return app:count "seen" >= 2 * appended and tonumber(app.db:value "SELECT sum(n) FROM shared") >= 2 * appended
+      end)
+      assert.equal(0, current "helped" % 4)
+      for _, name in ipairs { "alone", "shared" } do narrowed[name] = narrowed[name] or current(name) % 4 > 0 end
+      for _, consumer in ipairs(app:json("status").consumers) do
+        if consumer.name ~= "helped" then assert.equal(0, consumer.lag.messages, consumer.name) end
+      end
+      return narrowed.alone and narrowed.shared and appended >= 12
+    end)
+    wait(function() return current "alone" == 8 and current "shared" == 8 end)
+    assert.equal(2 * appended, app:count "seen")
+    assert.equal(2 * appended, app:count "shared WHERE n = 1")
+  end)
+end)
+
+dialect.each(function(database)
+  it("a reader waits for a lagging checkpoint only if the key function sends a message there", function()
+    local app = application.new { database = database, handlers = { ["all.lua"] = KEYED }, config = "partitions = 8" }
+    finally(function() app:close() end)
+    app.db:execute "CREATE TABLE seen (name VARCHAR(9), id BIGINT);"
+    app:append { { aggregate_id = "a", type = "Added" }, { aggregate_id = "b", type = "Added" } }
+    app:ok("run", "--until-idle")
+    local function is_applied(key) return app:moontide("read", "shared", key, "--wait", "2", "--timeout", "1ms").code == 0 end
+    app.db:command "UPDATE CONSUMER_CHECKPOINTS SET position = 1 WHERE partition_no <> 6" -- that of "b?"
+    assert.is_true(is_applied "a!")
+    assert.is_false(is_applied "b!")
+    assert.equal(1, app:json("status", "shared").consumers[1].lag.messages)
+    app.db:command "UPDATE CONSUMER_CHECKPOINTS SET position = 2 WHERE partition_no = 4" -- that of "b!"
+    assert.equal(0, app:json("status", "shared").consumers[1].lag.messages)
+  end)
+end)

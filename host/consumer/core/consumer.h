@@ -136,6 +136,7 @@ struct consumer_options {
     struct event_filter
         filter;   /* the event types and aggregates that the consumer handles */
     bool own_key; /* has a key function, so it reads all partitions */
+    bool stable_key;    /* see declaration.stable_key */
     bool states_start;  /* a new saga need not warn of existing events */
     bool starts_now;    /* the first start begins at the end of the topic */
     bool takes_keyless; /* applies messages without a key independently */
@@ -237,9 +238,11 @@ struct consumer_batch {
 /** How a consumer of a live host follows its topic. Written by shared.c,
  * blocked.c and step.c. Times are clock_monotonic. */
 struct consumer_live {
-    bool cache_aged;    /* the applier's cache has outlived an idle period */
-    bool unsettled;     /* a shared transaction left some checkpoints behind */
-    bool narrowed;      /* a page of its own did so */
+    bool cache_aged; /* the applier's cache has outlived an idle period */
+    bool unsettled;  /* a shared transaction left some checkpoints behind */
+    /* The time of the first, and the end of the last, of the pages that left
+     * checkpoints unwritten (consumer/run/narrow.h). */
+    int64_t narrowed_at, narrowed_to;
     int64_t applied_at; /* time of the last page */
     /* After a shared transaction that failed or was slow, the projection has
      * transactions of its own for a while. */

@@ -186,11 +186,3 @@ enum status poll_read(struct consumer *consumer, const struct poll *poll,
                                          diag),
                          diag);
 }
-
-bool poll_has_message_in(const struct consumer *c, int64_t partition)
-{
-    for (size_t i = 0; i < c->page.count; i++)
-        if (c->page.messages[i].partition == partition)
-            return true;
-    return false;
-}

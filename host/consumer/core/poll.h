@@ -43,7 +43,4 @@ enum status poll_read(struct consumer *consumer, const struct poll *poll,
 /** Receives the announced page, so that the next poll_page needs no query. */
 void poll_fetch(struct consumer *consumer, const struct poll *poll);
 
-/** Whether the page that was read last has a message of this partition. */
-bool poll_has_message_in(const struct consumer *consumer, int64_t partition);
-
 #endif

@@ -7,6 +7,7 @@
 #include "consumer/recovery/recovery.h"
 #include "consumer/run/fire.h"
 #include "consumer/run/fire_schedule.h"
+#include "consumer/run/narrow.h"
 #include "consumer/store/archived_replay.h"
 #include "db/traits.h"
 
@@ -103,6 +104,7 @@ enum status checkpoint_cache_load(struct consumer *c, struct diag *diag)
         c->batch.conflicts = 0;
     copy_positions(&c->checkpoints.before, &c->checkpoints.stored);
     c->batch.per_unit = false;
+    c->live.narrowed_to = 0;
     fire_poll_now(c);
     c->retries = (struct consumer_retries){
         .any = lock.undelivered,
@@ -188,7 +190,7 @@ static bool has_unsaved(const struct consumer *c)
 bool checkpoint_cache_save_is_due(const struct consumer *c, int64_t topic_start)
 {
     if (consumer_time(c->env) - c->checkpoints.saved_at >= SAVE_EVERY_US ||
-        (c->live.narrowed &&
+        ((c->options.own_key || !c->live.unsettled) && narrow_lags(c) &&
          clock_monotonic() - c->live.applied_at >= CONSUMER_BUSY_US))
         return has_unsaved(c);
     /* A stored checkpoint below the topic's start would look like missing
@@ -262,7 +264,6 @@ enum status checkpoint_cache_save(struct consumer *c, struct diag *diag)
     }
     copy_positions(&c->checkpoints.stored, &c->checkpoints.reached);
     c->checkpoints.saved_at = consumer_time(c->env);
-    c->live.narrowed = false;
     blocked_end(c);
     return STATUS_OK;
 }

@@ -2,8 +2,10 @@
 
 #include "base/memory.h"
 #include "consumer/batch/transaction.h"
+#include "consumer/core/observe.h"
 #include "consumer/run/checkpoint_cache.h"
 #include "consumer/run/gap.h"
+#include "consumer/run/narrow.h"
 #include "consumer/run/page.h"
 #include "consumer/run/retry_turn.h"
 #include "consumer/store/checkpoint_moves.h"
@@ -19,9 +21,8 @@
 
 struct shared_member {
     struct consumer *consumer;
-    struct poll poll;  /* all partitions of this process */
-    struct poll moved; /* the partitions whose checkpoints are written */
-    bool applies;      /* false: it only writes checkpoints */
+    struct poll poll; /* the partitions whose checkpoints are written */
+    bool applies;     /* false: it only writes checkpoints */
     bool slow;
 };
 
@@ -61,24 +62,22 @@ bool shared_wants_save(const struct shared *shared, const struct consumer *c)
            may_share(shared, c);
 }
 
-/* A key function can send a message to any partition, so a reader that waits
- * for a position needs all checkpoints to move. */
 static void choose_moves(const struct shared *shared, struct shared_member *m)
 {
     struct consumer *c = m->consumer;
-    bool all = !shared->busy || !m->applies || c->options.own_key ||
-               shared_wants_save(shared, c);
 
-    m->moved = (struct poll){
+    if (m->applies) {
+        if (shared->busy && !shared_wants_save(shared, c))
+            narrow_poll(c, &m->poll);
+        return;
+    }
+    m->poll = (struct poll){
         .partitions = arena_alloc(&c->arena, c->leases.count * sizeof(int64_t)),
     };
-    for (size_t i = 0; i < c->leases.count; i++) {
-        int64_t p = c->leases.mine[i];
-
-        if (c->checkpoints.stored.position[p] < shared->mark->mark &&
-            (all || poll_has_message_in(c, p)))
-            m->moved.partitions[m->moved.npartitions++] = p;
-    }
+    for (size_t i = 0; i < c->leases.count; i++)
+        if (c->checkpoints.stored.position[c->leases.mine[i]] <
+            shared->mark->mark)
+            m->poll.partitions[m->poll.npartitions++] = c->leases.mine[i];
 }
 
 /* Reads the consumer's page. Returns false unless that page takes all its
@@ -117,7 +116,13 @@ void shared_offer(struct shared *shared, struct consumer *c)
             return;
     }
     choose_moves(shared, &member);
-    if (member.moved.npartitions == 0) {
+    if (member.applies && member.poll.npartitions == 0) {
+        checkpoint_cache_pass(c, shared->mark->mark);
+        c->live.applied_at = clock_monotonic();
+        observe_applied(c, (int64_t)c->page.count);
+        return;
+    }
+    if (member.poll.npartitions == 0) {
         c->live.unsettled = false;
         return;
     }
@@ -138,15 +143,15 @@ static enum status move_checkpoints(const struct shared *shared,
     enum status status;
 
     for (size_t i = 0; i < shared->count; i++)
-        count += shared->members[i].moved.npartitions;
+        count += shared->members[i].poll.npartitions;
     moves = mem_grow(NULL, count, sizeof(*moves));
     count = 0;
     for (size_t i = 0; i < shared->count; i++) {
         const struct shared_member *m = &shared->members[i];
         const struct consumer *c = m->consumer;
 
-        for (size_t n = 0; n < m->moved.npartitions; n++) {
-            int p = (int)m->moved.partitions[n];
+        for (size_t n = 0; n < m->poll.npartitions; n++) {
+            int p = (int)m->poll.partitions[n];
 
             moves[count++] = (struct checkpoint_move){
                 .consumer_id = c->row.id,
@@ -225,14 +230,13 @@ static void member_committed(const struct shared_member *m, int64_t mark)
     int64_t saved_at = c->checkpoints.saved_at;
 
     if (m->applies) {
-        page_committed(c, &m->moved, mark);
+        page_committed(c, &m->poll, mark);
         c->live.applied_at = clock_monotonic();
     }
-    for (size_t i = 0; i < m->moved.npartitions; i++)
-        c->checkpoints.stored.position[m->moved.partitions[i]] = mark;
+    for (size_t i = 0; i < m->poll.npartitions; i++)
+        c->checkpoints.stored.position[m->poll.partitions[i]] = mark;
     checkpoint_cache_pass(c, mark);
-    c->live.unsettled = m->applies && m->moved.npartitions < c->leases.count;
-    c->live.narrowed = false;
+    c->live.unsettled = m->applies && m->poll.npartitions < c->leases.count;
     c->checkpoints.saved_at = c->live.unsettled ? saved_at
                                                 : consumer_time(c->env);
     if (m->slow)

@@ -5,11 +5,13 @@
 #include "consumer/batch/drain.h"
 #include "consumer/batch/pending_commit.h"
 #include "consumer/core/declared.h"
+#include "consumer/core/observe.h"
 #include "consumer/recovery/recovery.h"
 #include "consumer/run/checkpoint_cache.h"
 #include "consumer/run/fire.h"
 #include "consumer/run/fire_schedule.h"
 #include "consumer/run/gap.h"
+#include "consumer/run/narrow.h"
 #include "consumer/run/page.h"
 #include "consumer/run/rebuild_finish.h"
 #include "consumer/run/retry_turn.h"
@@ -101,32 +103,20 @@ static enum status skip_empty_page(struct consumer *c, const struct poll *poll,
     return checkpoint_cache_save(c, diag);
 }
 
-/* While messages keep arriving, a page locks and writes only the checkpoints of
- * partitions that have a message. The others advance in memory. A key function
- * can send a message to any partition, and a reader that waits for its position
- * needs all their checkpoints. */
 static void narrow(struct consumer *c, struct poll *poll)
 {
-    size_t kept = 0;
-
-    if (!c->env->live || c->options.own_key || c->retries.any ||
-        c->sources.count > 1 || c->replay.through != CHECKPOINT_NONE ||
-        c->page.through < poll->mark || c->page.nholes > 0 ||
-        c->page.count >= poll->npartitions || pending_commit_is_of(c) ||
-        recovery_is_on(c) || c->page.count == 0 ||
-        !poll_has(poll, c->page.messages[0].partition) ||
+    if (!c->env->live || c->retries.any || c->sources.count > 1 ||
+        c->replay.through != CHECKPOINT_NONE || c->page.through < poll->mark ||
+        c->page.nholes > 0 || poll->npartitions < c->leases.count ||
+        pending_commit_is_of(c) || recovery_is_on(c) ||
         clock_monotonic() - c->live.applied_at >= CONSUMER_BUSY_US)
         return;
-    for (size_t i = 0; i < poll->npartitions; i++) {
-        int64_t p = poll->partitions[i];
-
-        if (poll_has_message_in(c, p))
-            poll->partitions[kept++] = p;
-        else
-            c->checkpoints.reached.position[p] = c->page.through;
-    }
-    poll->npartitions = kept;
-    poll->narrowed = c->live.narrowed = true;
+    narrow_poll(c, poll);
+    c->live.unsettled = false;
+    for (size_t i = 0; i < c->leases.count; i++)
+        if (!poll_has(poll, (int)c->leases.mine[i]))
+            c->checkpoints.reached.position[c->leases.mine[i]] = c->page
+                                                                     .through;
 }
 
 static enum status apply_page(struct consumer *c, const struct poll *poll,
@@ -187,7 +177,11 @@ static enum status next_page(struct consumer *c,
     if (c->page.count == 0 && c->page.nholes == 0)
         return skip_empty_page(c, &poll, mark->start, diag);
     narrow(c, &poll);
-    return apply_page(c, &poll, recovering, diag);
+    if (poll.npartitions > 0)
+        return apply_page(c, &poll, recovering, diag);
+    c->live.applied_at = clock_monotonic();
+    observe_applied(c, (int64_t)c->page.count);
+    return STATUS_OK;
 }
 
 /* Whether the step continues with its next phase. */

@@ -565,6 +565,11 @@ enum status status_consumers_read(struct status_reading *reading,
                                                       sizeof(*lookup.found));
     if (status == STATUS_OK && registered > 0)
         status = read_stored(&lookup, diag);
+    for (size_t i = 0; status == STATUS_OK && i < registered; i++)
+        status = status_lag_raise(reading->app,
+                                  status_consumer_declaration(
+                                      reading->request, &report->consumers[i]),
+                                  &report->consumers[i], diag);
     expect_lags(reading, &counts);
     for (size_t i = 0; status == STATUS_OK && i < report->nconsumers; i++)
         for (size_t s = 0;

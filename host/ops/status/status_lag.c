@@ -1,5 +1,6 @@
 #include "ops/status/status_lag.h"
 
+#include "app/key_progress.h"
 #include "topic/event_census.h"
 
 /* An estimate from fewer matches than this is too rough, so the messages are
@@ -49,6 +50,26 @@ static struct event_front front_of(const struct status_lag *lag,
         .count = lag->declaration->own_key ? 0 : source->npositions,
         .rest = source->position,
     };
+}
+
+enum status status_lag_raise(struct application *app,
+                             const struct declaration *d,
+                             struct status_consumer *consumer,
+                             struct diag *diag)
+{
+    struct status_source *source = consumer->sources;
+    enum status status;
+
+    if (d == NULL || !d->stable_key || app->script == NULL ||
+        consumer->change.part[FINGERPRINT_KEY] ||
+        source->npositions != (size_t)app->settings->partitions)
+        return STATUS_OK;
+    status = key_progress_raise(app, d, source->positions, diag);
+    source->position = INT64_MAX;
+    for (size_t p = 0; p < source->npositions; p++)
+        if (source->positions[p] < source->position)
+            source->position = source->positions[p];
+    return status;
 }
 
 void status_lag_expect(struct application *app, const struct status_lag *lag)

@@ -40,4 +40,11 @@ enum status status_lag_read(struct application *app, struct status_lag *lag,
 
 void status_lag_counts_free(struct status_lag_counts *counts);
 
+/** Raises the consumer's positions as app/key_progress.h describes. The
+ * declaration may be NULL. */
+enum status status_lag_raise(struct application *app,
+                             const struct declaration *declaration,
+                             struct status_consumer *consumer,
+                             struct diag *diag) MUST_CHECK;
+
 #endif
