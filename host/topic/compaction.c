@@ -314,6 +314,25 @@ static enum status write_superseded(struct db *db,
                     compaction->source.data);
 }
 
+/* Ends the batch if its first message is too young. Each pass would otherwise
+ * read the same full batch in vain. */
+static enum status check_first(struct db *db, const struct catalog *catalog,
+                               const struct compaction *compaction,
+                               int64_t upto, struct batch *batch,
+                               struct diag *diag)
+{
+    struct compaction window = *compaction;
+    int64_t since;
+    enum status status;
+
+    window.mark = upto - window.reached < WINDOW ? upto
+                                                 : window.reached + WINDOW;
+    status = compaction_waiting(db, catalog, &window, &since, diag);
+    batch->through = window.reached;
+    batch->ended = since != 0 && since >= batch->policy->before_us;
+    return status;
+}
+
 enum status compaction_step(struct db *db, const struct catalog *catalog,
                             const struct compaction_policy *policy,
                             struct compaction *compaction,
@@ -328,6 +347,8 @@ enum status compaction_step(struct db *db, const struct catalog *catalog,
     if (after < upto)
         status = find_end(db, catalog, compaction, &upto, diag);
     if (status == STATUS_OK && after < upto)
+        status = check_first(db, catalog, compaction, upto, &batch, diag);
+    if (status == STATUS_OK && after < upto && !batch.ended)
         status = read_batch(db, catalog, compaction, SQL_COMPACTION_SUPERSEDED,
                             take_superseded, after, upto, &batch, diag);
     /* Do not record progress for a range that has no messages of this topic. */

@@ -105,14 +105,14 @@ end
 -- The slowest polls recur every two seconds, so the host runs until its heartbeats span more than that.
 local function follow(app, from)
   local host, seen = await.running(app, "run", "--workers", "1"), nil
-  for beat = 0, 24 do
-    if beat % 6 == 0 then append(app, from + beat, from + beat, { "Done", "Open" }) end
+  for beat = 0, 4 do
+    append(app, from + beat, from + beat, { "Done", "Open" })
     seen = await.state(host, "a heartbeat", function()
       local at = app.db:value "SELECT max(last_heartbeat) FROM PARTITION_INSTANCES"
       return at ~= seen and at
     end)
   end
-  await.value(host, app.db, ("SELECT count(*) FROM chained WHERE read_model_id = 'done-%d'"):format(from + 24), 1)
+  await.value(host, app.db, ("SELECT count(*) FROM chained WHERE read_model_id = 'done-%d'"):format(from + 4), 1)
   host:signal "TERM"
   host:wait(30)
 end
@@ -139,7 +139,7 @@ dialect.servers(function(database)
   for title, case in pairs(CASES) do
     it("the rows that recurring work reads do not grow with " .. title, function()
       local app = application.new { database = database, handlers = { ["spec.lua"] = HANDLERS },
-        config = 'outbox = { relay = true }, lease = { duration = "1m", heartbeat = "100ms" }, poll = {}' }
+        config = 'outbox = { relay = true }, lease = { duration = "1m", heartbeat = "600ms" }, poll = {}' }
       finally(function() app:close() end)
       local small, large = measure(app, case.types, 1, SMALL), measure(app, case.types, SMALL + 1, LARGE)
       for _, rows in ipairs(case.rows) do assert.is_true(app:count(rows) >= LARGE, rows) end
