@@ -23,7 +23,8 @@ return {
       local last = events and events[#events]
       result = not events and "rejected" or not last and "ignored" or tostring(last.payload.n)
       if last and event.payload.how ~= "plain" then
-        local row = ctx:query("SELECT max(global_position) AS p FROM EVENT_STORE WHERE aggregate_id = ?", event.payload.id)
+        local row = ctx:query("SELECT max(global_position) AS p FROM EVENT_STORE WHERE aggregate_id = ?",
+          event.payload.id)
         if tonumber(row[1].p) ~= last.position then result = "misplaced" end
       end
       assert(event.payload.how ~= "undo")
@@ -39,7 +40,9 @@ local function create(database, config)
   return app
 end
 
-local function ask(id, how) return { type = "Asked", payload = ('{"id":"%s","how":"%s"}'):format(id, how or "plain") } end
+local function ask(id, how)
+  return { type = "Asked", payload = ('{"id":"%s","how":"%s"}'):format(id, how or "plain") }
+end
 
 dialect.each(function(database)
   it("a command that has created many streams still decides on the stored state", function()
@@ -106,7 +109,8 @@ dialect.only("postgres", function(database)
 
   it("a saga continues after its own command without waiting for a poll", function()
     app = create(database)
-    app:write("handlers/chain.lua", [[return require("moontide").saga "chain" { start = "beginning", starts = { "Counted" },
+    app:write("handlers/chain.lua", [[return require("moontide").saga "chain" {
+      start = "beginning", starts = { "Counted" },
       id = function(event) return event.key end, on = { Counted = function(_, event, ctx)
         if event.payload.n < 5 then ctx:dispatch("counter", event.key, "add", {}) end
       end } }]])

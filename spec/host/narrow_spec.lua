@@ -67,7 +67,9 @@ dialect.servers(function(database)
     app.db:execute "CREATE TABLE seen (name VARCHAR(9), id BIGINT);"
     local host, appended = running(app, "run", "--workers", "2"), 0
     local function wait(condition) return process.wait_until(condition, 60, function() return host:err() end) end
-    local function of(name) return ("consumer_id = (SELECT id FROM CONSUMERS WHERE consumer_name = '%s')"):format(name) end
+    local function of(name)
+      return ("consumer_id = (SELECT id FROM CONSUMERS WHERE consumer_name = '%s')"):format(name)
+    end
     local function current(name)
       return app:count(("CONSUMER_CHECKPOINTS WHERE position = %d AND %s"):format(appended, of(name)))
     end
@@ -106,7 +108,9 @@ dialect.each(function(database)
     app.db:execute "CREATE TABLE seen (name VARCHAR(9), id BIGINT);"
     app:append { { aggregate_id = "a", type = "Added" }, { aggregate_id = "b", type = "Added" } }
     app:ok("run", "--until-idle")
-    local function is_applied(key) return app:moontide("read", "shared", key, "--wait", "2", "--timeout", "1ms").code == 0 end
+    local function is_applied(key)
+      return app:moontide("read", "shared", key, "--wait", "2", "--timeout", "1ms").code == 0
+    end
     app.db:command "UPDATE CONSUMER_CHECKPOINTS SET position = 1 WHERE partition_no <> 6" -- that of "b?"
     assert.is_true(is_applied "a!")
     assert.is_false(is_applied "b!")
