@@ -3,8 +3,8 @@
 /* The minimum interval between two moves of a mark is GATHER_EACH_US per
  * consumer, up to GATHER_MAX_US. A message that follows a pause is never
  * delayed. */
-#define GATHER_EACH_US 160
-#define GATHER_MAX_US  (8 * CLOCK_SECOND / 1000)
+#define GATHER_EACH_US 100
+#define GATHER_MAX_US  (5 * CLOCK_SECOND / 1000)
 
 void mark_keeper_init(struct mark_keeper *keeper,
                       const struct settings *settings, const char *owner)
