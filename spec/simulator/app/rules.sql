@@ -78,12 +78,20 @@ WHEN old.instance_id NOT NULL AND new.instance_id IS NOT old.instance_id BEGIN
 END;
 
 -- The checkpoints alone would hide a missing check of the lease.
-CREATE TABLE unleased_moves (consumer TEXT, partition_no INTEGER, position INTEGER);
+CREATE TABLE unleased_moves (consumer TEXT, partition_no INTEGER, position INTEGER, mover TEXT);
 CREATE TRIGGER check_lease AFTER UPDATE OF position ON consumer_checkpoints
 WHEN new.position > old.position AND current_instance() <> '' BEGIN
-  INSERT INTO unleased_moves SELECT consumer_name, partition_no, new.position
+  INSERT INTO unleased_moves SELECT consumer_name, partition_no, new.position, current_instance()
   FROM consumers JOIN partition_ownership USING (consumer_type, consumer_name)
   WHERE id = new.consumer_id AND partition_no = new.partition_no AND instance_id IS NOT current_instance();
+END;
+
+-- The deployment of a key function levels the checkpoints, and then fences their owners.
+CREATE TRIGGER excuse_levelling AFTER UPDATE OF generation ON partition_ownership
+WHEN new.instance_id IS old.instance_id AND new.consumer_name IN ('rekeyed', 'accepted') BEGIN
+  DELETE FROM unleased_moves WHERE consumer = new.consumer_name AND mover = current_instance()
+    AND position = (SELECT min(k.position) FROM consumer_checkpoints AS k JOIN consumers AS c ON c.id = k.consumer_id
+                    WHERE c.consumer_name = new.consumer_name);
 END;
 
 CREATE TEMP VIEW "always: only the owner of a lease advances its checkpoint" AS
