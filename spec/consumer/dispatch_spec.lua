@@ -65,7 +65,9 @@ dialect.each(function(database)
     app:append(events)
     app:ok("run", "--until-idle")
     local found = {}
-    for i, row in ipairs(app.db:query "SELECT outcome FROM results ORDER BY id") do found[i] = row.outcome end
+    for i, row in ipairs(app.db:query "SELECT outcome FROM results ORDER BY id") do
+      found[i] = tostring(row.outcome)
+    end
     assert.same(wanted, found)
   end)
 end)

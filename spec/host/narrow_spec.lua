@@ -84,17 +84,22 @@ dialect.servers(function(database)
         appended = appended + 1
         app:append { { aggregate_id = "k" .. appended, type = "Added" } }
       end
-      app:ok("read", "shared", "k1!", "--wait", tostring(appended))
+      -- A wide page moves the four checkpoints of a worker together.
+      for _, row in ipairs(app.db:query "SELECT consumer_name FROM CONSUMER_CHECKPOINTS JOIN CONSUMERS \z
+        ON id = consumer_id GROUP BY consumer_name, position HAVING count(*) % 4 > 0") do
+        narrowed[row.consumer_name] = true
+      end
+      app:ok("read", "shared", "k1!", "--wait", tostring(appended), "--timeout", "30s")
       wait(function()
+        if current "alone" == 8 then assert.equal(appended, app:count "seen WHERE name = 'alone'") end
         return app:count "seen" >= 2 * appended and tonumber(app.db:value "SELECT sum(n) FROM shared") >= 2 * appended
       end)
-      assert.equal(0, current "helped" % 4)
-      for _, name in ipairs { "alone", "shared" } do narrowed[name] = narrowed[name] or current(name) % 4 > 0 end
       for _, consumer in ipairs(app:json("status").consumers) do
         if consumer.name ~= "helped" then assert.equal(0, consumer.lag.messages, consumer.name) end
       end
       return narrowed.alone and narrowed.shared and appended >= 12
     end)
+    assert.is_nil(narrowed.helped)
     wait(function() return current "alone" == 8 and current "shared" == 8 end)
     assert.equal(2 * appended, app:count "seen")
     assert.equal(2 * appended, app:count "shared WHERE n = 1")
