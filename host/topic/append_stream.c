@@ -254,6 +254,10 @@ enum status append_stream_confirm(struct append_call *call, struct diag *diag)
 
     if (status != STATUS_OK || through == 0)
         return status;
+    if (call->nstreams == 0) { /* append_next has written one stream */
+        group_by_stream(call);
+        call->streams[0].last = call->results[call->count - 1].sequence;
+    }
     written = arena_alloc(&call->topic->scratch,
                           call->nstreams * sizeof(*written));
     for (size_t i = 0; i < call->nstreams; i++) {
