@@ -15,9 +15,9 @@ _Static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__,
 #define JSON_SCAN_HIGH        JSON_SCAN_EVERY(0x80)
 
 /* Sets the high bit of each byte of `word` that is a quote, backslash or
- * control character. Only the lowest mark is reliable, because a borrow can
- * falsely mark bytes above a real match. Non-ASCII bytes are never marked. */
-static inline uint64_t json_scan_marks(uint64_t word)
+ * control character. Only the lowest flag is reliable, because a borrow can
+ * falsely flag bytes above a real match. Non-ASCII bytes are never marked. */
+static inline uint64_t json_scan_hits(uint64_t word)
 {
     uint64_t quote = word ^ JSON_SCAN_EVERY('"');
     uint64_t slash = word ^ JSON_SCAN_EVERY('\\');
@@ -33,12 +33,12 @@ static inline const char *json_scan_special(const char *at, const char *end)
 {
     while (end - at >= 8) {
         uint64_t word;
-        uint64_t marks;
+        uint64_t flags;
 
         memcpy(&word, at, 8);
-        marks = json_scan_marks(word);
-        if (marks != 0)
-            return at + (__builtin_ctzll(marks) >> 3);
+        flags = json_scan_hits(word);
+        if (flags != 0)
+            return at + (__builtin_ctzll(flags) >> 3);
         at += 8;
     }
     while (at < end && (unsigned char)*at >= 0x20 && *at != '"' && *at != '\\')
@@ -52,12 +52,12 @@ static inline const char *json_scan_special_or_high(const char *at,
 {
     while (end - at >= 8) {
         uint64_t word;
-        uint64_t marks;
+        uint64_t flags;
 
         memcpy(&word, at, 8);
-        marks = json_scan_marks(word) | (word & JSON_SCAN_HIGH);
-        if (marks != 0)
-            return at + (__builtin_ctzll(marks) >> 3);
+        flags = json_scan_hits(word) | (word & JSON_SCAN_HIGH);
+        if (flags != 0)
+            return at + (__builtin_ctzll(flags) >> 3);
         at += 8;
     }
     while (at < end && (unsigned char)*at >= 0x20 && *at != '"' &&

@@ -3,13 +3,12 @@
 #include "base/encoding.h"
 #include "base/json.h"
 
-#define MARK_LEN (sizeof(ENCODING_BOM) - 1)
+#define BOM_LEN (sizeof(ENCODING_BOM) - 1)
 
 /* A reader of the list would remove a leading byte order mark. */
-static bool starts_with_mark(struct text text)
+static bool starts_with_bom(struct text text)
 {
-    return text.len >= MARK_LEN &&
-           memcmp(text.data, ENCODING_BOM, MARK_LEN) == 0;
+    return text.len >= BOM_LEN && memcmp(text.data, ENCODING_BOM, BOM_LEN) == 0;
 }
 
 static bool is_json_start(char c)
@@ -28,7 +27,7 @@ static bool has_unseen_characters(struct text key)
 
 void key_list_write(struct buffer *out, struct text key)
 {
-    if (key.len == 0 || is_json_start(key.data[0]) || starts_with_mark(key) ||
+    if (key.len == 0 || is_json_start(key.data[0]) || starts_with_bom(key) ||
         has_unseen_characters(key))
         json_write_string(out, key);
     else

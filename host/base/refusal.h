@@ -1,6 +1,6 @@
 /*
- * Refusal -- marks the cause of a REFUSED status, for callers that report it to
- * programs. The mark uses diag.constraint, and survives diag_wrap and
+ * Refusal -- records the cause of a REFUSED status, for callers that report it
+ * to programs. The record uses diag.constraint, and survives diag_wrap and
  * diag_append.
  */
 #ifndef HOST_BASE_REFUSAL_H
@@ -20,7 +20,7 @@
 #define REFUSAL_ARCHIVED    "stream-archived"
 
 /** Call it after diag_set. `diag` may be NULL. Returns REFUSED. */
-static inline enum status refusal_mark(struct diag *diag, const char *cause)
+static inline enum status refusal_set(struct diag *diag, const char *cause)
 {
     if (diag != NULL)
         snprintf(diag->constraint, sizeof(diag->constraint), "%s", cause);

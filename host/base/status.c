@@ -5,7 +5,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-#define CUT_MARK "..."
+#define ELLIPSIS "..."
 
 const char *status_word(enum status status)
 {
@@ -30,9 +30,9 @@ static void store_message(struct diag *diag, struct text text)
     text_clean(text, diag->message, room);
     if (text.len < room)
         return;
-    room -= sizeof(CUT_MARK);
+    room -= sizeof(ELLIPSIS);
     room = text_utf8_prefix(text_of(diag->message), room);
-    memcpy(diag->message + room, CUT_MARK, sizeof(CUT_MARK));
+    memcpy(diag->message + room, ELLIPSIS, sizeof(ELLIPSIS));
 }
 
 static struct text format_text(char *out, size_t size, const char *format,

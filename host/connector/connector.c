@@ -183,8 +183,8 @@ enum status connector_receive(struct connector *connector,
     };
     int64_t began = clock_monotonic();
 
-    batch->count = batch->mark_count = 0;
-    batch->has_stored = batch->wants_marks = connector->drained = false;
+    batch->count = batch->cursor_count = 0;
+    batch->has_stored = batch->wants_cursors = connector->drained = false;
     /* A new session starts with the unacknowledged messages. */
     if (connector->unacknowledged)
         disconnect(connector);
@@ -199,13 +199,13 @@ enum status connector_receive(struct connector *connector,
         return STATUS_OK;
     }
     batch->count = receipt.count;
-    batch->marks = receipt.marks;
-    batch->mark_count = receipt.mark_count;
-    batch->wants_marks = receipt.wants_marks;
+    batch->cursors = receipt.cursors;
+    batch->cursor_count = receipt.cursor_count;
+    batch->wants_cursors = receipt.wants_cursors;
     connector->received = receipt.count - receipt.gaps;
     connector->unacknowledged = receipt.count > 0;
     connector->drained = receipt.count == 0 && !receipt.catching_up &&
-                         !receipt.wants_marks;
+                         !receipt.wants_cursors;
     if (connector->drained && !connector_shares_source(connector)) {
         connector->read_through = began;
         connector->goal_at = 0;

@@ -92,14 +92,14 @@ bool connector_shares_source(const struct connector *connector);
  * messages, because a broker's own record ends with its topic or stream. The
  * meaning of `next` and `proof` depends on the transport.
  */
-struct connector_mark {
+struct connector_cursor {
     int32_t partition;
     int64_t epoch; /* how often the source was found to be recreated */
     int64_t next;
     /* fingerprint of the source or of its last message; 0: none */
     int64_t proof;
     char entry[48]; /* Redis: the id of the last entry */
-    /* the mark was stored when the inbox had a different `from` */
+    /* the cursor was stored when the inbox had a different `from` */
     bool moved;
     bool recreated; /* reports a new source that keeps the epoch; not stored */
 };
@@ -109,17 +109,17 @@ struct connector_batch {
     struct wire_message *messages;
     size_t max;
     struct arena *arena;
-    /** The stored marks, passed after the connector has set `wants_marks`.
+    /** The stored cursors, passed after the connector has set `wants_cursors`.
      * Valid for one call. */
     bool has_stored;
-    const struct connector_mark *stored;
+    const struct connector_cursor *stored;
     size_t stored_count;
     /* results */
     size_t count;
-    /* store these marks before acknowledging the batch */
-    struct connector_mark *marks;
-    size_t mark_count;
-    bool wants_marks; /* call again with the stored marks */
+    /* store these cursors before acknowledging the batch */
+    struct connector_cursor *cursors;
+    size_t cursor_count;
+    bool wants_cursors; /* call again with the stored cursors */
 };
 
 /**

@@ -109,17 +109,18 @@ void transport_drop_overridden(struct transport_receipt *receipt)
 }
 
 static void set_position(struct transport_receipt *receipt,
-                         const struct connector_mark *mark, struct buffer *text)
+                         const struct connector_cursor *cursor,
+                         struct buffer *text)
 {
-    if (mark->epoch > 0)
-        buffer_printf(text, "@%" PRId64, mark->epoch);
+    if (cursor->epoch > 0)
+        buffer_printf(text, "@%" PRId64, cursor->epoch);
     receipt->messages[receipt->count - 1].position = arena_copy(
         receipt->arena, buffer_text(text));
     buffer_free(text);
 }
 
 void transport_add_position(struct transport_receipt *receipt,
-                            const struct connector_mark *mark,
+                            const struct connector_cursor *cursor,
                             const char *format, ...)
 {
     struct buffer text = BUFFER_EMPTY;
@@ -128,11 +129,11 @@ void transport_add_position(struct transport_receipt *receipt,
     va_start(args, format);
     buffer_vprintf(&text, format, args);
     va_end(args);
-    set_position(receipt, mark, &text);
+    set_position(receipt, cursor, &text);
 }
 
 void transport_add_gap(struct transport_receipt *receipt,
-                       const struct connector_mark *mark, int64_t count,
+                       const struct connector_cursor *cursor, int64_t count,
                        bool exact, const char *format, ...)
 {
     struct buffer place = BUFFER_EMPTY, text = BUFFER_EMPTY;
@@ -148,7 +149,7 @@ void transport_add_gap(struct transport_receipt *receipt,
     receipt->messages[receipt->count - 1].gap = keep(receipt,
                                                      buffer_text(&text));
     receipt->gaps++;
-    set_position(receipt, mark, &place);
+    set_position(receipt, cursor, &place);
     buffer_free(&text);
 }
 
@@ -163,15 +164,15 @@ int64_t transport_proof(const struct transport_receipt *receipt, int64_t salt)
     return (int64_t)(hash >> 2) + 1;
 }
 
-bool transport_has_marks(struct transport_receipt *receipt)
+bool transport_has_cursors(struct transport_receipt *receipt)
 {
-    receipt->wants_marks = !receipt->has_stored;
+    receipt->wants_cursors = !receipt->has_stored;
     return receipt->has_stored;
 }
 
-const struct connector_mark *
-transport_stored_mark(const struct transport_receipt *receipt,
-                      int32_t partition)
+const struct connector_cursor *
+transport_stored_cursor(const struct transport_receipt *receipt,
+                        int32_t partition)
 {
     for (size_t i = 0; i < receipt->stored_count; i++)
         if (receipt->stored[i].partition == partition)
@@ -179,21 +180,21 @@ transport_stored_mark(const struct transport_receipt *receipt,
     return NULL;
 }
 
-void transport_mark(struct transport_receipt *receipt,
-                    const struct connector_mark *mark)
+void transport_cursor(struct transport_receipt *receipt,
+                      const struct connector_cursor *cursor)
 {
     size_t i = 0;
     bool recreated;
 
-    while (i < receipt->mark_count &&
-           receipt->marks[i].partition != mark->partition)
+    while (i < receipt->cursor_count &&
+           receipt->cursors[i].partition != cursor->partition)
         i++;
-    recreated = i < receipt->mark_count && receipt->marks[i].recreated;
-    if (i == receipt->mark_count)
-        receipt->marks = arena_grow(receipt->arena, receipt->marks,
-                                    receipt->mark_count++, sizeof(*mark));
-    receipt->marks[i] = *mark;
-    receipt->marks[i].recreated |= recreated;
+    recreated = i < receipt->cursor_count && receipt->cursors[i].recreated;
+    if (i == receipt->cursor_count)
+        receipt->cursors = arena_grow(receipt->arena, receipt->cursors,
+                                      receipt->cursor_count++, sizeof(*cursor));
+    receipt->cursors[i] = *cursor;
+    receipt->cursors[i].recreated |= recreated;
 }
 
 static bool is_known(const char *name, const char *const *known)

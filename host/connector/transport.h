@@ -36,10 +36,10 @@ struct transport_receipt {
     bool catching_up; /* an empty batch does not mean an empty source */
     bool restart;     /* discard the batch and reconnect, without an error */
     /* See struct connector_batch. */
-    bool has_stored, wants_marks;
-    const struct connector_mark *stored;
-    struct connector_mark *marks;
-    size_t stored_count, mark_count;
+    bool has_stored, wants_cursors;
+    const struct connector_cursor *stored;
+    struct connector_cursor *cursors;
+    size_t stored_count, cursor_count;
 };
 
 struct transport_backlog {
@@ -104,31 +104,31 @@ void transport_add_header(struct transport_receipt *receipt, struct text name,
  * only the last of them. */
 void transport_drop_overridden(struct transport_receipt *receipt);
 
-/** Sets the last message's position. The epoch of `mark` is appended unless it
- * is 0, so that a recreated source does not repeat earlier positions. */
+/** Sets the last message's position. The epoch of `cursor` is appended unless
+ * it is 0, so that a recreated source does not repeat earlier positions. */
 void transport_add_position(struct transport_receipt *receipt,
-                            const struct connector_mark *mark,
+                            const struct connector_cursor *cursor,
                             const char *format, ...) PRINTF_LIKE(3, 4);
 
 /** Adds a placeholder for `count` deleted messages; the format describes their
  * positions. Unless `exact` is set, the count is an upper limit. */
 void transport_add_gap(struct transport_receipt *receipt,
-                       const struct connector_mark *mark, int64_t count,
+                       const struct connector_cursor *cursor, int64_t count,
                        bool exact, const char *format, ...) PRINTF_LIKE(5, 6);
 
 /** A positive hash of the last message's content and `salt`. */
 int64_t transport_proof(const struct transport_receipt *receipt, int64_t salt);
 
-/** Whether the receipt has the stored marks. If not, requests them for the next
- * call. */
-bool transport_has_marks(struct transport_receipt *receipt);
-/** NULL if the partition has no stored mark. */
-const struct connector_mark *
-transport_stored_mark(const struct transport_receipt *receipt,
-                      int32_t partition);
-/** Adds a mark that is to be stored with this batch. */
-void transport_mark(struct transport_receipt *receipt,
-                    const struct connector_mark *mark);
+/** Whether the receipt has the stored cursors. If not, requests them for the
+ * next call. */
+bool transport_has_cursors(struct transport_receipt *receipt);
+/** NULL if the partition has no stored cursor. */
+const struct connector_cursor *
+transport_stored_cursor(const struct transport_receipt *receipt,
+                        int32_t partition);
+/** Adds a cursor that is to be stored with this batch. */
+void transport_cursor(struct transport_receipt *receipt,
+                      const struct connector_cursor *cursor);
 
 /** CONFIG: an option is not in `known`, which ends with NULL. A name that ends
  * with a dot stands for every option with that prefix. */

@@ -282,19 +282,19 @@ enum status db_flush(struct db *db, int64_t *failed_tag, struct diag *diag)
     return status;
 }
 
-size_t db_queue_mark(const struct db *db)
+size_t db_queue_point(const struct db *db)
 {
-    return queue_mark(&db->queue);
+    return queue_point(&db->queue);
 }
 
-void db_queue_drop(struct db *db, size_t mark)
+void db_queue_drop(struct db *db, size_t point)
 {
-    queue_drop(&db->queue, mark);
+    queue_drop(&db->queue, point);
 }
 
-bool db_queue_holds(const struct db *db, size_t mark)
+bool db_queue_holds(const struct db *db, size_t point)
 {
-    return queue_holds(&db->queue, mark);
+    return queue_holds(&db->queue, point);
 }
 
 /* --- other operations ----------------------------------------------------- */

@@ -101,7 +101,7 @@ static void append_equals(struct driver_bulk_text *text, enum db_role role,
             continue;
         buffer_printf(text->out, "%s\"%s\" = ", *first ? "" : between,
                       text->table->columns[i].name);
-        (role == DB_ADD ? text->sum : text->mark)(text, i);
+        (role == DB_ADD ? text->sum : text->placeholder)(text, i);
         *first = false;
     }
 }
@@ -127,7 +127,7 @@ static void append_insert(struct driver_bulk_text *text)
     for (size_t i = 0; i < table->ncolumns; i++) {
         if (i > 0)
             buffer_append_string(text->out, ", ");
-        text->mark(text, i);
+        text->placeholder(text, i);
     }
     buffer_append_char(text->out, ')');
 }

@@ -34,7 +34,7 @@ struct driver_bulk_text {
     struct buffer *out;
     const struct db_table *table;
     /** Appends the parameter that stands for a column's value. */
-    void (*mark)(struct driver_bulk_text *text, size_t column);
+    void (*placeholder)(struct driver_bulk_text *text, size_t column);
     /** Appends the clause that handles an insert of an existing key. */
     void (*conflict)(struct driver_bulk_text *text);
     /** Appends the stored value of a DB_ADD column plus its parameter. */

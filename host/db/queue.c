@@ -102,19 +102,19 @@ void queue_free(struct queue *queue)
     *queue = (struct queue){0};
 }
 
-size_t queue_mark(const struct queue *queue)
+size_t queue_point(const struct queue *queue)
 {
     return queue->sent + queue->count;
 }
 
-bool queue_holds(const struct queue *queue, size_t mark)
+bool queue_holds(const struct queue *queue, size_t point)
 {
-    return mark >= queue->sent && mark <= queue->sent + queue->count;
+    return point >= queue->sent && point <= queue->sent + queue->count;
 }
 
-void queue_drop(struct queue *queue, size_t mark)
+void queue_drop(struct queue *queue, size_t point)
 {
-    assert(queue_holds(queue, mark));
-    if (queue_holds(queue, mark))
-        queue->count = mark - queue->sent;
+    assert(queue_holds(queue, point));
+    if (queue_holds(queue, point))
+        queue->count = point - queue->sent;
 }

@@ -1,6 +1,6 @@
 /*
- * Queue -- a transaction's unsent statements, in order. A mark is a count of
- * statements since the connection's first, so marks stay comparable after part
+ * Queue -- a transaction's unsent statements, in order. A point is a count of
+ * statements since the connection's first, so points stay comparable after part
  * of the queue was sent. Parameters are copied into an arena that is reset with
  * the queue. The rows of bulk statements are borrowed. Only the db core uses
  * the queue; drivers see its array of items.
@@ -30,13 +30,13 @@ void queue_bulk(struct queue *queue, enum db_bulk what,
 void queue_sent(struct queue *queue);
 /** Counts a statement that ran without being queued. */
 void queue_skip(struct queue *queue);
-/** Discards all items. queue_holds becomes false for earlier marks. */
+/** Discards all items. queue_holds becomes false for earlier points. */
 void queue_clear(struct queue *queue);
 void queue_free(struct queue *queue);
 
-size_t queue_mark(const struct queue *queue);
-bool queue_holds(const struct queue *queue, size_t mark);
-/** Drops the items after `mark`. queue_holds must be true for it. */
-void queue_drop(struct queue *queue, size_t mark);
+size_t queue_point(const struct queue *queue);
+bool queue_holds(const struct queue *queue, size_t point);
+/** Drops the items after `point`. queue_holds must be true for it. */
+void queue_drop(struct queue *queue, size_t point);
 
 #endif

@@ -18,11 +18,10 @@
 struct gap {
     const struct key_change *change;
     const char *source;
-    const struct declaration
-        *former; /* has the owner's key function, or NULL */
+    const struct declaration *prior; /* has the owner's key function, or NULL */
     struct checkpoints checkpoints;
     int64_t lowest, highest;
-    bool pending; /* a message may still await its former partition */
+    bool pending; /* a message may still await its prior partition */
     bool moves;   /* a message may move from applied to unapplied, or back */
 };
 
@@ -73,7 +72,7 @@ static bool find_keys(const struct gap *gap, struct script *script,
     return true;
 }
 
-/* A message for which the former key function fails is safe: each partition
+/* A message for which the prior key function fails is safe: each partition
  * that read the message has recorded the failure, and will retry with the new
  * function. */
 static void inspect(struct gap *gap, const struct message *m)
@@ -81,11 +80,11 @@ static void inspect(struct gap *gap, const struct message *m)
     const struct key_change *change = gap->change;
     struct keys was, now = {.joined = BUFFER_EMPTY};
 
-    if (gap->former == NULL) {
+    if (gap->prior == NULL) {
         gap->pending = gap->moves = true;
         return;
     }
-    if (!find_keys(gap, change->app->script, gap->former, m, &was))
+    if (!find_keys(gap, change->app->script, gap->prior, m, &was))
         gap->pending = true;
     else if (!find_keys(gap, change->script, change->declaration, m, &now))
         gap->moves = true;
@@ -114,9 +113,8 @@ static enum status scan(struct gap *gap, struct diag *diag)
 {
     struct application *app = gap->change->app;
     const struct consumer_env env = declared_consumer_env(app);
-    const struct declaration *d = gap->former != NULL
-                                      ? gap->former
-                                      : gap->change->declaration;
+    const struct declaration *d = gap->prior != NULL ? gap->prior
+                                                     : gap->change->declaration;
     const struct event_filter filter = filter_of(gap, d);
     struct event_range range = {.after = gap->lowest,
                                 .upto = gap->highest,
@@ -212,7 +210,7 @@ bool key_change_keeps_text(const struct owner *owner,
     return strncmp(owner->version, d->version, FINGERPRINT_VERSION_KEY) == 0;
 }
 
-static const struct declaration *find_former(const struct key_change *change)
+static const struct declaration *find_prior(const struct key_change *change)
 {
     size_t count;
     const struct declaration *list = script_declarations(change->app->script,
@@ -235,7 +233,7 @@ static enum status run(const struct key_change *change, bool writes,
     for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++) {
         struct gap gap = {.change = change,
                           .source = d->sources[i],
-                          .former = find_former(change)};
+                          .prior = find_prior(change)};
 
         checkpoints_init(&gap.checkpoints, change->app->settings->partitions);
         status = read_gap(&gap, writes, diag);
@@ -257,7 +255,7 @@ static enum status compare(const struct gap *gap, int64_t after, bool *differs,
 {
     const struct key_change *change = gap->change;
     struct application *app = change->app;
-    const struct event_filter filter = filter_of(gap, gap->former);
+    const struct event_filter filter = filter_of(gap, gap->prior);
     const struct event_range range = {
         .after = after,
         .upto = gap->highest,
@@ -271,7 +269,7 @@ static enum status compare(const struct gap *gap, int64_t after, bool *differs,
          i++) {
         struct keys was, now = {.joined = BUFFER_EMPTY};
 
-        *differs = find_keys(gap, app->script, gap->former, &page.messages[i],
+        *differs = find_keys(gap, app->script, gap->prior, &page.messages[i],
                              &was) &&
                    find_keys(gap, change->script, change->declaration,
                              &page.messages[i], &now) &&
@@ -287,9 +285,9 @@ static enum status compare(const struct gap *gap, int64_t after, bool *differs,
 /* A key function with unchanged text may call code that has changed. Only the
  * keys reveal such a change, so both versions are run on the latest and on the
  * unfinished messages. */
-static enum status try_former(const struct key_change *change,
-                              const struct declaration *former, bool *differs,
-                              struct diag *diag)
+static enum status try_prior(const struct key_change *change,
+                             const struct declaration *prior, bool *differs,
+                             struct diag *diag)
 {
     const struct declaration *d = change->declaration;
     enum status status = STATUS_OK;
@@ -297,7 +295,7 @@ static enum status try_former(const struct key_change *change,
     for (size_t i = 0; status == STATUS_OK && !*differs && i < d->nsources;
          i++) {
         struct gap gap = {
-            .change = change, .source = d->sources[i], .former = former};
+            .change = change, .source = d->sources[i], .prior = prior};
         int64_t latest;
 
         checkpoints_init(&gap.checkpoints, change->app->settings->partitions);
@@ -337,7 +335,7 @@ enum status key_change_detect(const struct key_change *change, bool *applies,
                               struct diag *diag)
 {
     const struct declaration *d = change->declaration;
-    const struct declaration *former = find_former(change);
+    const struct declaration *prior = find_prior(change);
 
     *applies = false;
     if (declaration_is_projection(d) && change->accept) {
@@ -352,10 +350,9 @@ enum status key_change_detect(const struct key_change *change, bool *applies,
         *applies = !declaration_is_projection(d);
         return STATUS_OK;
     }
-    if (!d->own_key || former == NULL ||
-        strcmp(former->version, d->version) == 0)
+    if (!d->own_key || prior == NULL || strcmp(prior->version, d->version) == 0)
         return STATUS_OK;
-    return try_former(change, former, applies, diag);
+    return try_prior(change, prior, applies, diag);
 }
 
 enum status key_change_check(const struct key_change *change, struct diag *diag)
@@ -373,7 +370,7 @@ enum status key_change_check_undoing(const struct key_change *change,
                                      bool rekeys, struct diag *diag)
 {
     const struct declaration *d = change->declaration;
-    const struct declaration *former = find_former(change);
+    const struct declaration *prior = find_prior(change);
     struct application *app = change->app;
     bool retracted = false, applied = false;
     enum status status;
@@ -383,7 +380,7 @@ enum status key_change_check_undoing(const struct key_change *change,
         return STATUS_OK;
     status = compaction_hold_exists(
         app->db, app->catalog, change->owner->consumer_id, &retracted, diag);
-    if (retracted && !rekeys && (former == NULL || former->applies_all))
+    if (retracted && !rekeys && (prior == NULL || prior->applies_all))
         return status;
     for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++) {
         struct gap gap = {.change = change, .source = d->sources[i]};

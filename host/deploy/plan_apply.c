@@ -1,7 +1,7 @@
 #include "deploy/plan_apply.h"
 
 #include "app/table_sources.h"
-#include "consumer/store/code_mark.h"
+#include "consumer/store/code_note.h"
 #include "deploy/deploy_tables.h"
 #include "deploy/plan.h"
 #include "rebuild/projection_rename.h"
@@ -59,7 +59,7 @@ static enum status try_rebuilds(struct plan *plan, struct diag *diag)
                : status;
 }
 
-static enum status mark_code(struct application *app,
+static enum status note_code(struct application *app,
                              const struct declaration *d, struct diag *diag)
 {
     const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
@@ -69,7 +69,7 @@ static enum status mark_code(struct application *app,
     if (status == STATUS_OK)
         status = registry_read(app->db, app->catalog, &name, &row, diag);
     if (status == STATUS_OK)
-        status = code_mark_deploy(app->db, app->catalog, &row, &d->fingerprint,
+        status = code_note_deploy(app->db, app->catalog, &row, &d->fingerprint,
                                   diag);
     if (status == STATUS_OK)
         status = db_commit(app->db, NULL, diag);
@@ -77,7 +77,7 @@ static enum status mark_code(struct application *app,
     return status;
 }
 
-static enum status mark_projections(const struct plan *plan, struct diag *diag)
+static enum status note_projections(const struct plan *plan, struct diag *diag)
 {
     size_t count;
     const struct declaration *list = script_declarations(plan->script, &count);
@@ -90,10 +90,10 @@ static enum status mark_projections(const struct plan *plan, struct diag *diag)
         if (!skip)
             status = side_by_side_read_defers(plan->app, &list[i], &skip, diag);
         if (status == STATUS_OK && !skip)
-            status = mark_code(plan->app, &list[i], diag);
-        /* All workers of a host update the mark at the same time. */
+            status = note_code(plan->app, &list[i], diag);
+        /* All workers of a host update the note at the same time. */
         if (status == STATUS_CONFLICT && !skip)
-            status = mark_code(plan->app, &list[i], diag);
+            status = note_code(plan->app, &list[i], diag);
     }
     return status;
 }
@@ -136,7 +136,7 @@ static enum status apply(struct plan *plan, const struct deployment *deployment,
     if (status == STATUS_OK)
         status = side_by_side_on_change(app, plan->script, diag);
     if (status == STATUS_OK)
-        status = mark_projections(plan, diag);
+        status = note_projections(plan, diag);
     if (status == STATUS_OK && !tables.exist)
         status = deploy_tables_record(&tables, diag);
     for (size_t i = 0; status != STATUS_OK && i < plan->nrekeyed; i++)

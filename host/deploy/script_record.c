@@ -63,7 +63,7 @@ static enum status insert(struct application *app, const struct uuid *host,
                           const char *name, int64_t now,
                           const struct script_record *record, struct diag *diag)
 {
-    const struct db_value former[] = {db_uuid(*host), db_null()};
+    const struct db_value prior[] = {db_uuid(*host), db_null()};
     const struct db_value params[] = {
         db_uuid(uuid_v7(&app->ids, clock_now(&app->clock))),
         db_uuid(*host),
@@ -79,7 +79,7 @@ static enum status insert(struct application *app, const struct uuid *host,
     if (record->live)
         status = db_queue(app->db,
                           catalog_sql(app->catalog, SQL_SCRIPT_VERSION_SEEN),
-                          former, 2, DB_ANY_ROWS, -1, diag);
+                          prior, 2, DB_ANY_ROWS, -1, diag);
     if (status == STATUS_OK)
         status = db_queue(app->db,
                           catalog_sql(app->catalog, SQL_SCRIPT_VERSION_INSERT),

@@ -2,13 +2,13 @@
 
 #include "app/tagging.h"
 #include "base/system.h"
+#include "erasure/erasure_abandoned.h"
 #include "erasure/erasure_announce.h"
 #include "erasure/erasure_applied.h"
 #include "erasure/erasure_calls.h"
 #include "erasure/erasure_copies.h"
 #include "erasure/erasure_events.h"
 #include "erasure/erasure_fence.h"
-#include "erasure/erasure_former.h"
 #include "erasure/erasure_indexes.h"
 #include "erasure/erasure_letters.h"
 #include "erasure/erasure_namesakes.h"
@@ -36,7 +36,7 @@ struct run {
     struct erasure_subject subject;
     struct erased_values values;
     struct erasure_namesakes namesakes;
-    struct erasure_request former;  /* the row before this run */
+    struct erasure_request prior;   /* the row before this run */
     enum erasure_state reached;     /* by the latest turn that wrote */
     struct erasure_request written; /* by that turn */
     bool resumes;
@@ -207,7 +207,7 @@ static enum status record(struct run *r, bool *keep, struct diag *diag)
     enum status status = erasure_request_lock(r->app, &r->subject,
                                               r->report->arena, &request, diag);
 
-    r->former = request;
+    r->prior = request;
     r->resumes = request.state >= ERASURE_PARTIAL &&
                  (order->resume ||
                   (order->requested_at != 0 &&
@@ -232,7 +232,7 @@ static enum status withdraw(struct run *r, bool *keep, struct diag *diag)
     *keep = request.state == ERASURE_PENDING;
     if (status != STATUS_OK || !*keep)
         return status;
-    return erasure_request_write(r->app, &r->subject, &r->former, diag);
+    return erasure_request_write(r->app, &r->subject, &r->prior, diag);
 }
 
 static enum status conclude(struct run *r, struct erasure_work *work,
@@ -273,7 +273,7 @@ static enum status erase_rest(struct erasure_work *work, struct diag *diag)
         erasure_calls_warn,        erasure_namesakes_update,
         erasure_undeclared_report, erasure_streams_check,
         erasure_fence_survey,      erasure_projections_update,
-        erasure_former_redact,     erasure_fence_wait,
+        erasure_abandoned_redact,  erasure_fence_wait,
         erasure_namesakes_update,  erasure_streams_drop_snapshots,
         erasure_letters_rewrite,   erasure_copies_redact,
         erasure_texts_redact,      erasure_tags_replace,
@@ -306,14 +306,14 @@ static enum status erase(struct run *r, bool *keep, struct diag *diag)
         .namesakes = &r->namesakes,
         .takes_new = r->turn == 0 && !r->resumes,
         .takes_echoes = r->turn > 0,
-        .takes_caused = r->resumes && r->former.state != ERASURE_DONE,
+        .takes_caused = r->resumes && r->prior.state != ERASURE_DONE,
     };
     enum status status = erasure_request_lock(r->app, &r->subject, &work.arena,
                                               &work.request, diag);
 
     *report = (struct erasure_report){.arena = r->report->arena,
                                       .dry_run = r->order->dry_run};
-    work.repeats = r->turn == 0 && r->former.state == ERASURE_DONE;
+    work.repeats = r->turn == 0 && r->prior.state == ERASURE_DONE;
     if (status == STATUS_OK)
         status = erasure_copies_recall(&work, diag);
     if (status == STATUS_OK)
@@ -390,10 +390,10 @@ static enum status run_turns(struct run *r, struct diag *diag)
         if (r->report->refused || r->order->dry_run)
             break;
         /* An interrupted run may have committed, but not analyzed. */
-        status = erasure_statistics_refresh(
-            r->app,
-            r->former.state == ERASURE_PENDING && r->former.erased_at != 0,
-            r->report, diag);
+        status = erasure_statistics_refresh(r->app,
+                                            r->prior.state == ERASURE_PENDING &&
+                                                r->prior.erased_at != 0,
+                                            r->report, diag);
         if (status != STATUS_OK || !r->erasing)
             return status;
     }

@@ -1,6 +1,6 @@
 #include "erasure/erasure_models.h"
 
-#include "consumer/store/code_mark.h"
+#include "consumer/store/code_note.h"
 #include "erasure/erasure_records.h"
 #include "sql_statements.h"
 #include "topic/read_model_append.h"
@@ -189,7 +189,7 @@ static enum status write_rows(struct erasure_fold *fold,
     }
     if (status != STATUS_OK || *count == 0)
         return status;
-    status = code_mark_keep(app->db, app->catalog, row,
+    status = code_note_keep(app->db, app->catalog, row,
                             &fold->declaration->fingerprint, diag);
     return status == STATUS_OK ? publish(fold, messages, *count, diag) : status;
 }

@@ -1,7 +1,7 @@
 #include "erasure/erasure_projections.h"
 
 #include "consumer/store/checkpoint.h"
-#include "consumer/store/code_mark.h"
+#include "consumer/store/code_note.h"
 #include "consumer/store/lost_history.h"
 #include "erasure/erasure_holders.h"
 #include "erasure/erasure_models.h"
@@ -274,7 +274,7 @@ static enum status check(struct erasure_fold *fold,
 static bool has_other_code(const struct declaration *d,
                            const struct consumer_row *row)
 {
-    return code_mark_is_set(text_of(row->fingerprint)) ||
+    return code_note_is_set(text_of(row->fingerprint)) ||
            registry_verdict(row, &d->fingerprint) > FINGERPRINT_NEW;
 }
 

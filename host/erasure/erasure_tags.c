@@ -29,7 +29,7 @@ enum status erasure_tags_replace(struct erasure_work *work, struct diag *diag)
                                          topic->count * sizeof(*events) + 1);
     int64_t *positions = arena_alloc(&work->arena,
                                      topic->count * sizeof(*positions) + 1);
-    struct tag_rows former = {.arena = &work->arena};
+    struct tag_rows prior = {.arena = &work->arena};
     size_t count = 0;
     enum status status;
 
@@ -41,11 +41,11 @@ enum status erasure_tags_replace(struct erasure_work *work, struct diag *diag)
     }
     if (count == 0 || !tagging_is_used(work->app->script))
         return STATUS_OK;
-    status = event_tags_at(index.store, index.db, positions, count, &former,
+    status = event_tags_at(index.store, index.db, positions, count, &prior,
                            diag);
     if (status == STATUS_OK)
         status = tag_index_replace(&index, events, count, diag);
     if (status == STATUS_OK)
         status = db_flush(index.db, NULL, diag);
-    return status == STATUS_OK ? delete_heads(work, &former, diag) : status;
+    return status == STATUS_OK ? delete_heads(work, &prior, diag) : status;
 }

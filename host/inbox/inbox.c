@@ -188,7 +188,7 @@ static enum status store(struct storing *s, struct diag *diag)
     if (status == STATUS_OK)
         status = write_events(s, diag);
     if (status == STATUS_OK && s->batch->taken == s->batch->count)
-        status = inbox_source_queue_marks(s->env, s->batch, diag);
+        status = inbox_source_queue_cursors(s->env, s->batch, diag);
     if (status == STATUS_OK)
         status = inbox_state_count(s->env, s->batch, s->now_us, diag);
     if (status != STATUS_OK)

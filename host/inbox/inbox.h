@@ -75,9 +75,9 @@ struct inbox_batch {
     /* Ids of the dead letters that are retried; NULL for new messages. */
     const struct uuid *retried;
     struct arena *arena; /* holds the results */
-    /** Marks to store in the same transaction as the batch's last message. */
-    const struct connector_mark *marks;
-    size_t mark_count;
+    /** Cursors to store in the same transaction as the batch's last message. */
+    const struct connector_cursor *cursors;
+    size_t cursor_count;
     /* results */
     struct inbox_item *items;
     size_t taken; /* at least 1; fewer than `count` if `map` is slow, or if the

@@ -48,11 +48,11 @@ enum status inbox_body_decompress(struct text body, size_t limit,
     return status;
 }
 
-struct text inbox_body_unmarked(struct text body)
+struct text inbox_body_without_bom(struct text body)
 {
-    const size_t mark = strlen(ENCODING_BOM);
+    const size_t bom = strlen(ENCODING_BOM);
 
-    return body.len >= mark && memcmp(body.data, ENCODING_BOM, mark) == 0
-               ? (struct text){body.data + mark, body.len - mark}
+    return body.len >= bom && memcmp(body.data, ENCODING_BOM, bom) == 0
+               ? (struct text){body.data + bom, body.len - bom}
                : body;
 }

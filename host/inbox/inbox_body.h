@@ -17,6 +17,6 @@ enum status inbox_body_decompress(struct text body, size_t limit,
                                   struct diag *diag) MUST_CHECK;
 
 /** The body without a UTF-8 byte order mark. */
-struct text inbox_body_unmarked(struct text body);
+struct text inbox_body_without_bom(struct text body);
 
 #endif

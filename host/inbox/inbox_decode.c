@@ -18,7 +18,8 @@ struct decoding {
     struct inbox_item *item;
     struct arena *arena;
     struct buffer out, scratch;
-    struct wire_message unmarked; /* decompressed, without a byte order mark */
+    struct wire_message
+        without_bom; /* decompressed, without a byte order mark */
     struct inbox_input input;
 };
 
@@ -97,7 +98,7 @@ static enum status apply_map(struct decoding *d, struct diag *diag)
 
 static enum status open_body(struct decoding *d, struct diag *diag)
 {
-    struct text *body = &d->unmarked.body;
+    struct text *body = &d->without_bom.body;
 
     if (inbox_body_is_gzip(*body)) {
         if (inbox_body_decompress(
@@ -108,7 +109,7 @@ static enum status open_body(struct decoding *d, struct diag *diag)
         else
             d->input.decompressed = *body;
     }
-    *body = inbox_body_unmarked(*body);
+    *body = inbox_body_without_bom(*body);
     return d->input.body_error == NULL || d->inbox->maps ? STATUS_OK
                                                          : STATUS_INVALID;
 }
@@ -117,7 +118,7 @@ static enum status open_body(struct decoding *d, struct diag *diag)
  * sources cannot get mixed. */
 static enum status read_id_header(struct decoding *d, struct diag *diag)
 {
-    struct text id = wire_header(&d->unmarked, d->inbox->id_header);
+    struct text id = wire_header(&d->without_bom, d->inbox->id_header);
 
     d->item->attributes.id = id.len > 0 ? id : TEXT_NONE;
     if (id.len > 0 && !text_utf8_valid(id))
@@ -128,7 +129,7 @@ static enum status read_id_header(struct decoding *d, struct diag *diag)
 
 static enum status read_attributes(struct decoding *d, struct diag *diag)
 {
-    const struct wire_message *message = &d->unmarked;
+    const struct wire_message *message = &d->without_bom;
     struct cloudevent *a = &d->item->attributes;
     enum status status = cloudevent_decode(message, d->arena, a, diag);
 
@@ -279,7 +280,8 @@ static enum status build_event(struct decoding *d, struct diag *diag)
     struct append_event *event = &d->item->event;
     int64_t revision = 0;
 
-    if (d->input.body_error != NULL && a->payload.data == d->unmarked.body.data)
+    if (d->input.body_error != NULL &&
+        a->payload.data == d->without_bom.body.data)
         return diag_set(diag, STATUS_INVALID, "%s", d->input.body_error);
     if (a->type.len == 0)
         return missing("type", "ce-type or event-type", diag);
@@ -342,7 +344,7 @@ void inbox_decode(const struct inbox_env *env,
         .inbox = inbox,
         .item = item,
         .arena = arena,
-        .unmarked = *message,
+        .without_bom = *message,
         .input = {.message = message, .decoded = &item->attributes},
     };
     char *reason = NULL;

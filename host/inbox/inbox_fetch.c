@@ -37,7 +37,7 @@ static bool receive(struct inbox_fetch *f)
                                   f->drained ? IDLE_WAIT_US : BUSY_WAIT_US,
                                   &f->diag);
     f->drained = f->status == STATUS_OK && connector_drained(f->connector);
-    if (f->status != STATUS_OK || batch->count > 0 || batch->wants_marks)
+    if (f->status != STATUS_OK || batch->count > 0 || batch->wants_cursors)
         return true;
     /* Other readers of a shared source may still have a backlog. */
     if (f->drained && !connector_shares_source(f->connector)) {
@@ -48,7 +48,7 @@ static bool receive(struct inbox_fetch *f)
                 clock_monotonic() - f->measured_at > MEASURE_US)) {
         measure(f);
     }
-    return f->drained != was_drained || batch->mark_count > 0 ||
+    return f->drained != was_drained || batch->cursor_count > 0 ||
            inbox_fetch_lag_is_due(f);
 }
 
@@ -57,7 +57,7 @@ void inbox_fetch_run(void *fetch)
     struct inbox_fetch *f = fetch;
     bool had_messages = f->batch.count > 0, news = false;
 
-    f->batch.count = f->batch.mark_count = 0;
+    f->batch.count = f->batch.cursor_count = 0;
     f->status = had_messages ? connector_acknowledge(f->connector,
                                                      ACKNOWLEDGE_US, &f->diag)
                              : STATUS_OK;

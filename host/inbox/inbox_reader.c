@@ -18,11 +18,11 @@ struct inbox_reader {
     bool fetched;  /* a fetch was started, and its result is not stored yet */
     size_t stored; /* messages of the current fetch that are stored */
     struct arena arena;
-    /* The connector's marks. They are read from the database, or kept only here
-     * if the database has no table for them. */
-    struct arena mark_arena;
-    struct connector_mark *marks;
-    size_t mark_count;
+    /* The connector's cursors. They are read from the database, or kept only
+     * here if the database has no table for them. */
+    struct arena cursor_arena;
+    struct connector_cursor *cursors;
+    size_t cursor_count;
     bool paused;
     bool shared;
     struct leases leases;
@@ -55,12 +55,12 @@ static void disconnect(struct inbox_reader *r)
     }
     connector_close(r->fetch.connector);
     r->fetch.connector = NULL;
-    r->fetch.batch.count = r->mark_count = 0;
-    r->fetch.batch.wants_marks = r->fetch.batch.has_stored = false;
+    r->fetch.batch.count = r->cursor_count = 0;
+    r->fetch.batch.wants_cursors = r->fetch.batch.has_stored = false;
     r->fetch.read_through = r->fetch.measured_at = r->fetch.reported_at = 0;
     r->fetched = r->drained = r->fetch.drained = r->reported = false;
     r->started = false;
-    r->marks = NULL;
+    r->cursors = NULL;
     r->error[0] = '\0';
 }
 
@@ -99,7 +99,7 @@ void inbox_reader_close(struct inbox_reader *r)
     leases_free(&r->leases);
     arena_free(&r->arena);
     arena_free(&r->fetch.arena);
-    arena_free(&r->mark_arena);
+    arena_free(&r->cursor_arena);
     mem_free(r->fetch.batch.messages);
     mem_free(r);
 }
@@ -170,47 +170,48 @@ static enum status check_paused(struct inbox_reader *r, struct diag *diag)
     return STATUS_OK;
 }
 
-static enum status give_marks(struct inbox_reader *r, bool usable,
-                              struct diag *diag)
+static enum status give_cursors(struct inbox_reader *r, bool usable,
+                                struct diag *diag)
 {
     struct connector_batch *batch = &r->fetch.batch;
     enum status status = STATUS_OK;
 
     if (usable) {
-        arena_reset(&r->mark_arena);
-        status = inbox_source_read_marks(r->options.env, r->options.inbox,
-                                         &r->mark_arena, &r->marks,
-                                         &r->mark_count, diag);
+        arena_reset(&r->cursor_arena);
+        status = inbox_source_read_cursors(r->options.env, r->options.inbox,
+                                           &r->cursor_arena, &r->cursors,
+                                           &r->cursor_count, diag);
     }
     batch->has_stored = status == STATUS_OK;
-    batch->stored = r->marks;
-    batch->stored_count = r->mark_count;
+    batch->stored = r->cursors;
+    batch->stored_count = r->cursor_count;
     return status;
 }
 
-static void remember_marks(struct inbox_reader *r)
+static void remember_cursors(struct inbox_reader *r)
 {
     const struct inbox_declaration *inbox = r->options.inbox;
 
-    for (size_t i = 0; i < r->fetch.batch.mark_count; i++) {
-        const struct connector_mark *mark = &r->fetch.batch.marks[i];
+    for (size_t i = 0; i < r->fetch.batch.cursor_count; i++) {
+        const struct connector_cursor *cursor = &r->fetch.batch.cursors[i];
         size_t at = 0;
 
-        while (at < r->mark_count && r->marks[at].partition != mark->partition)
+        while (at < r->cursor_count &&
+               r->cursors[at].partition != cursor->partition)
             at++;
-        if (at == r->mark_count)
-            r->marks = arena_grow(&r->mark_arena, r->marks, r->mark_count++,
-                                  sizeof(*mark));
-        if ((mark->recreated || mark->epoch > r->marks[at].epoch) &&
-            !r->marks[at].moved)
+        if (at == r->cursor_count)
+            r->cursors = arena_grow(&r->cursor_arena, r->cursors,
+                                    r->cursor_count++, sizeof(*cursor));
+        if ((cursor->recreated || cursor->epoch > r->cursors[at].epoch) &&
+            !r->cursors[at].moved)
             log_write(
                 r->options.env->log, LOG_WARN,
                 &(struct log_about){.alike = inbox->name},
                 "inbox '%s' found that %s was recreated and reads it from "
                 "the start; unread messages of the old one are lost",
                 inbox->name, inbox->from);
-        r->marks[at] = *mark;
-        r->marks[at].recreated = false;
+        r->cursors[at] = *cursor;
+        r->cursors[at].recreated = false;
     }
 }
 
@@ -221,8 +222,8 @@ static enum status store(struct inbox_reader *r, bool usable, struct diag *diag)
         .inbox = r->options.inbox,
         .messages = fetched->messages + r->stored,
         .count = fetched->count - r->stored,
-        .marks = fetched->marks,
-        .mark_count = usable ? fetched->mark_count : 0,
+        .cursors = fetched->cursors,
+        .cursor_count = usable ? fetched->cursor_count : 0,
         .arena = &r->arena,
     };
     enum status status = STATUS_OK;
@@ -230,8 +231,8 @@ static enum status store(struct inbox_reader *r, bool usable, struct diag *diag)
     arena_reset(&r->arena);
     if (batch.count > 0)
         status = inbox_accept(r->options.env, &batch, diag);
-    else if (batch.mark_count > 0)
-        status = inbox_source_store_marks(r->options.env, &batch, diag);
+    else if (batch.cursor_count > 0)
+        status = inbox_source_store_cursors(r->options.env, &batch, diag);
     if (status != STATUS_OK)
         return status;
     r->stored += batch.taken;
@@ -244,8 +245,8 @@ static enum status store(struct inbox_reader *r, bool usable, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Stores the lag, the messages and the marks of a fetch. A large batch may need
- * several calls. */
+/* Stores the lag, the messages and the cursors of a fetch. A large batch may
+ * need several calls. */
 static enum status use_fetch(struct inbox_reader *r, struct diag *diag)
 {
     struct inbox_fetch *f = &r->fetch;
@@ -263,8 +264,8 @@ static enum status use_fetch(struct inbox_reader *r, struct diag *diag)
         status = store(r, usable, diag);
     if (status != STATUS_OK || r->stored < f->batch.count)
         return status;
-    remember_marks(r);
-    return f->batch.wants_marks ? give_marks(r, usable, diag) : STATUS_OK;
+    remember_cursors(r);
+    return f->batch.wants_cursors ? give_cursors(r, usable, diag) : STATUS_OK;
 }
 
 static enum status settle(struct inbox_reader *r, bool *worked,

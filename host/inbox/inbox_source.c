@@ -12,7 +12,7 @@
  * of the next check. */
 #define USABLE INT64_MAX
 
-enum { MARK_COLUMNS = 7 };
+enum { CURSOR_COLUMNS = 7 };
 
 static enum status may_use(const struct inbox_env *env, enum table_id table,
                            unsigned rights, bool *out, struct diag *diag)
@@ -224,53 +224,53 @@ enum status inbox_source_check_group(const struct inbox_env *env,
 struct reading {
     const char *from;
     struct arena *arena;
-    struct connector_mark *marks;
+    struct connector_cursor *cursors;
     size_t count;
 };
 
-static enum status on_mark(void *arg, struct db_rows *row, struct diag *diag)
+static enum status on_cursor(void *arg, struct db_rows *row, struct diag *diag)
 {
     struct reading *r = arg;
     struct text from = db_get_text(row, 1);
     const char *end = memchr(from.data, '\n', from.len);
-    struct connector_mark *mark;
+    struct connector_cursor *cursor;
 
     (void)diag;
     if (end != NULL)
         from.len = (size_t)(end - from.data);
-    r->marks = arena_grow(r->arena, r->marks, r->count, sizeof(*mark));
-    mark = &r->marks[r->count++];
-    mark->partition = (int32_t)db_get_int64(row, 0);
-    mark->moved = !text_equal(from, text_of(r->from));
-    mark->epoch = db_get_int64(row, 2);
-    mark->next = db_get_int64(row, 3);
-    mark->proof = db_get_int64(row, 4);
-    text_clean(db_get_text(row, 5), mark->entry, sizeof(mark->entry));
+    r->cursors = arena_grow(r->arena, r->cursors, r->count, sizeof(*cursor));
+    cursor = &r->cursors[r->count++];
+    cursor->partition = (int32_t)db_get_int64(row, 0);
+    cursor->moved = !text_equal(from, text_of(r->from));
+    cursor->epoch = db_get_int64(row, 2);
+    cursor->next = db_get_int64(row, 3);
+    cursor->proof = db_get_int64(row, 4);
+    text_clean(db_get_text(row, 5), cursor->entry, sizeof(cursor->entry));
     return STATUS_OK;
 }
 
-enum status inbox_source_read_marks(const struct inbox_env *env,
-                                    const struct inbox_declaration *inbox,
-                                    struct arena *arena,
-                                    struct connector_mark **marks,
-                                    size_t *count, struct diag *diag)
+enum status inbox_source_read_cursors(const struct inbox_env *env,
+                                      const struct inbox_declaration *inbox,
+                                      struct arena *arena,
+                                      struct connector_cursor **cursors,
+                                      size_t *count, struct diag *diag)
 {
     const struct db_value param = db_string(inbox->name);
     struct reading reading = {.from = inbox->from, .arena = arena};
     enum status status = db_rows_each(
         env->db, catalog_sql(env->catalog, SQL_INBOX_MARKS_READ), &param, 1,
-        on_mark, &reading, diag);
+        on_cursor, &reading, diag);
 
-    *marks = reading.marks;
+    *cursors = reading.cursors;
     *count = reading.count;
     return status;
 }
 
-enum status inbox_source_queue_marks(const struct inbox_env *env,
-                                     const struct inbox_batch *batch,
-                                     struct diag *diag)
+enum status inbox_source_queue_cursors(const struct inbox_env *env,
+                                       const struct inbox_batch *batch,
+                                       struct diag *diag)
 {
-    static const struct db_column columns[MARK_COLUMNS] = {
+    static const struct db_column columns[CURSOR_COLUMNS] = {
         {"inbox_name", DB_TEXT, DB_KEY},   {"partition_no", DB_INT64, DB_KEY},
         {"address", DB_TEXT, DB_SET},      {"epoch", DB_INT64, DB_SET},
         {"next_offset", DB_INT64, DB_SET}, {"proof", DB_INT64, DB_SET},
@@ -279,36 +279,36 @@ enum status inbox_source_queue_marks(const struct inbox_env *env,
     struct db_table *table;
     struct db_value *values;
 
-    if (batch->mark_count == 0)
+    if (batch->cursor_count == 0)
         return STATUS_OK;
     table = arena_alloc(batch->arena, sizeof(*table));
     *table = (struct db_table){env->names->table[TABLE_INBOX_MARKS], columns,
-                               MARK_COLUMNS, DB_HOST};
-    values = arena_alloc(batch->arena,
-                         batch->mark_count * MARK_COLUMNS * sizeof(*values));
-    for (size_t i = 0; i < batch->mark_count; i++) {
-        const struct connector_mark *mark = &batch->marks[i];
-        struct db_value *row = values + i * MARK_COLUMNS;
+                               CURSOR_COLUMNS, DB_HOST};
+    values = arena_alloc(batch->arena, batch->cursor_count * CURSOR_COLUMNS *
+                                           sizeof(*values));
+    for (size_t i = 0; i < batch->cursor_count; i++) {
+        const struct connector_cursor *cursor = &batch->cursors[i];
+        struct db_value *row = values + i * CURSOR_COLUMNS;
 
         row[0] = db_string(batch->inbox->name);
-        row[1] = db_integer(mark->partition);
+        row[1] = db_integer(cursor->partition);
         row[2] = db_string(address_of(batch->inbox, batch->arena));
-        row[3] = db_integer(mark->epoch);
-        row[4] = db_integer(mark->next);
-        row[5] = db_integer(mark->proof);
-        row[6] = db_string(mark->entry);
+        row[3] = db_integer(cursor->epoch);
+        row[4] = db_integer(cursor->next);
+        row[5] = db_integer(cursor->proof);
+        row[6] = db_string(cursor->entry);
     }
-    return db_queue_bulk(env->db, DB_UPSERT, table, values, batch->mark_count,
+    return db_queue_bulk(env->db, DB_UPSERT, table, values, batch->cursor_count,
                          -1, diag);
 }
 
-enum status inbox_source_store_marks(const struct inbox_env *env,
-                                     const struct inbox_batch *batch,
-                                     struct diag *diag)
+enum status inbox_source_store_cursors(const struct inbox_env *env,
+                                       const struct inbox_batch *batch,
+                                       struct diag *diag)
 {
     enum status status = db_begin(env->db, diag);
 
     if (status == STATUS_OK)
-        status = inbox_source_queue_marks(env, batch, diag);
+        status = inbox_source_queue_cursors(env, batch, diag);
     return finish(env, status, diag);
 }

@@ -1,5 +1,5 @@
 /*
- * Inbox source -- an inbox's pause, its lag, and the marks of its reader. The
+ * Inbox source -- an inbox's pause, its lag, and the cursors of its reader. The
  * two tables are newer than the other inbox tables, and an inbox works without
  * them.
  */
@@ -36,7 +36,7 @@ enum status inbox_source_paused(const struct inbox_env *env, const char *inbox,
 /** Whether the two inboxes would split one source between them. */
 bool inbox_source_is_shared(const struct inbox_declaration *a,
                             const struct inbox_declaration *b);
-/** REFUSED if another inbox has marks for the same source and group. Call it
+/** REFUSED if another inbox has cursors for the same source and group. Call it
  * outside a transaction. */
 enum status inbox_source_check_group(const struct inbox_env *env,
                                      const struct inbox_declaration *inbox,
@@ -51,21 +51,21 @@ enum status inbox_source_pause(const struct inbox_env *env, const char *inbox,
 enum status inbox_source_report(const struct inbox_env *env, const char *inbox,
                                 int64_t lag, struct diag *diag) MUST_CHECK;
 
-/** The marks are allocated in `arena`. */
-enum status inbox_source_read_marks(const struct inbox_env *env,
-                                    const struct inbox_declaration *inbox,
-                                    struct arena *arena,
-                                    struct connector_mark **marks,
-                                    size_t *count,
-                                    struct diag *diag) MUST_CHECK;
-/** Queues the batch's marks in the open transaction. */
-enum status inbox_source_queue_marks(const struct inbox_env *env,
-                                     const struct inbox_batch *batch,
-                                     struct diag *diag) MUST_CHECK;
-/** Stores the marks of a batch without messages, in a transaction of its own.
+/** The cursors are allocated in `arena`. */
+enum status inbox_source_read_cursors(const struct inbox_env *env,
+                                      const struct inbox_declaration *inbox,
+                                      struct arena *arena,
+                                      struct connector_cursor **cursors,
+                                      size_t *count,
+                                      struct diag *diag) MUST_CHECK;
+/** Queues the batch's cursors in the open transaction. */
+enum status inbox_source_queue_cursors(const struct inbox_env *env,
+                                       const struct inbox_batch *batch,
+                                       struct diag *diag) MUST_CHECK;
+/** Stores the cursors of a batch without messages, in a transaction of its own.
  */
-enum status inbox_source_store_marks(const struct inbox_env *env,
-                                     const struct inbox_batch *batch,
-                                     struct diag *diag) MUST_CHECK;
+enum status inbox_source_store_cursors(const struct inbox_env *env,
+                                       const struct inbox_batch *batch,
+                                       struct diag *diag) MUST_CHECK;
 
 #endif

@@ -12,7 +12,7 @@
 #define PREFIX "moontide:"
 
 /* Marks a name of version 0.2.0, whose address has another format. */
-#define OLD_MARK '!'
+#define OLD_FLAG '!'
 
 /* The rest of sun_path holds a NUL, the prefix and ":NUMBER". */
 #define NAME_MAX_LEN 90
@@ -47,7 +47,7 @@ void control_name_old(const char *real_dir, uid_t user, struct buffer *names)
     digest_integer(&digest, (int64_t)user);
     digest_text(&digest, text_of(real_dir));
     digest_end(&digest, hash);
-    buffer_printf(names, "%c%s%c", OLD_MARK, hash, '\0');
+    buffer_printf(names, "%c%s%c", OLD_FLAG, hash, '\0');
 }
 
 /* A socket name of version 0.2.0 depends on the host's user, who is usually the
@@ -106,8 +106,8 @@ socklen_t control_name_address(const char *name, int number,
 
     *address = (struct sockaddr_un){.sun_family = AF_UNIX};
     len = snprintf(address->sun_path + 1, sizeof(address->sun_path) - 1,
-                   name[0] == OLD_MARK ? "moontide/%s/%d" : PREFIX "%s:%d",
-                   name + (name[0] == OLD_MARK), number);
+                   name[0] == OLD_FLAG ? "moontide/%s/%d" : PREFIX "%s:%d",
+                   name + (name[0] == OLD_FLAG), number);
     return (socklen_t)(offsetof(struct sockaddr_un, sun_path) + 1 +
                        (size_t)len);
 }

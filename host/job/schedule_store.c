@@ -34,7 +34,7 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     r->rows.items[r->rows.count++] = (struct schedule_row){
         .name = arena_string(r->arena, db_get_text(row, 0)),
         .definition = arena_string(r->arena, db_get_text(row, 1)),
-        .former = arena_string(r->arena, db_get_text(row, 2)),
+        .prior = arena_string(r->arena, db_get_text(row, 2)),
         .wanted = arena_string(r->arena, db_get_text(row, 3)),
         .timing = arena_string(r->arena, db_get_text(row, 4)),
         .type = arena_string(r->arena, db_get_text(row, 5)),
@@ -103,7 +103,7 @@ enum status schedule_store_write(const struct typed_env *env, enum db_bulk how,
 {
     const struct db_value values[COLUMN_COUNT] = {
         db_string(row->name),       db_string(row->definition),
-        db_string(row->former),     db_string(row->wanted),
+        db_string(row->prior),      db_string(row->wanted),
         db_string(row->timing),     db_string(row->type),
         db_timestamp(row->next_at), time_value(row->last_at),
         db_timestamp(row->seen_at), time_value(row->paused_at),

@@ -10,7 +10,7 @@
 /** The schema script describes the columns. Absent times are 0, and absent
  * strings NULL. */
 struct schedule_row {
-    const char *name, *definition, *former, *wanted, *timing, *type;
+    const char *name, *definition, *prior, *wanted, *timing, *type;
     int64_t next_at, last_at, seen_at, paused_at;
     const char *error, *former_name;
     int64_t attempts;

@@ -159,7 +159,7 @@ static enum status take_undelivered(void *arg, struct db_rows *row,
              "the message at position %" PRId64
              " is a dead letter; see `moontide dead-letters`",
              db_get_int64(row, 0));
-    return refusal_mark(diag, REFUSAL_DEAD_LETTER);
+    return refusal_set(diag, REFUSAL_DEAD_LETTER);
 }
 
 enum status read_progress_check(struct read_progress *progress, const char *key,
@@ -196,7 +196,7 @@ enum status read_progress_check(struct read_progress *progress, const char *key,
         diag_set(diag, STATUS_REFUSED,
                  "projection '%s' is halted; see `moontide status %s`", d->name,
                  d->name);
-        return refusal_mark(diag, REFUSAL_HALTED);
+        return refusal_set(diag, REFUSAL_HALTED);
     }
     return status;
 }

@@ -85,9 +85,9 @@ static enum status refuse_unchanged(struct diag *diag)
 
 /* Marks the rows as sent, then checks that none is still unsent. The update
  * count cannot show this, because a row may just have been deleted. */
-static enum status mark_sent(const struct foreign_rows *rows,
-                             const struct db_value *params, size_t count,
-                             struct diag *diag)
+static enum status record_sent(const struct foreign_rows *rows,
+                               const struct db_value *params, size_t count,
+                               struct diag *diag)
 {
     int64_t changed = 0, unsent = 0;
     bool found;
@@ -122,7 +122,7 @@ enum status foreign_rows_update(const struct foreign_rows *rows,
 
         fill_ids(rows, ids + i, part, params + 1);
         status = sql == &table->sent
-                     ? mark_sent(rows, params, part, diag)
+                     ? record_sent(rows, params, part, diag)
                      : db_queue(rows->db, sql, params, 1 + FOREIGN_TABLE_IDS,
                                 DB_ANY_ROWS, -1, diag);
     }

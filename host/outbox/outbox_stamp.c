@@ -14,16 +14,16 @@ enum status outbox_stamp_begin(const struct outbox *outbox,
                                int64_t now_us, struct diag *diag)
 {
     struct hlc *hlc = outbox->hlc;
-    int64_t mark = 0;
+    int64_t highest = 0;
     bool found = false;
     enum status status = db_query_int64(
-        outbox->db, catalog_sql(outbox->catalog, SQL_HLC_READ), NULL, 0, &mark,
-        &found, diag);
+        outbox->db, catalog_sql(outbox->catalog, SQL_HLC_READ), NULL, 0,
+        &highest, &found, diag);
 
     if (status != STATUS_OK)
         return status;
-    if (found && mark > hlc->last)
-        hlc->last = mark;
+    if (found && highest > hlc->last)
+        hlc->last = highest;
     for (size_t i = 0; i < count; i++)
         if (!hlc_observe(hlc, messages[i].cause_hlc, now_us))
             log_write(outbox->log, LOG_WARN, NULL,

@@ -33,7 +33,7 @@ int suspects_failures(const struct suspects *suspects, struct text id)
     return at < suspects->count ? suspects->items[at].failures : 0;
 }
 
-static bool is_doubtful(const struct connector_result *result)
+static bool is_uncertain(const struct connector_result *result)
 {
     return result->outcome == CONNECTOR_OUTAGE &&
            result->doubt != CONNECTOR_DOUBT_NONE;
@@ -92,7 +92,7 @@ void suspects_judge(struct suspects *suspects, const struct cloudevent *events,
         bool refused = results[i].doubt == CONNECTOR_DOUBT_REFUSED;
         const struct suspect *suspect;
 
-        if (!is_doubtful(&results[i]))
+        if (!is_uncertain(&results[i]))
             continue;
         suspect = note(suspects, events[i].id, works);
         if (suspect->alone && !suspects->outage &&

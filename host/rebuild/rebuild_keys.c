@@ -3,7 +3,7 @@
 #include "app/archived_reads.h"
 #include "base/hash.h"
 #include "consumer/core/recorded.h"
-#include "consumer/store/code_mark.h"
+#include "consumer/store/code_note.h"
 #include "consumer/store/hole.h"
 #include "consumer/store/lost_history.h"
 #include "model/handler_unit.h"
@@ -390,7 +390,7 @@ static enum status run_transaction(struct repair *r, struct diag *diag)
     for (size_t i = 0; status == STATUS_OK && i < r->declaration->nsources; i++)
         status = replay_source(r, i, diag);
     if (status == STATUS_OK)
-        status = code_mark_keep(app->db, app->catalog, &c->row,
+        status = code_note_keep(app->db, app->catalog, &c->row,
                                 c->declaration.fingerprint, diag);
     if (status == STATUS_OK)
         status = store(r, diag);

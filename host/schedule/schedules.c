@@ -11,10 +11,10 @@
 #include "schedule/schedule_event.h"
 #include "sql_statements.h"
 
-#define BATCH      100 /* events per transaction with missed = "all" */
-#define FORMER_MAX 32  /* earlier digests that a row remembers */
-#define LATE_US    (60 * CLOCK_SECOND)
-/* Starts `former` if an older version took over from the first one listed. */
+#define BATCH     100 /* events per transaction with missed = "all" */
+#define PRIOR_MAX 32  /* earlier digests that a row remembers */
+#define LATE_US   (60 * CLOCK_SECOND)
+/* Starts `prior` if an older version took over from the first one listed. */
 #define YIELDED "^"
 
 const struct schedule_declaration *schedules_find(const struct script *script,
@@ -101,8 +101,8 @@ static bool has_digest(const char *stored, const struct schedule_declaration *s)
 static bool has_yielded(const struct schedule_row *row,
                         const struct schedule_declaration *s)
 {
-    return s != NULL && row->former[0] == YIELDED[0] &&
-           strncmp(row->former + 1, s->digest, DIGEST_LEN) == 0;
+    return s != NULL && row->prior[0] == YIELDED[0] &&
+           strncmp(row->prior + 1, s->digest, DIGEST_LEN) == 0;
 }
 
 /* Makes this declaration the schedule's definition. An overdue schedule stays
@@ -111,16 +111,16 @@ static bool has_yielded(const struct schedule_row *row,
 static enum status define(struct change *c, bool takes_over, struct diag *diag)
 {
     struct schedule_row *row = c->row;
-    struct buffer former = BUFFER_EMPTY;
+    struct buffer prior = BUFFER_EMPTY;
     int64_t after = takes_over ? c->now - (c->db_now - row->seen_at) : c->now;
 
     if (row->next_at <= after)
         after = row->next_at - 1;
-    buffer_printf(&former, "%s%s%s%.*s", takes_over ? YIELDED : "",
-                  row->definition, row->former[0] != '\0' ? " " : "",
-                  FORMER_MAX * (DIGEST_LEN + 1) - 1, row->former);
-    row->former = arena_string(&c->arena, buffer_text(&former));
-    buffer_free(&former);
+    buffer_printf(&prior, "%s%s%s%.*s", takes_over ? YIELDED : "",
+                  row->definition, row->prior[0] != '\0' ? " " : "",
+                  PRIOR_MAX * (DIGEST_LEN + 1) - 1, row->prior);
+    row->prior = arena_string(&c->arena, buffer_text(&prior));
+    buffer_free(&prior);
     if (strcmp(row->name, c->schedule->name) != 0)
         row->former_name = row->name;
     row->name = c->schedule->name;
@@ -177,11 +177,11 @@ schedules_row(const struct script *script,
               const struct schedule_rows *rows)
 {
     const char *name = schedule->name;
-    const char *former = schedule->renamed_from;
+    const char *prior = schedule->renamed_from;
     const struct schedule_row *row = schedule_store_find(rows, name);
 
-    if (row == NULL && former != NULL)
-        row = schedule_store_find(rows, former);
+    if (row == NULL && prior != NULL)
+        row = schedule_store_find(rows, prior);
     /* Scripts can give a former name to another schedule. */
     if (row != NULL && strcmp(row->name, name) != 0 &&
         schedules_find(script, row->name) != NULL)
@@ -196,7 +196,7 @@ static enum status deploy_one(struct change *c,
     const struct schedule_declaration *s = c->schedule, *running;
     const struct schedule_row *listed = schedules_row(c->script, s, rows);
     struct schedule_row fresh = {
-        .name = s->name, .definition = "", .former = "", .next_at = CLOCK_MAX};
+        .name = s->name, .definition = "", .prior = "", .next_at = CLOCK_MAX};
     enum status status;
 
     c->stored_as = listed != NULL ? listed->name : s->name;
@@ -218,7 +218,7 @@ static enum status deploy_one(struct change *c,
     if (has_digest(c->row->definition, s)) {
         c->row->wanted = NULL;
         status = align(c, diag);
-    } else if (!accept && has_digest(c->row->former, s) &&
+    } else if (!accept && has_digest(c->row->prior, s) &&
                !has_yielded(c->row, s) &&
                !has_digest(c->row->definition, running)) {
         ask_for_turn(c);

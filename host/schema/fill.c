@@ -84,13 +84,14 @@ void fill_names(const struct catalog_name *tables, struct fill_names *out)
     out->list[TABLE_COUNT + FILL_ROUTINES] = (struct catalog_name){NULL, NULL};
 }
 
-/* Returns the text before `mark`, or all of it, and advances past both. */
-static struct text take_until(struct text *rest, const char *mark)
+/* Returns the text before `separator`, or all of it, and advances past both. */
+static struct text take_until(struct text *rest, const char *separator)
 {
-    const char *at = memmem(rest->data, rest->len, mark, strlen(mark));
+    const char *at = memmem(rest->data, rest->len, separator,
+                            strlen(separator));
     struct text before = {rest->data,
                           at != NULL ? (size_t)(at - rest->data) : rest->len};
-    size_t used = before.len + (at != NULL ? strlen(mark) : 0);
+    size_t used = before.len + (at != NULL ? strlen(separator) : 0);
 
     *rest = (struct text){rest->data + used, rest->len - used};
     return before;

@@ -125,7 +125,7 @@ static enum status take_state(void *arg, struct db_rows *row, struct diag *diag)
 }
 
 /* Whether a user has filled the column. Earlier declarations are not stored, so
- * a former field is recognized by its column: it has the host's index, or its
+ * a prior field is recognized by its column: it has the host's index, or its
  * values repeat a member of the state. */
 static enum status has_users_values(const struct plan *p, const char *column,
                                     bool *found, struct diag *diag)

@@ -313,5 +313,5 @@ enum status source_refuse_archived(const struct topic *topic, const char *name,
              "archive --restore FILE`",
              name, action, topic_name(topic),
              files[0] != '\0' ? files : "the files that its status lists");
-    return refusal_mark(diag, REFUSAL_ARCHIVED);
+    return refusal_set(diag, REFUSAL_ARCHIVED);
 }

@@ -32,7 +32,7 @@ static enum status refuse(struct append_call *call, size_t event,
              "event id %s is %s with a different %s; give the new event "
              "a different id",
              id, where, differs);
-    return refusal_mark(diag, REFUSAL_ID);
+    return refusal_set(diag, REFUSAL_ID);
 }
 
 /* The first part of `event` that differs from `was`, NULL when none does. */

@@ -169,7 +169,7 @@ static enum status refuse(struct append_call *call, size_t index,
              "stream " TEXT_FORMAT " \"" TEXT_FORMAT
              "\": expected %s, but %s; read the stream again and retry",
              TEXT_ARGS(type), TEXT_ARGS(id), expected, found);
-    return refusal_mark(diag, REFUSAL_VERSION);
+    return refusal_set(diag, REFUSAL_VERSION);
 }
 
 static bool as_expected(const struct append_event *event,

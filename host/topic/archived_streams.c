@@ -145,7 +145,7 @@ enum status archived_streams_refuse(const struct buffer *files,
              text.data, TEXT_ARGS(shown),
              shown.len < files->len ? " and more (see `moontide status`)" : "");
     buffer_free(&text);
-    return refusal_mark(diag, REFUSAL_ARCHIVED);
+    return refusal_set(diag, REFUSAL_ARCHIVED);
 }
 
 /* The streams of one aggregate type in a page. */
@@ -155,7 +155,7 @@ struct skipping {
     bool *archived;
 };
 
-static enum status mark_archived(void *arg, struct db_rows *row,
+static enum status flag_archived(void *arg, struct db_rows *row,
                                  struct diag *diag)
 {
     struct skipping *s = arg;
@@ -187,7 +187,7 @@ static enum status skip_type(struct db *db, const struct catalog *catalog,
     }
     params[1] = db_texts(s->ids, s->places.count);
     status = db_rows_each(db, catalog_sql(catalog, SQL_ARCHIVED_AMONG), params,
-                          2, mark_archived, s, diag);
+                          2, flag_archived, s, diag);
     for (size_t i = 0; i < page->count; i++) {
         const struct message *m = &page->messages[i];
 

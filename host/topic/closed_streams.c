@@ -61,7 +61,7 @@ enum status closed_streams_refuse(struct text aggregate_type,
              "stream " TEXT_FORMAT " \"" TEXT_FORMAT
              "\" is closed and cannot be reopened; use a new id",
              TEXT_ARGS(aggregate_type), TEXT_ARGS(aggregate_id));
-    return refusal_mark(diag, REFUSAL_CLOSED);
+    return refusal_set(diag, REFUSAL_CLOSED);
 }
 
 enum status append_closing_list(struct append_call *call, struct diag *diag)

@@ -48,7 +48,7 @@ enum status rabbit_open_queue(struct rabbit *rabbit, struct diag *diag)
 static enum status subscribe(struct rabbit *rabbit, bool exclusive,
                              struct diag *diag)
 {
-    int64_t next = rabbit->stream.mark.next;
+    int64_t next = rabbit->stream.cursor.next;
     amqp_table_entry_t offset = {amqp_cstring_bytes("x-stream-offset"),
                                  {AMQP_FIELD_KIND_I64, {.i64 = next - 1}}};
 

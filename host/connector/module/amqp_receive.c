@@ -115,28 +115,28 @@ static enum status take(struct rabbit *rabbit,
     return status;
 }
 
-/* Restarts at the beginning, because the mark belongs to another stream.
+/* Restarts at the beginning, because the cursor belongs to another stream.
  * Reading everything again is safe, because the inbox recognizes duplicates. */
 static void rewind_stream(struct rabbit *rabbit,
                           struct transport_receipt *receipt)
 {
-    struct connector_mark *mark = &rabbit->stream.mark;
+    struct connector_cursor *cursor = &rabbit->stream.cursor;
 
-    *mark = (struct connector_mark){.epoch = mark->epoch + 1};
-    transport_mark(receipt, mark);
+    *cursor = (struct connector_cursor){.epoch = cursor->epoch + 1};
+    transport_cursor(receipt, cursor);
     receipt->count = 0;
     rabbit->stream.phase = RABBIT_STALE;
 }
 
 /* Compares the offset of the receipt's last message, which came from a stream,
- * with the mark. Keeps the message and advances the mark, or drops the
+ * with the cursor. Keeps the message and advances the cursor, or drops the
  * message. */
 static void follow_stream(struct rabbit *rabbit,
                           struct transport_receipt *receipt)
 {
     struct rabbit_stream *stream = &rabbit->stream;
     struct wire_message message = receipt->messages[receipt->count - 1];
-    int64_t next = stream->mark.next, proof = transport_proof(receipt, 0);
+    int64_t next = stream->cursor.next, proof = transport_proof(receipt, 0);
     int64_t offset = -1;
 
     /* Use the last offset header: the broker appends its own, and a forwarded
@@ -151,7 +151,7 @@ static void follow_stream(struct rabbit *rabbit,
     } else if (stream->phase == RABBIT_UNCHECKED && offset < next) {
         receipt->count--;
         stream->phase = RABBIT_CHECKED;
-        if (offset != next - 1 || proof != stream->mark.proof)
+        if (offset != next - 1 || proof != stream->cursor.proof)
             rewind_stream(rabbit, receipt);
     } else if (stream->phase == RABBIT_READING && offset != next) {
         /* Only a new subscription shows whether the offsets were deleted. */
@@ -159,16 +159,16 @@ static void follow_stream(struct rabbit *rabbit,
         stream->phase = RABBIT_STALE;
     } else if (stream->phase == RABBIT_UNCHECKED && offset > next) {
         receipt->count--;
-        transport_add_gap(receipt, &stream->mark, offset - next, false,
+        transport_add_gap(receipt, &stream->cursor, offset - next, false,
                           "offsets %" PRId64 " to %" PRId64, next, offset - 1);
-        stream->mark.next = offset;
-        transport_mark(receipt, &stream->mark);
+        stream->cursor.next = offset;
+        transport_cursor(receipt, &stream->cursor);
         stream->phase = RABBIT_STALE;
     } else {
         stream->phase = RABBIT_READING;
-        stream->mark.next = offset + 1;
-        stream->mark.proof = proof;
-        transport_mark(receipt, &stream->mark);
+        stream->cursor.next = offset + 1;
+        stream->cursor.proof = proof;
+        transport_cursor(receipt, &stream->cursor);
     }
 }
 
@@ -176,12 +176,12 @@ static enum status resume(struct rabbit *rabbit,
                           const struct transport_receipt *receipt,
                           struct diag *diag)
 {
-    const struct connector_mark *stored = transport_stored_mark(receipt, 0);
+    const struct connector_cursor *stored = transport_stored_cursor(receipt, 0);
 
     if (stored != NULL && !stored->moved)
-        rabbit->stream.mark = *stored;
-    rabbit->stream.phase = rabbit->stream.mark.next > 0 ? RABBIT_UNCHECKED
-                                                        : RABBIT_CHECKED;
+        rabbit->stream.cursor = *stored;
+    rabbit->stream.phase = rabbit->stream.cursor.next > 0 ? RABBIT_UNCHECKED
+                                                          : RABBIT_CHECKED;
     return rabbit_consume(rabbit, diag);
 }
 
@@ -242,7 +242,7 @@ enum status rabbit_receive(void *session, struct transport_receipt *receipt,
 
     receipt->restart = rabbit->stream.phase == RABBIT_STALE;
     if (receipt->restart ||
-        (!rabbit->consuming && !transport_has_marks(receipt)))
+        (!rabbit->consuming && !transport_has_cursors(receipt)))
         return STATUS_OK;
     rabbit->deadline = receipt->deadline + CONNECTOR_CONNECT_US;
     if (!rabbit->consuming)

@@ -14,16 +14,16 @@
 #define RABBIT_CHANNEL   1
 #define RABBIT_SHORT_MAX 255 /* maximum bytes of a name or a property */
 
-/* A stream keeps no offset for its readers. The mark's `next` is the offset to
- * read, and its `proof` is a hash of the message before that offset. */
+/* A stream keeps no offset for its readers. The cursor's `next` is the offset
+ * to read, and its `proof` is a hash of the message before that offset. */
 struct rabbit_stream {
-    struct connector_mark mark;
+    struct connector_cursor cursor;
     enum {
         RABBIT_UNCHECKED, /* the message before `next` has not arrived yet */
         /* If the next message skips offsets, they were never used. */
         RABBIT_CHECKED,
         RABBIT_READING,
-        RABBIT_STALE, /* subscribe again once the mark is stored */
+        RABBIT_STALE, /* subscribe again once the cursor is stored */
     } phase;
     /* monotonic time of the last delivery, or of the subscription */
     int64_t heard_at;
@@ -71,7 +71,8 @@ enum status rabbit_publish(void *session, struct transport_batch *batch,
 enum status rabbit_open_queue(struct rabbit *rabbit, struct diag *diag);
 /** Updates `backlog` and `consumers`. */
 enum status rabbit_count(struct rabbit *rabbit, struct diag *diag);
-/** Subscribes to the queue. A stream starts at the message before its mark. */
+/** Subscribes to the queue. A stream starts at the message before its cursor.
+ */
 enum status rabbit_consume(struct rabbit *rabbit, struct diag *diag);
 enum status rabbit_measure(void *session, struct transport_backlog *backlog,
                            struct diag *diag);

@@ -8,16 +8,16 @@
 
 #include <librdkafka/rdkafka.h>
 
-/* An assigned partition. The mark's `next` is an offset, and its `proof` is a
+/* An assigned partition. The cursor's `next` is an offset, and its `proof` is a
  * hash of the record before that offset. */
 struct kafka_partition {
-    struct connector_mark mark;
+    struct connector_cursor cursor;
     /* The partition's lowest and committed offsets when it was assigned.
      * `committed` is negative if no offset was committed. */
     int64_t low, committed;
     int64_t position; /* the offset that is expected next */
-    /* The record before the mark is being fetched, to check that the topic was
-     * not recreated. */
+    /* The record before the cursor is being fetched, to check that the topic
+     * was not recreated. */
     bool checking;
     /* First offset of an unreported gap that ends at `low`; negative if there
      * is no gap. */

@@ -13,7 +13,7 @@
 struct kafka_partition *kafka_partition(const struct kafka *kafka, int32_t id)
 {
     for (size_t i = 0; i < kafka->partition_count; i++)
-        if (kafka->partitions[i].mark.partition == id)
+        if (kafka->partitions[i].cursor.partition == id)
             return &kafka->partitions[i];
     return NULL;
 }
@@ -36,7 +36,7 @@ static void assign_offered(struct kafka *kafka)
     kafka->assigned = true;
 }
 
-/* Accepting offered partitions needs the stored marks, so it is deferred. The
+/* Accepting offered partitions needs the stored cursors, so it is deferred. The
  * group waits meanwhile. */
 void kafka_on_rebalance(rd_kafka_t *client, rd_kafka_resp_err_t event,
                         rd_kafka_topic_partition_list_t *partitions,
@@ -83,19 +83,20 @@ void kafka_advance(struct kafka *kafka, int32_t partition, int64_t offset)
 int64_t kafka_continue(struct kafka *kafka, struct kafka_partition *p,
                        bool recreated)
 {
-    int64_t reached = p->committed > p->mark.next ? p->committed : p->mark.next;
+    int64_t reached = p->committed > p->cursor.next ? p->committed
+                                                    : p->cursor.next;
 
     p->checking = false;
     p->position = p->committed > p->low && !recreated ? p->committed : p->low;
     if (recreated)
-        p->mark = (struct connector_mark){.partition = p->mark.partition,
-                                          .epoch = p->mark.epoch + 1};
-    else if ((p->committed >= 0 || p->mark.next > 0) && reached < p->low)
+        p->cursor = (struct connector_cursor){.partition = p->cursor.partition,
+                                              .epoch = p->cursor.epoch + 1};
+    else if ((p->committed >= 0 || p->cursor.next > 0) && reached < p->low)
         p->gap_from = reached;
     /* Commit an offset for every partition, so that a deleted topic is always
      * detected. */
     if (p->position != p->committed && p->gap_from < 0)
-        kafka_advance(kafka, p->mark.partition, p->position);
+        kafka_advance(kafka, p->cursor.partition, p->position);
     return p->position;
 }
 
@@ -114,29 +115,29 @@ static int64_t locate(struct kafka *kafka, struct kafka_partition *p,
                       int64_t high, struct transport_receipt *receipt)
 {
     static const char *const latest[] = {"latest", "largest", "end", NULL};
-    const struct connector_mark *stored = transport_stored_mark(
-        receipt, p->mark.partition);
+    const struct connector_cursor *stored = transport_stored_cursor(
+        receipt, p->cursor.partition);
 
     if (stored != NULL && !stored->moved)
-        p->mark = *stored;
+        p->cursor = *stored;
     else if (stored != NULL)
-        p->mark.epoch = stored->epoch;
+        p->cursor.epoch = stored->epoch;
     p->has_commit = p->committed >= 0;
-    if (p->committed > high || p->mark.next > high)
+    if (p->committed > high || p->cursor.next > high)
         return kafka_continue(kafka, p, true);
     if (p->committed < 0 && resets_to(kafka, latest)) {
-        p->committed = stored != NULL && !stored->moved ? p->mark.next : high;
+        p->committed = stored != NULL && !stored->moved ? p->cursor.next : high;
         if (p->committed >= p->low)
-            kafka_advance(kafka, p->mark.partition, p->committed);
+            kafka_advance(kafka, p->cursor.partition, p->committed);
     }
-    /* If no mark is stored, derive the mark from the group's committed
+    /* If no cursor is stored, derive the cursor from the group's committed
      * offset. */
-    if (p->mark.next == 0 && p->committed > p->low)
-        p->mark.next = p->committed;
-    if (p->mark.next <= p->low)
+    if (p->cursor.next == 0 && p->committed > p->low)
+        p->cursor.next = p->committed;
+    if (p->cursor.next <= p->low)
         return kafka_continue(kafka, p, false);
     p->checking = true;
-    return p->mark.next - 1;
+    return p->cursor.next - 1;
 }
 
 static enum status place_offered(struct kafka *kafka,
@@ -150,7 +151,7 @@ static enum status place_offered(struct kafka *kafka,
         rd_kafka_topic_partition_t *offered = &kafka->offered->elems[i];
         int64_t high = s->high->elems[i].offset;
         struct kafka_partition p = {
-            .mark.partition = offered->partition,
+            .cursor.partition = offered->partition,
             .low = s->low->elems[i].offset,
             .committed = s->committed->elems[i].offset,
             .gap_from = -1,

@@ -94,7 +94,7 @@ enum status kafka_confirm(struct kafka *kafka, struct diag *diag)
         if (kafka->partitions[i].has_commit)
             rd_kafka_topic_partition_list_add(
                 list, kafka->endpoint->destination,
-                kafka->partitions[i].mark.partition);
+                kafka->partitions[i].cursor.partition);
     error = ask(kafka, list, RD_KAFKA_OFFSET_STORED,
                 clock_monotonic() + CONNECTOR_CONNECT_US);
     if (!error)

@@ -27,25 +27,25 @@ static int64_t add_record(const rd_kafka_message_t *message,
 }
 
 /* Checks whether the topic was recreated. `message` is the first result of
- * fetching the record before the mark. */
+ * fetching the record before the cursor. */
 static void check(struct kafka *kafka, struct kafka_partition *p,
                   const rd_kafka_message_t *message,
                   struct transport_receipt *receipt)
 {
-    bool found = !message->err && message->offset == p->mark.next - 1;
+    bool found = !message->err && message->offset == p->cursor.next - 1;
     /* Compaction may have removed the record, but compaction does not remove
      * the group's committed offset. */
-    bool recreated = p->mark.proof != 0 && !p->has_commit;
+    bool recreated = p->cursor.proof != 0 && !p->has_commit;
     int64_t from;
 
     if (found) {
         int64_t proof = add_record(message, receipt);
 
         receipt->count--;
-        recreated = p->mark.proof != 0 && p->mark.proof != proof;
-        if (p->mark.proof == 0) {
-            p->mark.proof = proof;
-            transport_mark(receipt, &p->mark);
+        recreated = p->cursor.proof != 0 && p->cursor.proof != proof;
+        if (p->cursor.proof == 0) {
+            p->cursor.proof = proof;
+            transport_cursor(receipt, &p->cursor);
         }
     }
     from = kafka_continue(kafka, p, recreated);
@@ -67,12 +67,12 @@ static void take(struct kafka *kafka, const rd_kafka_message_t *message,
     }
     p->at_end = message->err == RD_KAFKA_RESP_ERR__PARTITION_EOF;
     if (!p->at_end) {
-        p->mark.proof = add_record(message, receipt);
-        p->mark.next = message->offset + 1;
-        transport_add_position(receipt, &p->mark, "%s/%" PRId32 "/%" PRId64,
+        p->cursor.proof = add_record(message, receipt);
+        p->cursor.next = message->offset + 1;
+        transport_add_position(receipt, &p->cursor, "%s/%" PRId32 "/%" PRId64,
                                kafka->endpoint->destination, message->partition,
                                message->offset);
-        transport_mark(receipt, &p->mark);
+        transport_cursor(receipt, &p->cursor);
     }
     /* The partition's end can lie after transaction markers, which are not a
      * backlog. */
@@ -89,12 +89,12 @@ static void add_gaps(struct kafka *kafka, struct transport_receipt *receipt)
 
         if (p->gap_from < 0 || !transport_has_room(receipt))
             continue;
-        transport_add_gap(receipt, &p->mark, p->low - p->gap_from, false,
+        transport_add_gap(receipt, &p->cursor, p->low - p->gap_from, false,
                           "%s, partition %" PRId32 ", offsets %" PRId64
                           " to %" PRId64,
-                          kafka->endpoint->destination, p->mark.partition,
+                          kafka->endpoint->destination, p->cursor.partition,
                           p->gap_from, p->low - 1);
-        kafka_advance(kafka, p->mark.partition, p->low);
+        kafka_advance(kafka, p->cursor.partition, p->low);
         p->gap_from = -1;
     }
 }
@@ -137,7 +137,7 @@ enum status kafka_receive(void *session, struct transport_receipt *receipt,
 
     if (!kafka->subscribed)
         status = kafka_subscribe(kafka, diag);
-    if (kafka->offered != NULL && transport_has_marks(receipt))
+    if (kafka->offered != NULL && transport_has_cursors(receipt))
         status = kafka_take_offer(kafka, receipt, diag);
     if (status == STATUS_OK)
         status = read_batch(kafka, receipt, diag);

@@ -185,10 +185,10 @@ static enum status execute(mongoc_bulk_operation_t *bulk, struct diag *diag)
     return done ? STATUS_OK : fail(&error, diag);
 }
 
-static enum status mark_claimed(struct mongodb *mongo,
-                                const struct relay_claim *claim,
-                                const char *token, bson_t *filter,
-                                struct diag *diag)
+static enum status record_claimed(struct mongodb *mongo,
+                                  const struct relay_claim *claim,
+                                  const char *token, bson_t *filter,
+                                  struct diag *diag)
 {
     mongoc_bulk_operation_t *bulk = begin(mongo->outbox);
 
@@ -235,8 +235,8 @@ static enum status mongodb_claim(void *self, const struct relay_claim *claim,
     bson_t *filter;
 
     uuid_format(&claim->token, token);
-    if (mark_claimed(mongo, claim, token, mongodb_document_filter(ids, count),
-                     diag) != STATUS_OK)
+    if (record_claimed(mongo, claim, token, mongodb_document_filter(ids, count),
+                       diag) != STATUS_OK)
         return STATUS_UNAVAILABLE;
     filter = still_claimed(token, ids, count);
     cursor = mongoc_collection_find_with_opts(mongo->outbox, filter, NULL,

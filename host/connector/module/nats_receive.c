@@ -5,15 +5,15 @@
  * messages after connecting, and when the delivery count shows that a message
  * went to another reader.
  *
- * The mark's `next` is the first sequence number that has not been accounted
+ * The cursor's `next` is the first sequence number that has not been accounted
  * for, and its `proof` identifies the stream.
  */
 #include "connector/module/nats_session.h"
 
 #include <inttypes.h>
 
-#define FETCH_US     (CLOCK_SECOND / 4)
-#define IDLE_MARK_US (5 * CLOCK_SECOND)
+#define FETCH_US       (CLOCK_SECOND / 4)
+#define IDLE_CURSOR_US (5 * CLOCK_SECOND)
 
 static void hold(struct jetstream *js, const struct nats_frame *frame,
                  const struct nats_delivery *delivery)
@@ -139,7 +139,7 @@ static enum status synchronize(struct jetstream *js, struct diag *diag)
 
     if (status != STATUS_OK)
         return status;
-    /* Another reader may have moved the stored mark. */
+    /* Another reader may have moved the stored cursor. */
     if (js->recovering || deliveries != js->consumer.deliveries)
         js->resumed = false;
     /* Messages that another reader has acknowledged must not be counted. */
@@ -151,20 +151,20 @@ static enum status synchronize(struct jetstream *js, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Advances the mark to `sequence`. If `lost`, the skipped messages are reported
- * as a gap. */
+/* Advances the cursor to `sequence`. If `lost`, the skipped messages are
+ * reported as a gap. */
 static void skip_to(struct jetstream *js, int64_t sequence, bool lost,
                     struct transport_receipt *receipt)
 {
-    if (sequence <= js->mark.next)
+    if (sequence <= js->cursor.next)
         return;
     if (lost)
-        transport_add_gap(receipt, &js->mark, sequence - js->mark.next,
+        transport_add_gap(receipt, &js->cursor, sequence - js->cursor.next,
                           js->about.exclusive,
                           "stream %s, sequence numbers %" PRId64 " to %" PRId64,
-                          js->stream.data, js->mark.next, sequence - 1);
-    js->mark.next = sequence;
-    transport_mark(receipt, &js->mark);
+                          js->stream.data, js->cursor.next, sequence - 1);
+    js->cursor.next = sequence;
+    transport_cursor(receipt, &js->cursor);
 }
 
 /* Skips deleted messages. If the stream has other subjects, all deleted
@@ -185,30 +185,30 @@ static void skip_deleted(struct jetstream *js,
 static enum status resume(struct jetstream *js,
                           struct transport_receipt *receipt, struct diag *diag)
 {
-    const struct connector_mark *stored = transport_stored_mark(receipt, 0);
+    const struct connector_cursor *stored = transport_stored_cursor(receipt, 0);
     enum status status = jetstream_read_stream(js, &js->about, diag);
-    struct connector_mark *mark = &js->mark;
+    struct connector_cursor *cursor = &js->cursor;
 
     if (status != STATUS_OK)
         return status;
     if (stored != NULL)
-        *mark = *stored;
+        *cursor = *stored;
     /* A restored stream has a new time of creation, but keeps its consumers. */
-    if (stored != NULL && mark->proof != js->about.identity &&
+    if (stored != NULL && cursor->proof != js->about.identity &&
         (stored->moved || !js->consumer.has_history))
-        *mark = (struct connector_mark){.epoch = mark->epoch + 1,
-                                        .next = !stored->moved};
+        *cursor = (struct connector_cursor){.epoch = cursor->epoch + 1,
+                                            .next = !stored->moved};
     /* A purge also raises the consumer's ack floor, so the floor is used only
-     * if there is no better mark. */
-    if (js->about.first <= mark->next ||
-        (stored == NULL && mark->next == 0 && js->consumer.has_history))
+     * if there is no better cursor. */
+    if (js->about.first <= cursor->next ||
+        (stored == NULL && cursor->next == 0 && js->consumer.has_history))
         skip_to(js, js->consumer.floor + 1, false, receipt);
-    if (mark->next == 0)
-        mark->next = js->about.first > 0 ? js->about.first : 1;
-    mark->proof = js->about.identity;
+    if (cursor->next == 0)
+        cursor->next = js->about.first > 0 ? js->about.first : 1;
+    cursor->proof = js->about.identity;
     js->behind = js->resumed = true;
     skip_deleted(js, receipt);
-    transport_mark(receipt, mark);
+    transport_cursor(receipt, cursor);
     return STATUS_OK;
 }
 
@@ -228,8 +228,8 @@ static enum status check_idle(struct jetstream *js,
         skip_deleted(js, receipt);
     js->behind = false;
     if (!js->about.exclusive &&
-        clock_monotonic() - js->marked_at > IDLE_MARK_US) {
-        js->marked_at = clock_monotonic();
+        clock_monotonic() - js->cursor_at > IDLE_CURSOR_US) {
+        js->cursor_at = clock_monotonic();
         skip_to(js, js->about.last + 1, false, receipt);
     }
     return STATUS_OK;
@@ -242,7 +242,7 @@ static void give(struct jetstream *js, struct transport_receipt *receipt)
     struct wire_header header;
 
     transport_add_message(receipt, TEXT_NONE, frame.body);
-    transport_add_position(receipt, &js->mark, "%" PRId64, sequence);
+    transport_add_position(receipt, &js->cursor, "%" PRId64, sequence);
     transport_add_header(receipt, TEXT_LITERAL("nats-subject"), frame.subject);
     while (nats_protocol_header(&frame.headers, &header))
         transport_add_header(receipt, header.name, header.value);
@@ -254,7 +254,7 @@ static enum status give_batch(struct jetstream *js,
                               struct diag *diag)
 {
     if (js->behind && !js->about.exclusive &&
-        js->held[0].sequence > js->mark.next) {
+        js->held[0].sequence > js->cursor.next) {
         if (jetstream_read_stream(js, &js->about, diag) != STATUS_OK)
             return STATUS_UNAVAILABLE;
         skip_deleted(js, receipt);
@@ -287,8 +287,8 @@ enum status jetstream_receive(void *session, struct transport_receipt *receipt,
     if (status != STATUS_OK || js->recovering)
         return status;
     if (!js->resumed)
-        return transport_has_marks(receipt) ? resume(js, receipt, diag)
-                                            : STATUS_OK;
+        return transport_has_cursors(receipt) ? resume(js, receipt, diag)
+                                              : STATUS_OK;
     while (status == STATUS_OK && js->held_count == 0 && !late) {
         status = fetch_batch(js, receipt->max, diag);
         late = transport_left_ms(js->link.endpoint, receipt->deadline) == 0;

@@ -39,12 +39,12 @@ struct jetstream {
     size_t given;
     struct jetstream_consumer consumer;
     bool recovering; /* an unacknowledged message may be missing in `held` */
-    bool resumed;    /* `mark` is current */
-    struct connector_mark mark;
+    bool resumed;    /* `cursor` is current */
+    struct connector_cursor cursor;
     struct jetstream_stream about;
     bool behind; /* messages were waiting after the last batch */
-    /* monotonic time when an idle reader last moved its mark */
-    int64_t marked_at;
+    /* monotonic time when an idle reader last moved its cursor */
+    int64_t cursor_at;
 };
 
 enum status jetstream_publish(void *session, struct transport_batch *batch,

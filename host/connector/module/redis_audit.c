@@ -1,6 +1,6 @@
 /*
  * Detects deleted entries. Entry ids are not consecutive, so only counts reveal
- * a deletion: Redis 7 counts the entries that were ever added, and the mark
+ * a deletion: Redis 7 counts the entries that were ever added, and the cursor
  * counts the entries that were read.
  */
 #include "connector/module/redis_session.h"
@@ -39,10 +39,10 @@ int redis_compare_ids(struct text a, struct text b)
     return (x[part] > y[part]) - (x[part] < y[part]);
 }
 
-void redis_mark_entry(struct redis *redis, struct text id, int64_t proof)
+void redis_cursor_entry(struct redis *redis, struct text id, int64_t proof)
 {
-    text_clean(id, redis->mark.entry, sizeof(redis->mark.entry));
-    redis->mark.proof = proof;
+    text_clean(id, redis->cursor.entry, sizeof(redis->cursor.entry));
+    redis->cursor.proof = proof;
 }
 
 static int64_t integer(const redisReply *list, const char *name)
@@ -97,14 +97,14 @@ static bool starts_after(const struct survey *s, struct text id)
     return s->length == 0 || redis_compare_ids(s->first, id) > 0;
 }
 
-/* Whether the stream lacks the mark's history: the entries that were read are
+/* Whether the stream lacks the cursor's history: the entries that were read are
  * gone, the stream has deleted fewer entries than were read, and the group is
  * new. */
 static bool lacks_history(const struct survey *s,
-                          const struct connector_mark *mark)
+                          const struct connector_cursor *cursor)
 {
-    return s->added >= 0 && starts_after(s, text_of(mark->entry)) &&
-           s->added - s->length < mark->next &&
+    return s->added >= 0 && starts_after(s, text_of(cursor->entry)) &&
+           s->added - s->length < cursor->next &&
            redis_compare_ids(s->delivered, TEXT_NONE) == 0;
 }
 
@@ -112,29 +112,30 @@ static enum status is_recreated(struct redis *redis, const struct survey *s,
                                 struct transport_receipt *receipt, bool *out,
                                 struct diag *diag)
 {
-    const struct connector_mark *mark = &redis->mark;
+    const struct connector_cursor *cursor = &redis->cursor;
     const redisReply *entry;
     enum status status;
 
-    *out = mark->moved ||
+    *out = cursor->moved ||
            (s->length >= 0 &&
-            redis_compare_ids(s->last, text_of(mark->entry)) < 0) ||
-           (s->added >= 0 && s->added < mark->next) || lacks_history(s, mark);
-    if (*out || mark->proof == 0 || s->length < 0)
+            redis_compare_ids(s->last, text_of(cursor->entry)) < 0) ||
+           (s->added >= 0 && s->added < cursor->next) ||
+           lacks_history(s, cursor);
+    if (*out || cursor->proof == 0 || s->length < 0)
         return STATUS_OK;
     status = redis_link_call(
         &redis->link, clock_monotonic() + CONNECTOR_CONNECT_US, diag, "XRANGE",
-        redis->link.endpoint->destination, mark->entry, mark->entry, NULL);
+        redis->link.endpoint->destination, cursor->entry, cursor->entry, NULL);
     if (status != STATUS_OK)
         return status == STATUS_REFUSED ? STATUS_OK : status;
     entry = redis_at(redis->link.reply, 0);
     if (entry == NULL) { /* deleting a stream deletes its groups too */
-        *out = !starts_after(s, text_of(mark->entry)) &&
+        *out = !starts_after(s, text_of(cursor->entry)) &&
                redis_compare_ids(s->delivered, TEXT_NONE) == 0;
         return STATUS_OK;
     }
     redis_add_entry(entry, receipt);
-    *out = transport_proof(receipt, 0) != mark->proof;
+    *out = transport_proof(receipt, 0) != cursor->proof;
     receipt->count = receipt->bytes = 0;
     return STATUS_OK;
 }
@@ -142,14 +143,14 @@ static enum status is_recreated(struct redis *redis, const struct survey *s,
 enum status redis_resume(struct redis *redis, struct transport_receipt *receipt,
                          struct diag *diag)
 {
-    const struct connector_mark *stored = transport_stored_mark(receipt, 0);
-    struct connector_mark *mark = &redis->mark;
+    const struct connector_cursor *stored = transport_stored_cursor(receipt, 0);
+    struct connector_cursor *cursor = &redis->cursor;
     bool recreated = false;
     struct survey s;
     enum status status;
 
     redis->resumed = true;
-    *mark = stored != NULL ? *stored : (struct connector_mark){.next = -1};
+    *cursor = stored != NULL ? *stored : (struct connector_cursor){.next = -1};
     if (stored == NULL)
         return STATUS_OK;
     status = survey(redis, &s, diag);
@@ -157,14 +158,15 @@ enum status redis_resume(struct redis *redis, struct transport_receipt *receipt,
         status = is_recreated(redis, &s, receipt, &recreated, diag);
     if (status != STATUS_OK || !recreated)
         return status;
-    *mark = (struct connector_mark){
-        .epoch = mark->epoch + (redis_compare_ids(text_of(mark->entry),
-                                                  text_of(GENERATED_FROM)) < 0),
+    *cursor = (struct connector_cursor){
+        .epoch = cursor->epoch +
+                 (redis_compare_ids(text_of(cursor->entry),
+                                    text_of(GENERATED_FROM)) < 0),
         .next = -1,
         .recreated = true,
     };
-    transport_mark(receipt, mark);
-    mark->recreated = false;
+    transport_cursor(receipt, cursor);
+    cursor->recreated = false;
     return STATUS_OK;
 }
 
@@ -175,7 +177,7 @@ enum status redis_check_count(struct redis *redis, struct text before,
     const redisReply *next;
     enum status status;
 
-    if (redis->mark.next < 0)
+    if (redis->cursor.next < 0)
         return STATUS_OK;
     buffer_printf(&after, "(%s", before.len > 0 ? before.data : "0-0");
     status = redis_link_call(&redis->link,
@@ -187,15 +189,15 @@ enum status redis_check_count(struct redis *redis, struct text before,
         return status == STATUS_REFUSED ? STATUS_OK : status;
     next = redis_at(redis->link.reply, 0);
     if (next != NULL && !text_equal(redis_text(redis_at(next, 0)), id))
-        redis->mark.next = -1;
+        redis->cursor.next = -1;
     return STATUS_OK;
 }
 
 enum status redis_audit(struct redis *redis, struct transport_receipt *receipt,
                         struct diag *diag)
 {
-    struct connector_mark *mark = &redis->mark;
-    const struct connector_mark before = *mark;
+    struct connector_cursor *cursor = &redis->cursor;
+    const struct connector_cursor before = *cursor;
     struct text entry;
     struct survey s;
     enum status status = survey(redis, &s, diag);
@@ -206,25 +208,25 @@ enum status redis_audit(struct redis *redis, struct transport_receipt *receipt,
         return status;
     /* Another reader has advanced the group. The group's count of read entries
      * is only an estimate. */
-    if (redis_compare_ids(s.delivered, text_of(mark->entry)) > 0) {
-        redis_mark_entry(redis, s.delivered, 0);
-        mark->next = before.next < 0 && starts_after(&s, s.delivered) ? s.read
-                                                                      : -1;
+    if (redis_compare_ids(s.delivered, text_of(cursor->entry)) > 0) {
+        redis_cursor_entry(redis, s.delivered, 0);
+        cursor->next = before.next < 0 && starts_after(&s, s.delivered) ? s.read
+                                                                        : -1;
     }
-    entry = text_of(mark->entry);
+    entry = text_of(cursor->entry);
     if (starts_after(&s, entry))
         passed = s.added - s.length;
     else if (redis_compare_ids(entry, s.last) == 0)
         passed = s.added;
     else
-        passed = mark->next;
-    if (mark->next >= 0 && passed > mark->next)
-        transport_add_gap(receipt, mark, passed - mark->next, true,
+        passed = cursor->next;
+    if (cursor->next >= 0 && passed > cursor->next)
+        transport_add_gap(receipt, cursor, passed - cursor->next, true,
                           "detected at entry %s",
-                          entry.len > 0 ? mark->entry : "0-0");
-    mark->next = passed;
-    if (passed != before.next || strcmp(mark->entry, before.entry) != 0)
-        transport_mark(receipt, mark);
+                          entry.len > 0 ? cursor->entry : "0-0");
+    cursor->next = passed;
+    if (passed != before.next || strcmp(cursor->entry, before.entry) != 0)
+        transport_cursor(receipt, cursor);
     return STATUS_OK;
 }
 

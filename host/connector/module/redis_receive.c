@@ -25,24 +25,24 @@ void redis_add_entry(const redisReply *entry, struct transport_receipt *receipt)
 static void take_entry(struct redis *redis, const redisReply *entry,
                        struct transport_receipt *receipt)
 {
-    struct connector_mark *mark = &redis->mark;
+    struct connector_cursor *cursor = &redis->cursor;
     struct text id = redis_text(redis_at(entry, 0));
-    bool is_new = redis_compare_ids(id, text_of(mark->entry)) > 0;
+    bool is_new = redis_compare_ids(id, text_of(cursor->entry)) > 0;
     bool trimmed = redis_at(redis_at(entry, 1), 0) == NULL;
 
     redis->ack[redis->ack_words++] = arena_copy(&redis->arena, id);
     if (!trimmed) {
         redis_add_entry(entry, receipt);
-        transport_add_position(receipt, mark, TEXT_FORMAT, TEXT_ARGS(id));
+        transport_add_position(receipt, cursor, TEXT_FORMAT, TEXT_ARGS(id));
     } else if (is_new) { /* an old entry was already stored */
-        transport_add_gap(receipt, mark, 1, true, "entry " TEXT_FORMAT,
+        transport_add_gap(receipt, cursor, 1, true, "entry " TEXT_FORMAT,
                           TEXT_ARGS(id));
     }
     if (!is_new)
         return;
-    mark->next += mark->next >= 0;
-    redis_mark_entry(redis, id, trimmed ? 0 : transport_proof(receipt, 0));
-    transport_mark(receipt, mark);
+    cursor->next += cursor->next >= 0;
+    redis_cursor_entry(redis, id, trimmed ? 0 : transport_proof(receipt, 0));
+    transport_cursor(receipt, cursor);
 }
 
 static const redisReply *entries_of(const redisReply *reply)
@@ -58,7 +58,7 @@ static enum status take_entries(struct redis *redis, const redisReply *reply,
                                 struct diag *diag)
 {
     const redisReply *entries = entries_of(reply);
-    struct text before = text_of(redis->mark.entry);
+    struct text before = text_of(redis->cursor.entry);
     enum status status = STATUS_OK;
     size_t count = 0;
 
@@ -161,7 +161,7 @@ enum status redis_receive(void *session, struct transport_receipt *receipt,
     const struct endpoint *e = redis->link.endpoint;
     enum status status = STATUS_OK;
 
-    if (!redis->resumed && !transport_has_marks(receipt))
+    if (!redis->resumed && !transport_has_cursors(receipt))
         return STATUS_OK;
     arena_reset(&redis->arena);
     redis->ack = arena_alloc(&redis->arena,

@@ -16,9 +16,9 @@ struct redis {
     /* number of entries that fit a batch, estimated from the last batch */
     size_t read_count;
     bool resumed;
-    /* The mark's `next` is the number of entries added to the stream up to its
-     * `entry`, or -1 if unknown. */
-    struct connector_mark mark;
+    /* The cursor's `next` is the number of entries added to the stream up to
+     * its `entry`, or -1 if unknown. */
+    struct connector_cursor cursor;
     int64_t audited_at;
 };
 
@@ -37,10 +37,11 @@ void redis_add_entry(const redisReply *entry,
 
 /** Orders two entry ids; an absent one is 0-0. */
 int redis_compare_ids(struct text a, struct text b);
-void redis_mark_entry(struct redis *redis, struct text id, int64_t proof);
+void redis_cursor_entry(struct redis *redis, struct text id, int64_t proof);
 enum status redis_resume(struct redis *redis, struct transport_receipt *receipt,
                          struct diag *diag);
-/** Adds a gap if entries after the mark are gone. The receipt must be empty. */
+/** Adds a gap if entries after the cursor are gone. The receipt must be empty.
+ */
 enum status redis_audit(struct redis *redis, struct transport_receipt *receipt,
                         struct diag *diag);
 /** Forgets the count of read entries if the stream has an entry between

@@ -210,20 +210,20 @@ static enum status unit_admit(struct consumer *c, const struct units_run *run,
                               size_t unit, bool *runs, struct diag *diag)
 {
     struct unit *u = &c->batch.units[unit];
-    const struct text former = u->key;
+    const struct text prior = u->key;
     enum alias_owner owner = ALIAS_OWNED;
     enum status status;
 
     *runs = u->alias.data == NULL && !unit_waits(c, run, unit);
     /* A row stays with a blocked key, as it would in a later batch. */
     if (u->alias.data == NULL ||
-        (applier_is_alias(former) ? parked_is_taken(c, u)
-                                  : unit_waits(c, run, unit)))
+        (applier_is_alias(prior) ? parked_is_taken(c, u)
+                                 : unit_waits(c, run, unit)))
         return STATUS_OK;
     status = resolve(c, u, runs_alone(run), &owner, diag);
     if (status != STATUS_OK)
         return status;
-    if (run->moves != NULL && !text_equal(former, u->key)) {
+    if (run->moves != NULL && !text_equal(prior, u->key)) {
         run->moves(c, run->arg, unit);
         parked_take(c, u);
         parked_add_moved(c, u);

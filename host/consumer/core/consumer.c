@@ -220,14 +220,14 @@ void consumer_keep_halt(struct consumer *c)
     c->declaration.keeps_halt = true;
 }
 
-void consumer_inherit(struct consumer *c, const struct consumer *former,
-                      bool former_started)
+void consumer_inherit(struct consumer *c, const struct consumer *prior,
+                      bool prior_started)
 {
-    if (former_started)
-        c->batch.limit = former->batch.limit;
-    memcpy(c->recovery.at, former->recovery.at,
+    if (prior_started)
+        c->batch.limit = prior->batch.limit;
+    memcpy(c->recovery.at, prior->recovery.at,
            (size_t)c->leases.partitions * sizeof(*c->recovery.at));
-    c->recovery.one_by_one = former->recovery.one_by_one;
+    c->recovery.one_by_one = prior->recovery.one_by_one;
 }
 
 void consumer_limit_batch(struct consumer *c, size_t limit)

@@ -378,8 +378,8 @@ void consumer_keep_halt(struct consumer *consumer);
 
 /** After a reload: copies the batch size and the recovery state of the consumer
  * that this one replaces. */
-void consumer_inherit(struct consumer *consumer, const struct consumer *former,
-                      bool former_started);
+void consumer_inherit(struct consumer *consumer, const struct consumer *prior,
+                      bool prior_started);
 
 /** Lowers the size of the next pages to at most `limit` messages. */
 void consumer_limit_batch(struct consumer *consumer, size_t limit);

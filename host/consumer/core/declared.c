@@ -1,6 +1,6 @@
 #include "consumer/core/declared.h"
 
-#include "consumer/store/code_mark.h"
+#include "consumer/store/code_note.h"
 #include "consumer/store/owner.h"
 
 /* Changes the consumer's state. Locks the checkpoints first, as every state
@@ -88,7 +88,7 @@ enum status declared_overtaken(const struct consumer *c,
     struct buffer what = BUFFER_EMPTY;
 
     if (c->declaration.fingerprint == NULL ||
-        code_mark_is_same(registry_fingerprint(&c->row),
+        code_note_is_same(registry_fingerprint(&c->row),
                           registry_fingerprint(row)))
         return STATUS_OK;
     change = fingerprint_compare(registry_fingerprint(row),

@@ -188,10 +188,11 @@ static bool is_listed(const char *const *topics, const char *topic)
     return *topics != NULL;
 }
 
-/* Sets *former to a source that was read and is not in `topics`, or to NULL. */
-static enum status find_former(struct operation *op, const char *id,
-                               const char *const *topics, const char *prefix,
-                               const char **former, struct diag *diag)
+/* Sets *removed to a source that was read and is not in `topics`, or to NULL.
+ */
+static enum status find_removed(struct operation *op, const char *id,
+                                const char *const *topics, const char *prefix,
+                                const char **removed, struct diag *diag)
 {
     const struct db_value param = db_string(id);
     struct db_rows *rows;
@@ -200,7 +201,7 @@ static enum status find_former(struct operation *op, const char *id,
         op->env->db, catalog_sql(op->env->catalog, SQL_STATUS_CHECKPOINTS),
         &param, 1, &rows, diag);
 
-    *former = NULL;
+    *removed = NULL;
     if (status != STATUS_OK)
         return status;
     while ((status = db_next(rows, &more, diag)) == STATUS_OK && more) {
@@ -209,7 +210,7 @@ static enum status find_former(struct operation *op, const char *id,
         if (strncmp(name, prefix, strlen(prefix)) == 0 &&
             !is_listed(topics, name) && !db_is_null(rows, 2) &&
             db_get_int64(rows, 2) > 0)
-            *former = name;
+            *removed = name;
     }
     db_rows_close(rows);
     return status;
@@ -221,10 +222,11 @@ enum status table_readers_check_replaced(const struct operate_env *env,
                                          const char *prefix, struct diag *diag)
 {
     struct operation op = {.env = env, .arena = ARENA_EMPTY};
-    const char *former;
-    enum status status = find_former(&op, id, topics, prefix, &former, diag);
+    const char *removed;
+    enum status status = find_removed(&op, id, topics, prefix, &removed, diag);
 
-    for (; status == STATUS_OK && former != NULL && *topics != NULL; topics++) {
+    for (; status == STATUS_OK && removed != NULL && *topics != NULL;
+         topics++) {
         struct progress progress;
 
         if (strncmp(*topics, prefix, strlen(prefix)) != 0)
@@ -232,7 +234,7 @@ enum status table_readers_check_replaced(const struct operate_env *env,
         status = read_progress(&op, id, *topics, NULL, &progress, diag);
         if (status == STATUS_OK && !progress.has_read)
             status = diag_set(diag, STATUS_REFUSED,
-                              "has read %s and now reads %s instead", former,
+                              "has read %s and now reads %s instead", removed,
                               *topics);
     }
     arena_free(&op.arena);

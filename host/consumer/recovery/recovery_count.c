@@ -134,7 +134,7 @@ enum status recovery_count_message(struct consumer *c, const struct poll *poll,
 
 /* --- retries -------------------------------------------------------------- */
 
-void recovery_count_mark(const struct consumer *c, struct undelivered_row *row)
+void recovery_count_flag(const struct consumer *c, struct undelivered_row *row)
 {
     /* If the row's reason is an error other than a crash, its counted attempt
      * has already finished. */

@@ -42,7 +42,7 @@ enum status recovery_count_message(struct consumer *consumer,
  */
 
 /** Sets row->counted if this process has counted the coming attempt. */
-void recovery_count_mark(const struct consumer *consumer,
+void recovery_count_flag(const struct consumer *consumer,
                          struct undelivered_row *row);
 
 /** Queues the count of the row's next attempt. The caller commits. */

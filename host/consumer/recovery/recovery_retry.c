@@ -35,7 +35,7 @@ bool recovery_retry_peeks(const struct consumer *c)
 bool recovery_retry_suffices(const struct consumer *c,
                              struct undelivered_row *first)
 {
-    recovery_count_mark(c, first);
+    recovery_count_flag(c, first);
     return !first->unresolved && (first->counted || !has_counted(c));
 }
 
@@ -53,7 +53,7 @@ void recovery_retry_saw_due(struct consumer *c, struct undelivered_row *rows,
                    : rows[0].message.position > r->retries_through)
         r->retries = 0;
     for (size_t i = 0; i < count; i++) {
-        recovery_count_mark(c, &rows[i]);
+        recovery_count_flag(c, &rows[i]);
         if (rows[i].counted && !rows[0].counted)
             swap(&rows[0], &rows[i]);
     }

@@ -4,8 +4,8 @@
 #include "consumer/core/sources.h"
 #include "consumer/run/checkpoint_cache.h"
 #include "consumer/store/archived_replay.h"
-#include "consumer/store/code_mark.h"
-#include "consumer/store/former_sources.h"
+#include "consumer/store/code_note.h"
+#include "consumer/store/removed_sources.h"
 #include "consumer/store/transition.h"
 #include "consumer/store/undelivered.h"
 #include "sql_statements.h"
@@ -406,9 +406,9 @@ static enum status reset_all(struct consumer *c,
     if (status == STATUS_OK)
         status = archived_rebuild_apply(&archived, c->row.id, epoch, diag);
     if (status == STATUS_OK)
-        status = former_sources_forget(env->db, env->catalog, c->row.id,
-                                       c->sources.names, c->sources.count,
-                                       epoch, diag);
+        status = removed_sources_forget(env->db, env->catalog, c->row.id,
+                                        c->sources.names, c->sources.count,
+                                        epoch, diag);
     if (status != STATUS_OK)
         return status;
     result->changed = true;
@@ -417,7 +417,7 @@ static enum status reset_all(struct consumer *c,
     /* the stored fingerprint is compared and replaced under the lock */
     status = registry_read(env->db, env->catalog, &c->name, &c->row, diag);
     if (status == STATUS_OK)
-        status = code_mark_clear(env->db, env->catalog, &c->row, diag);
+        status = code_note_clear(env->db, env->catalog, &c->row, diag);
     if (status == STATUS_OK)
         status = rebuild_empty(&c->applier, env->db, c->name.name, diag);
     if (status == STATUS_OK)

@@ -55,7 +55,7 @@ static long long revision_of(const struct fingerprint *fingerprint)
     return strtoll(fingerprint->part[FINGERPRINT_CODE], NULL, REVISION_BASE);
 }
 
-void fingerprint_mark_retracting(struct fingerprint *fingerprint)
+void fingerprint_set_retracting(struct fingerprint *fingerprint)
 {
     memcpy(fingerprint->part[FINGERPRINT_SOURCES] + DIGEST_LEN, RETRACTING,
            sizeof(RETRACTING));

@@ -63,7 +63,7 @@ void fingerprint_set_code(struct fingerprint *fingerprint, int64_t revision,
                           const char *digest);
 
 /** Marks the sources part of a projection that handles retractions. */
-void fingerprint_mark_retracting(struct fingerprint *fingerprint);
+void fingerprint_set_retracting(struct fingerprint *fingerprint);
 
 /** Compares `declared` with the stored text, whose .data is NULL for SQL NULL.
  * If the stored text is not a valid fingerprint, all parts are reported as

@@ -51,12 +51,12 @@ enum status renewed_ids_add(const struct state_table *state,
 {
     struct arena arena = ARENA_EMPTY;
     struct buffer list = BUFFER_EMPTY;
-    const char *former = NULL;
+    const char *prior = NULL;
     enum status status = state_table_get(state, KIND, row->id, source, &arena,
-                                         &former, diag);
+                                         &prior, diag);
 
-    if (former != NULL)
-        buffer_printf(&list, "%s ", former);
+    if (prior != NULL)
+        buffer_printf(&list, "%s ", prior);
     buffer_printf(&list, "%lld", (long long)after);
     if (status == STATUS_OK)
         status = state_table_put(state, KIND, row->id, source, list.data, diag);

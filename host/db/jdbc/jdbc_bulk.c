@@ -7,7 +7,7 @@
 
 #define LIST_MAX 65536 /* the items of an H2 array */
 
-static void mark(struct driver_bulk_text *text, size_t column)
+static void placeholder(struct driver_bulk_text *text, size_t column)
 {
     buffer_printf(text->out, "?%zu", column + 1);
 }
@@ -24,7 +24,7 @@ static enum status append(const struct db_table *table, enum db_bulk what,
 {
     struct buffer one = BUFFER_EMPTY;
     struct driver_bulk_text text = {
-        .out = &one, .table = table, .mark = mark, .sum = sum};
+        .out = &one, .table = table, .placeholder = placeholder, .sum = sum};
     enum status status = driver_bulk_build(&text, what, diag);
 
     for (size_t i = 0; i < one.len; i++)

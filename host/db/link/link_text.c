@@ -10,8 +10,8 @@ static bool is_digit_at(struct text sql, size_t i)
     return i < sql.len && isdigit((unsigned char)sql.data[i]);
 }
 
-/* ODBC and HSQLDB bind by position. HSQLDB does so even if the marks have
- * numbers. */
+/* ODBC and HSQLDB bind by position. HSQLDB does so even if the placeholders
+ * have numbers. */
 enum status link_text_bind(struct text sql, const struct db_value *params,
                            size_t nparams, struct link_syntax syntax,
                            struct link_statement *statement, struct diag *diag)

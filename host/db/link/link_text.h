@@ -11,17 +11,19 @@
 
 struct link_statement {
     struct buffer sql;
-    struct db_value *params; /* one for each mark, in the order of the marks */
+    struct db_value *
+        params; /* one for each placeholder, in the order of the placeholders */
     size_t nparams;
 };
 
 struct link_syntax {
-    bool numbered; /* the marks are $1, $2 ... instead of ? */
+    bool numbered; /* the placeholders are $1, $2 ... instead of ? */
     bool brackets; /* [NAME] is a quoted name, as in SQL Server */
 };
 
-/** Gives each ?N outside quotes a parameter and a mark of its own. INVALID if
- * parameter N does not exist. Free *statement even after a failure. */
+/** Gives each ?N outside quotes a parameter and a placeholder of its own.
+ * INVALID if parameter N does not exist. Free *statement even after a failure.
+ */
 enum status link_text_bind(struct text sql, const struct db_value *params,
                            size_t nparams, struct link_syntax syntax,
                            struct link_statement *statement,

@@ -3,17 +3,17 @@
 #include "db/driver_bulk.h"
 
 /* The column that each `?` of the statement stands for, in order. */
-struct marks {
+struct placeholders {
     size_t *order;
     size_t count;
 };
 
-static void append_mark(struct driver_bulk_text *text, size_t column)
+static void append_placeholder(struct driver_bulk_text *text, size_t column)
 {
-    struct marks *marks = text->arg;
+    struct placeholders *placeholders = text->arg;
 
     buffer_append_char(text->out, '?');
-    marks->order[marks->count++] = column;
+    placeholders->order[placeholders->count++] = column;
 }
 
 /* A decimal parameter needs a cast: it is sent as text, which the server would
@@ -25,7 +25,7 @@ static void append_sum(struct driver_bulk_text *text, size_t column)
 
     buffer_printf(text->out, "COALESCE(\"%s\", 0) + %s", c->name,
                   decimal ? "CAST(" : "");
-    append_mark(text, column);
+    append_placeholder(text, column);
     if (decimal)
         buffer_append_string(text->out, " AS DECIMAL(65, 30))");
 }
@@ -65,24 +65,24 @@ enum status mysql_bulk_text(struct db_session *session, enum db_bulk what,
                             const struct db_table *table, size_t *order,
                             size_t *norder, struct diag *diag)
 {
-    struct marks marks = {.order = order};
+    struct placeholders placeholders = {.order = order};
     struct driver_bulk_text text = {
         .out = &session->text,
         .table = table,
-        .mark = append_mark,
+        .placeholder = append_placeholder,
         .conflict = append_conflict,
         .sum = append_sum,
-        .arg = &marks,
+        .arg = &placeholders,
     };
     enum status status = driver_bulk_build(&text, what, diag);
 
-    *norder = marks.count;
+    *norder = placeholders.count;
     return status;
 }
 
 /* --- several rows in one statement ---------------------------------------- */
 
-#define MARKS_MAX 8192
+#define PLACEHOLDERS_MAX 8192
 /* Size limit of a value in a join: the server types a text parameter in a
  * derived table as VARCHAR(16383). */
 #define JOINED_BYTES_MAX 16000
@@ -104,14 +104,14 @@ size_t mysql_bulk_fit(const struct db_queued *item, const struct db_value *rows,
     }
     /* Each row count needs its own prepared statement, so only five counts are
      * used. */
-    while (size > 1 && (size > nrows || size * width > MARKS_MAX))
+    while (size > 1 && (size > nrows || size * width > PLACEHOLDERS_MAX))
         size /= 4;
     return size;
 }
 
-/* Returns the parameter mark for a type. A UUID must have its column's
+/* Returns the parameter placeholder for a type. A UUID must have its column's
  * collation, or the server would not use the index. */
-static const char *typed_mark(enum db_type declared, enum db_type actual)
+static const char *typed_placeholder(enum db_type declared, enum db_type actual)
 {
     switch (actual == DB_NULL || declared == DB_UUID ? declared : actual) {
     case DB_INT64:
@@ -142,8 +142,9 @@ static void append_rows(struct buffer *out, const struct db_queued *item,
             actual = rows[k * table->ncolumns + i].type;
         buffer_append_char(&row, i > 0 ? ',' : '(');
         buffer_append_string(
-            &row,
-            is_join(item) ? typed_mark(table->columns[i].type, actual) : "?");
+            &row, is_join(item)
+                      ? typed_placeholder(table->columns[i].type, actual)
+                      : "?");
     }
     buffer_append_char(&row, ')');
     for (size_t i = 0; i < nrows; i++) {

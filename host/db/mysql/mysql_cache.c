@@ -11,7 +11,7 @@ static void statement_free(struct mysql_statement *statement)
     mysql_cell_free_all(statement);
     (void)mysql_stmt_close(statement->handle);
     mem_free(statement->types);
-    mem_free(statement->marks.numbers);
+    mem_free(statement->placeholders.numbers);
     mem_free((char *)statement->text.data);
     mem_free(statement);
 }
@@ -29,7 +29,8 @@ bool mysql_cache_matches(const struct mysql_statement *statement,
         !text_equal(statement->text, sql->text))
         return false;
     for (size_t i = 0;
-         types != NULL && i < nparams && i < statement->marks.nparams; i++) {
+         types != NULL && i < nparams && i < statement->placeholders.nparams;
+         i++) {
         if (types[i] != DB_NULL && params[i].type != DB_NULL &&
             types[i] != params[i].type)
             return false;
@@ -150,18 +151,19 @@ static enum status prepare(struct db_session *session, const struct db_sql *sql,
     if (made->handle == NULL)
         return diag_set(diag, STATUS_UNAVAILABLE, "out of memory");
     (void)mysql_stmt_attr_set(made->handle, STMT_ATTR_UPDATE_MAX_LENGTH, &no);
-    mysql_scan_marks(sql->text, &plain, &made->marks);
-    if (session->server->keeps_types && made->marks.nparams > 0)
-        made->types = mem_alloc(made->marks.nparams * sizeof(*made->types));
+    mysql_scan_placeholders(sql->text, &plain, &made->placeholders);
+    if (session->server->keeps_types && made->placeholders.nparams > 0)
+        made->types = mem_alloc(made->placeholders.nparams *
+                                sizeof(*made->types));
     session->round_trips++;
     if (!prepare_text(session, made->handle, &plain))
         status = prepare_error(session, made->handle, sql->text, diag);
-    else if (mysql_stmt_param_count(made->handle) != made->marks.count)
+    else if (mysql_stmt_param_count(made->handle) != made->placeholders.count)
         status = diag_set(diag, STATUS_PERMANENT,
                           "the server finds %lu parameters in a statement "
                           "where the host finds %zu",
                           mysql_stmt_param_count(made->handle),
-                          made->marks.count);
+                          made->placeholders.count);
     made->gives_rows = mysql_stmt_field_count(made->handle) > 0 ||
                        has_returning(sql->text);
     buffer_free(&plain);

@@ -11,7 +11,7 @@
 
 #include <mysqld_error.h>
 
-#define MARK  "SAVEPOINT moontide_begun"
+#define BEGUN "SAVEPOINT moontide_begun"
 #define TOUCH "/*touch "
 
 /* The row of this table is the schema lock. It outlasts the time limit of one
@@ -44,7 +44,7 @@ enum status mysql_galera_begin(struct db_session *session, struct diag *diag)
     if (!session->galera)
         return STATUS_OK;
     session->touched = true;
-    status = mysql_statement_run_two(session, "START TRANSACTION", MARK, diag);
+    status = mysql_statement_run_two(session, "START TRANSACTION", BEGUN, diag);
     session->guarded = status == STATUS_OK;
     return status;
 }
@@ -68,7 +68,7 @@ enum status mysql_galera_check_commit(struct db_session *session,
                                       struct diag *diag)
 {
     enum status status = session->guarded ? mysql_statement_run(
-                                                session, "RELEASE " MARK, diag)
+                                                session, "RELEASE " BEGUN, diag)
                                           : STATUS_OK;
 
     return status == STATUS_PERMANENT ? aborted(session, diag) : status;
@@ -78,13 +78,13 @@ enum status mysql_galera_check_commit(struct db_session *session,
 
 static size_t count_params(struct text sql)
 {
-    struct mysql_marks marks = {.count = 0};
+    struct mysql_placeholders placeholders = {.count = 0};
     struct buffer unused = BUFFER_EMPTY;
 
-    mysql_scan_marks(sql, &unused, &marks);
+    mysql_scan_placeholders(sql, &unused, &placeholders);
     buffer_free(&unused);
-    mem_free(marks.numbers);
-    return marks.nparams;
+    mem_free(placeholders.numbers);
+    return placeholders.nparams;
 }
 
 enum status mysql_galera_touch(struct db_session *session,

@@ -219,21 +219,22 @@ enum status mysql_param_bind(struct db_session *session,
                              const struct db_value *params, size_t nparams,
                              struct diag *diag)
 {
-    const struct mysql_marks *marks = &statement->marks;
+    const struct mysql_placeholders *placeholders = &statement->placeholders;
     uint64_t size = ROW_OVERHEAD;
     MYSQL_BIND *binds;
 
-    if (marks->nparams != nparams)
+    if (placeholders->nparams != nparams)
         return diag_set(diag, STATUS_PERMANENT,
                         "the statement has %zu parameters, but %zu values were "
                         "given",
-                        marks->nparams, nparams);
+                        placeholders->nparams, nparams);
     arena_reset(&session->params);
     if (nparams == 0)
         return STATUS_OK;
-    binds = arena_alloc_zero(&session->params, marks->count * sizeof(*binds));
-    for (size_t i = 0; i < marks->count; i++) {
-        unsigned number = marks->numbers[i];
+    binds = arena_alloc_zero(&session->params,
+                             placeholders->count * sizeof(*binds));
+    for (size_t i = 0; i < placeholders->count; i++) {
+        unsigned number = placeholders->numbers[i];
         enum status status = bind_value(session, statement->origin,
                                         &params[number], number, &binds[i],
                                         diag);
@@ -313,7 +314,7 @@ struct db_value *mysql_param_unify(struct arena *arena,
     return copy;
 }
 
-static void mark_nulls(const struct column *column, MYSQL_BIND *bind)
+static void flag_nulls(const struct column *column, MYSQL_BIND *bind)
 {
     char *indicators = arena_alloc(&column->session->params, column->nrows);
 
@@ -387,13 +388,13 @@ enum status mysql_param_bind_rows(struct db_session *session,
                                   size_t ncolumns, const size_t *order,
                                   struct diag *diag)
 {
-    size_t nmarks = statement->marks.count;
+    size_t nplaceholders = statement->placeholders.count;
     unsigned array_size = (unsigned)nrows;
     MYSQL_BIND *binds;
 
     arena_reset(&session->params);
-    binds = arena_alloc_zero(&session->params, nmarks * sizeof(*binds));
-    for (size_t i = 0; i < nmarks; i++) {
+    binds = arena_alloc_zero(&session->params, nplaceholders * sizeof(*binds));
+    for (size_t i = 0; i < nplaceholders; i++) {
         struct column column = {.session = session,
                                 .values = values + order[i],
                                 .nrows = nrows,
@@ -408,7 +409,7 @@ enum status mysql_param_bind_rows(struct db_session *session,
 
         if (status != STATUS_OK)
             return status;
-        mark_nulls(&column, &binds[i]);
+        flag_nulls(&column, &binds[i]);
     }
     (void)mysql_stmt_attr_set(statement->handle, STMT_ATTR_ARRAY_SIZE,
                               &array_size);

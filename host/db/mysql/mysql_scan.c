@@ -136,25 +136,29 @@ bool mysql_scan_is(const struct mysql_token *token, const char *word)
 
 /* --- parameters ----------------------------------------------------------- */
 
-static void add_mark(struct mysql_marks *marks, struct text mark)
+static void add_placeholder(struct mysql_placeholders *placeholders,
+                            struct text placeholder)
 {
     unsigned number = 0;
 
-    for (size_t i = 1; i < mark.len && number < 1000000; i++)
-        number = number * 10 + (unsigned)(mark.data[i] - '0');
-    number = number > 0 ? number - 1 : (unsigned)marks->nparams;
-    if (marks->count == marks->capacity) {
-        marks->capacity = marks->capacity == 0 ? 16 : 2 * marks->capacity;
-        marks->numbers = mem_grow(marks->numbers, marks->capacity,
-                                  sizeof(*marks->numbers));
+    for (size_t i = 1; i < placeholder.len && number < 1000000; i++)
+        number = number * 10 + (unsigned)(placeholder.data[i] - '0');
+    number = number > 0 ? number - 1 : (unsigned)placeholders->nparams;
+    if (placeholders->count == placeholders->capacity) {
+        placeholders->capacity = placeholders->capacity == 0
+                                     ? 16
+                                     : 2 * placeholders->capacity;
+        placeholders->numbers = mem_grow(placeholders->numbers,
+                                         placeholders->capacity,
+                                         sizeof(*placeholders->numbers));
     }
-    marks->numbers[marks->count++] = number;
-    if (number >= marks->nparams)
-        marks->nparams = number + 1;
+    placeholders->numbers[placeholders->count++] = number;
+    if (number >= placeholders->nparams)
+        placeholders->nparams = number + 1;
 }
 
-void mysql_scan_marks(struct text sql, struct buffer *out,
-                      struct mysql_marks *marks)
+void mysql_scan_placeholders(struct text sql, struct buffer *out,
+                             struct mysql_placeholders *placeholders)
 {
     struct mysql_scan scan = {sql.data, sql.data + sql.len};
     const char *copied = sql.data;
@@ -165,7 +169,7 @@ void mysql_scan_marks(struct text sql, struct buffer *out,
             continue;
         buffer_append(out, copied, (size_t)(token.text.data + 1 - copied));
         copied = scan.at;
-        add_mark(marks, token.text);
+        add_placeholder(placeholders, token.text);
     }
     buffer_append(out, copied, (size_t)(scan.end - copied));
 }

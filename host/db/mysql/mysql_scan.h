@@ -39,17 +39,17 @@ struct mysql_token mysql_scan_next(struct mysql_scan *scan);
 bool mysql_scan_is(const struct mysql_token *token, const char *word);
 
 /** The zero-based parameter number of each `?`, in text order. */
-struct mysql_marks {
+struct mysql_placeholders {
     unsigned *numbers;
-    size_t count; /* number of marks */
+    size_t count; /* number of placeholders */
     size_t capacity;
     size_t nparams; /* the highest number plus one */
 };
 
 /** Appends the text with every ?n replaced by a plain ?. A `?` without a number
  * takes the next unused one. */
-void mysql_scan_marks(struct text sql, struct buffer *out,
-                      struct mysql_marks *marks);
+void mysql_scan_placeholders(struct text sql, struct buffer *out,
+                             struct mysql_placeholders *placeholders);
 
 /**
  * Finds a script's next statement, without its delimiter, and moves *at past

@@ -63,7 +63,7 @@ struct mysql_statement {
     bool cached; /* if false, it is freed on release */
     bool in_use;
     uint64_t used; /* time of last use, counted in statements */
-    struct mysql_marks marks;
+    struct mysql_placeholders placeholders;
     /** Parameter types bound so far; NULL unless the server keeps types. */
     enum db_type *types;
     bool gives_rows;          /* returns a result set, not just a row count */
@@ -177,7 +177,7 @@ enum status mysql_fence_writable(struct db_session *session,
 /** Makes each transaction wait until its node has applied earlier commits. */
 enum status mysql_galera_open(struct db_session *session,
                               struct diag *diag) MUST_CHECK;
-/** Begins a write transaction, and marks it with a savepoint. */
+/** Begins a write transaction, and identifies it with a savepoint. */
 enum status mysql_galera_begin(struct db_session *session,
                                struct diag *diag) MUST_CHECK;
 /** After an OK answer: CONFLICT if the transaction has ended. */

@@ -67,7 +67,7 @@ const char *postgres_connect_settings(struct db_session *session);
     "extract(epoch FROM pg_catalog.pg_postmaster_start_time())::text"
 
 /* A transaction on another server fails by casting this text to a number. */
-#define PG_OTHER_SERVER_MARK "moontide: another server"
+#define PG_OTHER_SERVER_TEXT "moontide: another server"
 
 enum postgres_finding {
     PG_FOUND_WORKING,
@@ -284,9 +284,9 @@ enum status postgres_statement_script(struct db_session *session,
                                       struct text script, enum db_origin origin,
                                       struct diag *diag) MUST_CHECK;
 /* A statement with a wrong row count fails by casting a text to a number. The
- * text is PG_COUNT_MARK, the message and PG_COUNT_END. */
-#define PG_COUNT_MARK "moontide rows: "
-#define PG_COUNT_END  "|"
+ * text is PG_COUNT_PREFIX, the message and PG_COUNT_END. */
+#define PG_COUNT_PREFIX "moontide rows: "
+#define PG_COUNT_END    "|"
 
 /* --- postgres_rows.c ----------------------------------------------------- */
 

@@ -244,7 +244,7 @@ static void append_count(const struct bulk *bulk)
     buffer_printf(
         bulk->out,
         " SELECT CASE WHEN count(*) = cardinality(?1::%s[]) THEN 0 ELSE"
-        " CAST('" PG_COUNT_MARK
+        " CAST('" PG_COUNT_PREFIX
         "the row \"' || coalesce((SELECT left(v.c%zu::text, 100) FROM v WHERE "
         "NOT EXISTS (SELECT 1 FROM w WHERE w.n = v.n) ORDER BY v.n LIMIT 1), "
         "'') || '\" of table %s was changed by another process" PG_COUNT_END

@@ -101,13 +101,13 @@ static enum status read_only(const struct db_session *session,
 static bool wrong_count(const PGresult *result, struct diag *diag)
 {
     const char *message = field(result, PG_DIAG_MESSAGE_PRIMARY);
-    const char *mark = strstr(message, PG_COUNT_MARK);
+    const char *prefix = strstr(message, PG_COUNT_PREFIX);
 
-    if (!postgres_error_is(result, "22P02") || mark == NULL)
+    if (!postgres_error_is(result, "22P02") || prefix == NULL)
         return false;
-    mark += strlen(PG_COUNT_MARK);
+    prefix += strlen(PG_COUNT_PREFIX);
     (void)diag_set(diag, STATUS_CONFLICT, "%.*s",
-                   (int)strcspn(mark, PG_COUNT_END), mark);
+                   (int)strcspn(prefix, PG_COUNT_END), prefix);
     return true;
 }
 
@@ -224,7 +224,7 @@ enum status postgres_error(struct db_session *session, const PGresult *result,
                         "interrupted");
     if (session->origin == DB_HOST && strcmp(sqlstate, "22P02") == 0 &&
         strstr(field(result, PG_DIAG_MESSAGE_PRIMARY),
-               "\"" PG_OTHER_SERVER_MARK "\"") != NULL)
+               "\"" PG_OTHER_SERVER_TEXT "\"") != NULL)
         return lost("the server behind the pooler was restarted or replaced",
                     diag);
     if (wrong_count(result, diag))

@@ -101,14 +101,14 @@ static enum status send_settings(struct db_session *session, struct diag *diag)
 }
 
 /* A pooler keeps the connection open during a failover. The caller must not
- * write to the new primary what it has derived from the former one. */
+ * write to the new primary what it has derived from the prior one. */
 static enum status send_server_check(struct db_session *session,
                                      struct diag *diag)
 {
     const char *identity = session->server_identity;
     int sent_ok = PQsendQueryParams(session->conn,
                                     "SELECT CAST(CASE WHEN " PG_SERVER_IDENTITY
-                                    " <> $1 THEN '" PG_OTHER_SERVER_MARK
+                                    " <> $1 THEN '" PG_OTHER_SERVER_TEXT
                                     "' END AS integer)",
                                     1, NULL, &identity, NULL, NULL, 0);
 

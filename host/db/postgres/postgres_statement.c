@@ -30,7 +30,7 @@ static void append_counted(struct buffer *out, const struct db_sql *sql,
     buffer_printf(
         out,
         ") SELECT CASE WHEN count(*) = %c%zu::bigint THEN 0 ELSE"
-        " CAST('" PG_COUNT_MARK
+        " CAST('" PG_COUNT_PREFIX
         "a statement touched ' || count(*) || ' rows instead of ' || "
         "%c%zu::bigint || ': another process changed them" PG_COUNT_END
         "' AS integer) END FROM moontide_rows",

@@ -5,7 +5,7 @@
 
 /* --- building the statement of one row ----------------------------------- */
 
-static void append_mark(struct driver_bulk_text *text, size_t column)
+static void append_placeholder(struct driver_bulk_text *text, size_t column)
 {
     buffer_printf(text->out, "?%zu", column + 1);
 }
@@ -119,7 +119,7 @@ static enum status prepare(struct db_session *session, enum db_bulk what,
     struct driver_bulk_text text = {
         .out = &session->text,
         .table = table,
-        .mark = append_mark,
+        .placeholder = append_placeholder,
         .conflict = append_conflict,
         .sum = append_sum,
     };

@@ -344,12 +344,12 @@ static void read_kind(const char *definition, struct arena *arena,
 static void read_kinds(const char *sql, struct arena *arena,
                        struct db_shape_column *columns, size_t count)
 {
-    static const char mark[] = " CONSTRAINT is_";
+    static const char prefix[] = " CONSTRAINT is_";
 
-    while ((sql = strstr(sql, mark)) != NULL) {
+    while ((sql = strstr(sql, prefix)) != NULL) {
         const char *name;
 
-        sql += strlen(mark);
+        sql += strlen(prefix);
         name = sql + strcspn(sql, "\",\n");
         for (size_t i = 0; *name == '"' && i < count; i++) {
             size_t len = strlen(columns[i].name);

@@ -369,7 +369,7 @@ static enum status refuse_unexpected(struct dispatch *d, struct diag *diag)
              "\" is at sequence number %lld, not at the expected %lld",
              d->declaration->name, TEXT_ARGS(d->command->id),
              (long long)d->last, (long long)d->command->expected);
-    return refusal_mark(diag, REFUSAL_VERSION);
+    return refusal_set(diag, REFUSAL_VERSION);
 }
 
 /* A concurrent retry of the same command may have closed the stream. */

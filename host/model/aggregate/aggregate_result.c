@@ -109,7 +109,7 @@ static enum status check_digest(const struct dispatch *d, struct diag *diag)
              "command id %s was used with other arguments already; use a new "
              "id for each command",
              id);
-    return refusal_mark(diag, REFUSAL_ID);
+    return refusal_set(diag, REFUSAL_ID);
 }
 
 enum status aggregate_result_keep(struct dispatch **all, size_t count,
@@ -265,7 +265,7 @@ enum status aggregate_result_find(struct dispatch *d, bool *done,
                 " \"" TEXT_FORMAT "\" already; " REUSED_ADVICE,
                 id, TEXT_ARGS(result.name), TEXT_ARGS(result.aggregate_type),
                 TEXT_ARGS(result.aggregate_id));
-        return refusal_mark(diag, REFUSAL_ID);
+        return refusal_set(diag, REFUSAL_ID);
     }
     if (a->options.strict)
         status = check_digest(d, diag);

@@ -129,21 +129,21 @@ void effects_count(struct effects *effects)
     effects->call_tally = 0;
 }
 
-struct effects_mark effects_mark(const struct effects *effects)
+struct effects_point effects_point(const struct effects *effects)
 {
-    return (struct effects_mark){effects->count, effects->nmessages,
-                                 effects->ntyped, effects->tally.entries.len};
+    return (struct effects_point){effects->count, effects->nmessages,
+                                  effects->ntyped, effects->tally.entries.len};
 }
 
-void effects_undo_to(struct effects *effects, struct effects_mark mark)
+void effects_undo_to(struct effects *effects, struct effects_point point)
 {
-    assert(mark.events >= effects->call && mark.events <= effects->count);
-    assert(mark.messages >= effects->call_messages &&
-           mark.messages <= effects->nmessages);
-    effects->count = mark.events;
-    effects->nmessages = mark.messages;
-    effects->ntyped = mark.typed;
-    effects->tally.entries.len = mark.tally;
+    assert(point.events >= effects->call && point.events <= effects->count);
+    assert(point.messages >= effects->call_messages &&
+           point.messages <= effects->nmessages);
+    effects->count = point.events;
+    effects->nmessages = point.messages;
+    effects->ntyped = point.typed;
+    effects->tally.entries.len = point.tally;
 }
 
 struct append_event *effects_call_events(struct effects *effects, size_t *count)

@@ -134,15 +134,16 @@ void effects_count(struct effects *effects);
 void effects_call_undo(struct effects *effects);
 
 /** The number of effects buffered so far. */
-struct effects_mark {
+struct effects_point {
     size_t events;
     size_t messages;
     size_t typed;
     size_t tally;
 };
-struct effects_mark effects_mark(const struct effects *effects);
-/** Discards the effects buffered after `mark`, which must be from this call. */
-void effects_undo_to(struct effects *effects, struct effects_mark mark);
+struct effects_point effects_point(const struct effects *effects);
+/** Discards the effects buffered after `point`, which must be from this call.
+ */
+void effects_undo_to(struct effects *effects, struct effects_point point);
 /** The events that the call emitted, for the caller to check and complete. */
 struct append_event *effects_call_events(struct effects *effects,
                                          size_t *count);

@@ -223,7 +223,7 @@ static bool takes_early(const struct saga_association *a)
 }
 
 /* Only the first owner of a value receives the events that arrived early. After
- * a release, earlier events are late events of the former owner. */
+ * a release, earlier events are late events of the prior owner. */
 static void claim(struct saga_batch *b, size_t index,
                   const struct handler_call *call)
 {

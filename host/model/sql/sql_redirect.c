@@ -171,7 +171,7 @@ static enum status refuse_qualifier(const struct statement *s, size_t first,
                     (int)(text_end(s->tokens[last]) - start), start);
 }
 
-static enum status mark(struct statement *s, size_t i, struct diag *diag)
+static enum status flag(struct statement *s, size_t i, struct diag *diag)
 {
     struct text name = unquoted(s->tokens[i]);
 
@@ -200,7 +200,7 @@ static enum status take_table(const struct sql_redirect *r, struct statement *s,
     if (own && *i > start)
         return refuse_qualifier(s, start, *i, diag);
     if (own)
-        return mark(s, *i, diag);
+        return flag(s, *i, diag);
     alias = token(s, *i + (is(s, *i + 1, "as ") ? 2 : 1));
     if (own_table(r, alias) != NULL)
         return diag_set(diag, STATUS_INVALID,
@@ -242,18 +242,18 @@ static enum status take_name(const struct sql_redirect *r, struct statement *s,
         (is(s, i + 1, ". ") || is_type(s, i - 2, c)))
         return refuse_qualifier(s, i - 2, i, diag);
     if (own && (stands_for_table(s, i, c) || is_type(s, i, c)))
-        return mark(s, i, diag);
+        return flag(s, i, diag);
     if (is(s, i - 1, "in ") && placeholder_table_words(r->dialect).after_in)
         return take_table(r, s, &i, false, diag);
     if ((is(s, i - 1, "constraint ") &&
          !is(s, i, "primary unique foreign check ")) ||
         (is(s, i - 1, "by ") && is(s, i - 2, "indexed ")))
-        return mark(s, i, diag);
+        return flag(s, i, diag);
     if (is(s, i, "next ") && is(s, i + 1, "value ") && is(s, i + 2, "for ") &&
         !is(s, 0, "create "))
         return diag_set(diag, STATUS_INVALID, "the SQL advances a sequence");
     if (is(s, i - 1, "references ") && !is(s, i + 1, ". ") && own)
-        return mark(s, i, diag);
+        return flag(s, i, diag);
     if (is(s, 0, "create ") && is(s, i - 1, "references "))
         return diag_set(diag, STATUS_INVALID,
                         "a foreign key refers to %.*s, which the `tables` file "
@@ -347,7 +347,7 @@ static bool take_keyword(const struct sql_redirect *r,
     return true;
 }
 
-/* Marks the names to change, from token `first` on. */
+/* Flags the names to change, from token `first` on. */
 static enum status scan(const struct sql_redirect *r, struct statement *s,
                         size_t first, struct diag *diag)
 {
@@ -514,7 +514,7 @@ static enum status scan_index(const struct sql_redirect *r, struct statement *s,
     *runs = own_table(r, token(s, table + (is(s, table + 1, ". ") ? 2 : 0))) !=
             NULL;
     if (*runs && !is(s, at, "on "))
-        status = mark(s, at, diag);
+        status = flag(s, at, diag);
     return *runs && status == STATUS_OK ? take_table(r, s, &table, true, diag)
                                         : status;
 }

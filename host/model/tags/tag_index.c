@@ -310,7 +310,7 @@ static enum status check_rule(const struct step *s,
                  TEXT_ARGS(tag->name), rule->indexed_to, rule->backfill_to);
     else
         return STATUS_OK;
-    return refusal_mark(diag, REFUSAL_TAGS);
+    return refusal_set(diag, REFUSAL_TAGS);
 }
 
 static enum status refuse_foreign(const struct tag_rule *rule, int64_t position,
@@ -322,7 +322,7 @@ static enum status refuse_foreign(const struct tag_rule *rule, int64_t position,
              "\"; deploy the newest scripts, or run `moontide tags prune` to "
              "ignore the type",
              position, TEXT_ARGS(rule->name), TEXT_ARGS(rule->type));
-    return refusal_mark(diag, REFUSAL_TAGS);
+    return refusal_set(diag, REFUSAL_TAGS);
 }
 
 static bool has_name(const struct tag_query *query, struct text name)
@@ -372,7 +372,7 @@ static enum status refuse_behind(struct diag *diag)
 {
     diag_set(diag, STATUS_REFUSED,
              "the tags of many new events are still being indexed");
-    return refusal_mark(diag, REFUSAL_TAGS);
+    return refusal_set(diag, REFUSAL_TAGS);
 }
 
 static void want(struct step *s, struct text name, struct arena *arena)
@@ -450,7 +450,7 @@ enum status tag_index_complete(const struct tag_index *index, struct tag *tags,
                  "the tags of the event at position %" PRId64
                  " are unknown: %s",
                  s.unreadable, s.failure.reason);
-        status = refusal_mark(diag, REFUSAL_TAGS);
+        status = refusal_set(diag, REFUSAL_TAGS);
     }
     arena_free(&names);
     arena_free(&s.arena);

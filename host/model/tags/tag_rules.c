@@ -287,7 +287,7 @@ enum status tag_rules_load_digests(const struct tag_index *index,
         diag_set(diag, STATUS_REFUSED,
                  "the database has no tags yet; start a host, or run `moontide "
                  "tags index`");
-        return refusal_mark(diag, REFUSAL_TAGS);
+        return refusal_set(diag, REFUSAL_TAGS);
     }
     tag_rules_digests(index, tag, digests);
     return STATUS_OK;

@@ -144,5 +144,5 @@ enum status tag_spelling_check(const struct tag_rules *rules,
              "those scripts, declare the type of the tag's members in fields, "
              "or run `moontide tags prune` to compare text",
              TEXT_ARGS(tag->name));
-    return refusal_mark(diag, REFUSAL_TAGS);
+    return refusal_set(diag, REFUSAL_TAGS);
 }

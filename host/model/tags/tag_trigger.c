@@ -167,5 +167,5 @@ enum status tag_trigger_require(const struct tag_index *index,
              "lack events; wait for a running host to repair it, or run "
              "`moontide tags index`",
              survey.table, tag_trigger_problem(&survey));
-    return refusal_mark(diag, REFUSAL_TAGS);
+    return refusal_set(diag, REFUSAL_TAGS);
 }

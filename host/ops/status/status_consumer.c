@@ -1,7 +1,7 @@
 #include "ops/status/status_consumer.h"
 
 #include "base/map.h"
-#include "consumer/store/code_mark.h"
+#include "consumer/store/code_note.h"
 #include "consumer/store/message_copy.h"
 #include "consumer/store/registry.h"
 #include "consumer/store/shadow.h"
@@ -135,7 +135,7 @@ static void compare(const struct status_reading *reading,
     if (declaration_is_projection(declaration) && stored.data != NULL)
         consumer->change = fingerprint_compare(stored,
                                                &declaration->fingerprint);
-    consumer->has_other_code = code_mark_is_set(stored);
+    consumer->has_other_code = code_note_is_set(stored);
 }
 
 static enum status take_consumer(void *arg, struct db_rows *row,

@@ -87,7 +87,7 @@ enum status status_inbox_read(struct application *app,
         state->source.lag = -1;
         if (exists)
             status = inbox_state_read(&env, arena, state, diag);
-        /* An HTTP inbox ignores the error and lag left by a former broker
+        /* An HTTP inbox ignores the error and lag left by a prior broker
          * source. */
         if (list->items[i].secret != NULL) {
             state->error = NULL;

@@ -7,7 +7,7 @@
 #include "deploy/deploy_tables.h"
 #include "run/host/host_parts.h"
 
-/* Whether the former server may have lacked the consumer too. The database
+/* Whether the prior server may have lacked the consumer too. The database
  * records the removal of a projection, so its start can decide that. */
 static bool may_be_unsubscribed(const struct host_consumer *hosted)
 {

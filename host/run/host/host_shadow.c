@@ -89,11 +89,11 @@ void host_shadow_open(struct host *host, struct script *replaced)
     size_t count;
     const struct declaration *list = script_declarations(host->app->script,
                                                          &count);
-    struct host_shadow *all = host->shadow, former;
+    struct host_shadow *all = host->shadow, prior;
 
     if (all == NULL)
         all = host->shadow = mem_alloc(sizeof(*all));
-    former = *all;
+    prior = *all;
     all->count = 0;
     all->watches = mem_alloc(count * sizeof(*all->watches) + 1);
     for (const struct declaration *d = list; d < list + count; d++) {
@@ -106,10 +106,10 @@ void host_shadow_open(struct host *host, struct script *replaced)
             .declared = d,
             .stored = shadow_step_of(host->app, d->name),
             .serving = host->app->script,
-            .served = served_by(&former, d),
+            .served = served_by(&prior, d),
         };
     }
-    free_watches(&former);
+    free_watches(&prior);
     if (replaced == NULL)
         return;
     all->replaced = mem_grow(all->replaced, all->nreplaced + 1,

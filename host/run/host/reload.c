@@ -29,15 +29,15 @@ consumer_of(const struct host *host, const struct declaration *declaration)
 /* Keeps the learned batch size, so that the first page after a reload is not
  * too long. */
 static void follow(struct host_consumer *hosted,
-                   const struct host_consumer *former)
+                   const struct host_consumer *prior)
 {
     struct consumer *c = &hosted->declared.consumer;
 
-    hosted->added = former == NULL;
-    if (former == NULL)
+    hosted->added = prior == NULL;
+    if (prior == NULL)
         return;
-    consumer_inherit(c, &former->declared.consumer, former->started);
-    if (strcmp(former->declared.declaration->version,
+    consumer_inherit(c, &prior->declared.consumer, prior->started);
+    if (strcmp(prior->declared.declaration->version,
                hosted->declared.declaration->version) == 0)
         consumer_keep_halt(c);
 }
@@ -119,7 +119,7 @@ static void fill_report(const struct script *from, const struct script *to,
 
     script_version_of(from, &before);
     script_version_of(to, &after);
-    memcpy(report->former, before.hash, sizeof(report->former));
+    memcpy(report->prior, before.hash, sizeof(report->prior));
     memcpy(report->version, after.hash, sizeof(report->version));
     report->changed = strcmp(before.hash, after.hash) != 0;
     script_version_changes(&before, &after, &report->changes);

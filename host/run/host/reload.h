@@ -16,7 +16,7 @@
 struct reload_report {
     bool changed; /* false: the files equal the running scripts */
     char version[DIGEST_LEN + 1];
-    char former[DIGEST_LEN + 1];
+    char prior[DIGEST_LEN + 1];
     struct buffer changes; /* see script_version_changes */
 };
 

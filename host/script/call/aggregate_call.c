@@ -86,7 +86,7 @@ int aggregate_call_enter_apply(lua_State *L)
     struct handler_job *job = lua_touserdata(L, 1);
 
     handler_parts_each(L, job, false, apply_part);
-    handler_run_mark_lists(L, job);
+    handler_run_tag_lists(L, job);
     return 0;
 }
 

@@ -367,7 +367,7 @@ static bool is_statement_fault(const struct diag *error)
 /* Marks the call's buffered effects and deadlines, which a savepoint does not
  * undo. */
 struct asked {
-    struct effects_mark effects;
+    struct effects_point effects;
     size_t ndeadlines, nassociations;
     bool completed;
     struct handler_fault fault; /* an earlier one, which pcall has caught */
@@ -378,7 +378,7 @@ static struct asked asked_so_far(const struct handler_code *code)
     struct asked asked = {.fault = code->fault};
 
     if (code->call->effects != NULL)
-        asked.effects = effects_mark(code->call->effects);
+        asked.effects = effects_point(code->call->effects);
     if (code->saga != NULL) {
         asked.ndeadlines = code->saga->ndeadlines;
         asked.nassociations = code->saga->nassociations;

@@ -162,7 +162,7 @@ static int enter_apply_state(lua_State *L)
 
     job->outcome = HANDLER_UNTOUCHED;
     handler_parts_each(L, job, true, apply_state_part);
-    handler_run_mark_lists(L, job);
+    handler_run_tag_lists(L, job);
     return 0;
 }
 

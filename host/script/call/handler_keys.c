@@ -96,9 +96,9 @@ static void push_keys(lua_State *L, struct handler_job *job)
     lua_rawgeti(L, LUA_REGISTRYINDEX, handler_run_code(job)->key);
     if (job->retraction) {
         /* Only the unchanged previous message gives the keys that it had. */
-        job->former = *job->call;
-        job->former.message = job->call->message->previous;
-        job->code->call = &job->former;
+        job->prior = *job->call;
+        job->prior.message = job->call->message->previous;
+        job->code->call = &job->prior;
         event_push(job->code, L);
     } else {
         handler_parts_push_event(L, job);

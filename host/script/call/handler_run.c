@@ -123,13 +123,13 @@ void handler_run_fill(lua_State *L, const struct handler_job *job)
     lua_pop(L, 1);
 }
 
-void handler_run_mark_lists(lua_State *L, const struct handler_job *job)
+void handler_run_tag_lists(lua_State *L, const struct handler_job *job)
 {
     if (job->failed)
         return;
     lua_rawgeti(L, LUA_REGISTRYINDEX, handler_run_slots(job));
     lua_rawgeti(L, -1, (int)job->slot + 1);
-    json_tags_mark_lists(L, -1);
+    json_tags_tag_lists(L, -1);
     lua_pop(L, 2);
 }
 

@@ -45,7 +45,7 @@ struct handler_job {
     /* The part is the retraction of the message's previous state. */
     bool retraction;
     bool leaves; /* retraction: the new state does not have the call's key */
-    struct handler_call former; /* the key function's call for a retraction */
+    struct handler_call prior; /* the key function's call for a retraction */
     bool needs_all; /* a missing handler is an error instead of a skip */
     size_t slot;
     struct text json;
@@ -109,7 +109,7 @@ void handler_run_where(lua_State *L, int index, char *out, size_t size);
 void handler_run_note_wheres(struct handler_code *code, lua_State *L);
 
 /** Tags the lists in the job's state as arrays. Call it after an event has
- * changed the state; see json_tags_mark_lists. */
-void handler_run_mark_lists(lua_State *L, const struct handler_job *job);
+ * changed the state; see json_tags_tag_lists. */
+void handler_run_tag_lists(lua_State *L, const struct handler_job *job);
 
 #endif

@@ -532,7 +532,7 @@ static int run_part(lua_State *L, struct handler_job *job)
     if (!job->failed)
         encode_state(L, job, saga);
     if (!job->failed)
-        handler_run_mark_lists(L, job);
+        handler_run_tag_lists(L, job);
     lua_settop(L, saga - 1);
     return 0;
 }

@@ -61,7 +61,7 @@ void fingerprint_compute_sources(struct declaration *declaration)
     add_sorted(&digest, declaration->stored, declaration->nstored);
     end_part(&digest, declaration, FINGERPRINT_SOURCES);
     if (declaration->retracts && declaration_is_projection(declaration))
-        fingerprint_mark_retracting(&declaration->fingerprint);
+        fingerprint_set_retracting(&declaration->fingerprint);
 }
 
 /* --- the key function's own text

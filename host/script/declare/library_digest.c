@@ -48,13 +48,13 @@ static bool next_template(const struct search *s, const char **at,
 {
     while (**at != '\0') {
         const char *from = *at, *end = strchrnul(from, ';');
-        const char *mark = memchr(from, '?', (size_t)(end - from));
+        const char *wildcard = memchr(from, '?', (size_t)(end - from));
 
         *at = end + (*end == ';');
-        if (mark == NULL || (*from != '/' && !s->state->package_granted))
+        if (wildcard == NULL || (*from != '/' && !s->state->package_granted))
             continue;
-        *folder = (struct text){from, (size_t)(mark - from)};
-        *ending = (struct text){mark + 1, (size_t)(end - mark - 1)};
+        *folder = (struct text){from, (size_t)(wildcard - from)};
+        *ending = (struct text){wildcard + 1, (size_t)(end - wildcard - 1)};
         return true;
     }
     return false;
@@ -92,7 +92,7 @@ static struct text library_of(const char *module)
     return name;
 }
 
-/* Whether this process still runs a former version of a C module. That code
+/* Whether this process still runs a prior version of a C module. That code
  * must not fill an index in the name of the new file. */
 static bool is_replaced(const char *path)
 {

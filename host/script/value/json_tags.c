@@ -91,10 +91,10 @@ void json_tags_push_object(lua_State *L)
     lua_rawget(L, LUA_REGISTRYINDEX);
 }
 
-#define MARK_VALUES 1000
+#define TAG_VALUES 1000
 
 /* Tags the table on top of the stack as an array if it is an untagged list. */
-static void mark_list(lua_State *L)
+static void tag_list(lua_State *L)
 {
     if (lua_getmetatable(L, -1) != 0) {
         lua_pop(L, 1);
@@ -105,20 +105,20 @@ static void mark_list(lua_State *L)
 }
 
 /* The Lua stack is the queue of a breadth-first walk. */
-void json_tags_mark_lists(lua_State *L, int index)
+void json_tags_tag_lists(lua_State *L, int index)
 {
     const int top = lua_gettop(L);
-    int left = MARK_VALUES;
+    int left = TAG_VALUES;
 
     if (!lua_istable(L, index) || !lua_checkstack(L, 4))
         return;
     lua_pushvalue(L, index);
-    mark_list(L);
+    tag_list(L);
     for (int table = top + 1; left > 0 && table <= lua_gettop(L); table++) {
         lua_pushnil(L);
         while (left-- > 0 && lua_next(L, table) != 0) {
             if (lua_istable(L, -1) && lua_checkstack(L, 4)) {
-                mark_list(L);
+                tag_list(L);
                 lua_insert(L, -2);
             } else {
                 lua_pop(L, 1);

@@ -34,7 +34,7 @@ bool json_tags_is_list(lua_State *L, int index);
  * that the cost per event does not grow with the state. The encoder of states
  * recognizes the other lists with json_tags_was_list.
  */
-void json_tags_mark_lists(lua_State *L, int index);
+void json_tags_tag_lists(lua_State *L, int index);
 /** Whether the empty table at the positive `index` was a list that a handler
  * has emptied. Needs three free stack slots, and can raise a memory error. */
 bool json_tags_was_list(lua_State *L, int index);

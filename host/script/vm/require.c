@@ -17,7 +17,7 @@
 #define HERE_CPATH   "./?.so;"
 #define LOADER_OF_C  3 /* index of the C loader in package.loaders */
 
-/* The address of this variable marks a module that is being loaded. */
+/* The address of this variable flags a module that is being loaded. */
 static const char LOADING_KEY;
 
 /* Standard libraries, which `require` returns if the script can see them. */
@@ -243,7 +243,7 @@ static void run_module(lua_State *L, const char *name, bool native)
     lua_pushstring(L, name);
     if (native)
         script_state_push_native(state, L);
-    /* protected, so that a failure can clear the loading mark */
+    /* protected, so that a failure can clear the loading flag */
     if (lua_call_protected(L, native ? 2 : 1, 1, &failure) != LUA_CALL_OK) {
         lua_rawgeti(L, LUA_REGISTRYINDEX, state->modules_ref);
         lua_pushnil(L);

@@ -13,13 +13,14 @@
 static const struct catalog_name HOSTS[] = {{"consumers_table", "CONSUMERS"},
                                             {NULL, NULL}};
 
-static void marks(const char *sql, const char *plain, const char *numbers)
+static void placeholders(const char *sql, const char *plain,
+                         const char *numbers)
 {
-    struct mysql_marks found = {.numbers = NULL};
+    struct mysql_placeholders found = {.numbers = NULL};
     struct buffer out = BUFFER_EMPTY;
     struct buffer list = BUFFER_EMPTY;
 
-    mysql_scan_marks(text_of(sql), &out, &found);
+    mysql_scan_placeholders(text_of(sql), &out, &found);
     buffer_append_string(&list, "");
     for (size_t i = 0; i < found.count; i++)
         buffer_printf(&list, "%s%u", i > 0 ? " " : "", found.numbers[i]);
@@ -33,22 +34,23 @@ static void marks(const char *sql, const char *plain, const char *numbers)
 static void a_number_may_be_used_more_than_once(void **state)
 {
     (void)state;
-    marks("SELECT ?2, ?1, ?2", "SELECT ?, ?, ?", "1 0 1");
-    marks("SELECT ?, ?", "SELECT ?, ?", "0 1");
-    marks("SELECT ?12", "SELECT ?", "11");
+    placeholders("SELECT ?2, ?1, ?2", "SELECT ?, ?, ?", "1 0 1");
+    placeholders("SELECT ?, ?", "SELECT ?, ?", "0 1");
+    placeholders("SELECT ?12", "SELECT ?", "11");
 }
 
-static void a_question_mark_elsewhere_is_no_parameter(void **state)
+static void a_question_placeholder_elsewhere_is_no_parameter(void **state)
 {
     (void)state;
-    marks("SELECT '?', \"?\", `?`, ?1", "SELECT '?', \"?\", `?`, ?", "0");
-    marks("SELECT 'it''s ?', ?1", "SELECT 'it''s ?', ?", "0");
-    marks("SELECT '\\', ?1, '?'", "SELECT '\\', ?, '?'", "0");
-    marks("SELECT 1 -- ?\n+ ?1", "SELECT 1 -- ?\n+ ?", "0");
-    marks("SELECT 1 # ?\n+ ?1", "SELECT 1 # ?\n+ ?", "0");
-    marks("SELECT 1 /* ? */ + ?1", "SELECT 1 /* ? */ + ?", "0");
-    marks("SELECT 1--?1", "SELECT 1--?", "0");
-    marks("SELECT 'open ?", "SELECT 'open ?", "");
+    placeholders("SELECT '?', \"?\", `?`, ?1", "SELECT '?', \"?\", `?`, ?",
+                 "0");
+    placeholders("SELECT 'it''s ?', ?1", "SELECT 'it''s ?', ?", "0");
+    placeholders("SELECT '\\', ?1, '?'", "SELECT '\\', ?, '?'", "0");
+    placeholders("SELECT 1 -- ?\n+ ?1", "SELECT 1 -- ?\n+ ?", "0");
+    placeholders("SELECT 1 # ?\n+ ?1", "SELECT 1 # ?\n+ ?", "0");
+    placeholders("SELECT 1 /* ? */ + ?1", "SELECT 1 /* ? */ + ?", "0");
+    placeholders("SELECT 1--?1", "SELECT 1--?", "0");
+    placeholders("SELECT 'open ?", "SELECT 'open ?", "");
 }
 
 static void statements(const char *script, const char *joined)
@@ -219,7 +221,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_number_may_be_used_more_than_once),
-        cmocka_unit_test(a_question_mark_elsewhere_is_no_parameter),
+        cmocka_unit_test(a_question_placeholder_elsewhere_is_no_parameter),
         cmocka_unit_test(a_script_is_taken_statement_by_statement),
         cmocka_unit_test(a_delimiter_keeps_the_body_of_a_procedure_together),
         cmocka_unit_test(a_script_may_not_touch_session_transaction_or_tables),

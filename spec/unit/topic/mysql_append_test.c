@@ -173,15 +173,15 @@ static void every_statement_fits_the_tables(void **state)
         bool absent = catalog_raw(db_dialect(f->db), statement).data == NULL;
         struct text text = absent ? TEXT_LITERAL("SELECT 1")
                                   : catalog_sql(s.catalog, statement)->text;
-        struct mysql_marks marks = {.numbers = NULL};
+        struct mysql_placeholders placeholders = {.numbers = NULL};
         struct buffer plain = BUFFER_EMPTY;
         MYSQL_STMT *stmt = mysql_stmt_init(f->raw);
 
-        mysql_scan_marks(text, &plain, &marks);
+        mysql_scan_placeholders(text, &plain, &placeholders);
         if (mysql_stmt_prepare(stmt, plain.data, plain.len) != 0)
             fail_msg("%s in: %s", mysql_stmt_error(stmt), plain.data);
         mysql_stmt_close(stmt);
-        free(marks.numbers);
+        free(placeholders.numbers);
         buffer_free(&plain);
     }
     close_store(&s);

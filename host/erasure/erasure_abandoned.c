@@ -1,4 +1,4 @@
-#include "erasure/erasure_former.h"
+#include "erasure/erasure_abandoned.h"
 
 #include "app/typed_events.h"
 #include "deploy/manifest.h"
@@ -177,7 +177,8 @@ static enum status report_sql_tables(struct erasure_work *work,
     return status;
 }
 
-enum status erasure_former_redact(struct erasure_work *work, struct diag *diag)
+enum status erasure_abandoned_redact(struct erasure_work *work,
+                                     struct diag *diag)
 {
     struct erasure_names installations;
     enum status status;

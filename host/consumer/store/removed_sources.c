@@ -1,4 +1,4 @@
-#include "consumer/store/former_sources.h"
+#include "consumer/store/removed_sources.h"
 
 #include "base/arena.h"
 #include "consumer/store/checkpoint.h"
@@ -9,7 +9,7 @@ struct search {
     const char *const *sources;
     size_t nsources;
     struct arena arena;
-    const char **former;
+    const char **removed;
     size_t nformer;
 };
 
@@ -29,18 +29,18 @@ static enum status take_source(void *arg, struct db_rows *row,
 
     (void)diag;
     if (is_listed(s->sources, s->nsources, name) ||
-        is_listed(s->former, s->nformer, name))
+        is_listed(s->removed, s->nformer, name))
         return STATUS_OK;
-    s->former = arena_grow(&s->arena, s->former, s->nformer,
-                           sizeof(*s->former));
-    s->former[s->nformer++] = arena_string(&s->arena, name);
+    s->removed = arena_grow(&s->arena, s->removed, s->nformer,
+                            sizeof(*s->removed));
+    s->removed[s->nformer++] = arena_string(&s->arena, name);
     return STATUS_OK;
 }
 
-enum status former_sources_forget(struct db *db, const struct catalog *catalog,
-                                  const char *consumer_id,
-                                  const char *const *sources, size_t count,
-                                  int64_t epoch, struct diag *diag)
+enum status removed_sources_forget(struct db *db, const struct catalog *catalog,
+                                   const char *consumer_id,
+                                   const char *const *sources, size_t count,
+                                   int64_t epoch, struct diag *diag)
 {
     struct search s = {.sources = sources, .nsources = count};
     struct db_value params[] = {db_string(consumer_id), db_null()};
@@ -49,10 +49,10 @@ enum status former_sources_forget(struct db *db, const struct catalog *catalog,
         take_source, &s, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < s.nformer; i++) {
-        params[1] = db_string(s.former[i]);
-        status = checkpoint_reset(db, catalog, consumer_id, s.former[i], epoch,
+        params[1] = db_string(s.removed[i]);
+        status = checkpoint_reset(db, catalog, consumer_id, s.removed[i], epoch,
                                   CHECKPOINT_NONE, diag);
-        if (status == STATUS_OK && topic_table_source(s.former[i]) != NULL)
+        if (status == STATUS_OK && topic_table_source(s.removed[i]) != NULL)
             status = db_execute(
                 db, catalog_sql(catalog, SQL_UNSUBSCRIBE_CHECKPOINTS), params,
                 2, NULL, diag);

@@ -1,11 +1,11 @@
-#include "consumer/store/code_mark.h"
+#include "consumer/store/code_note.h"
 
 #include "sql_statements.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 
-bool code_mark_is_set(struct text stored)
+bool code_note_is_set(struct text stored)
 {
     const char *comma = stored.data != NULL
                             ? memrchr(stored.data, ',', stored.len)
@@ -34,16 +34,16 @@ static enum status store(struct db *db, const struct catalog *catalog,
 }
 
 /* Placeholder for the fingerprint's second half, used when that half exists
- * only to hold the mark. */
+ * only to hold the note. */
 #define NO_HALF ";-,-,-"
 
-enum status code_mark_clear(struct db *db, const struct catalog *catalog,
+enum status code_note_clear(struct db *db, const struct catalog *catalog,
                             struct consumer_row *row, struct diag *diag)
 {
     const char *stored = row->fingerprint, *half = strstr(stored, NO_HALF);
     struct buffer text = BUFFER_EMPTY;
 
-    if (!code_mark_is_set(registry_fingerprint(row)))
+    if (!code_note_is_set(registry_fingerprint(row)))
         return STATUS_OK;
     buffer_append(
         &text, stored,
@@ -72,9 +72,9 @@ static bool is_other_code(enum fingerprint_verdict verdict)
            verdict == FINGERPRINT_REBUILD_DUE;
 }
 
-/* A mark with the checkpoint sum 0 is permanent, because it never matches the
+/* A note with the checkpoint sum 0 is permanent, because it never matches the
  * checkpoints of a projection that has data. */
-enum status code_mark_keep(struct db *db, const struct catalog *catalog,
+enum status code_note_keep(struct db *db, const struct catalog *catalog,
                            struct consumer_row *row,
                            const struct fingerprint *declared,
                            struct diag *diag)
@@ -86,18 +86,18 @@ enum status code_mark_keep(struct db *db, const struct catalog *catalog,
 
 static struct text without_positions(struct text stored)
 {
-    if (code_mark_is_set(stored))
+    if (code_note_is_set(stored))
         while (stored.data[stored.len - 1] != '+')
             stored.len--;
     return stored;
 }
 
-bool code_mark_is_same(struct text a, struct text b)
+bool code_note_is_same(struct text a, struct text b)
 {
     return text_equal(without_positions(a), without_positions(b));
 }
 
-enum status code_mark_deploy(struct db *db, const struct catalog *catalog,
+enum status code_note_deploy(struct db *db, const struct catalog *catalog,
                              struct consumer_row *row,
                              const struct fingerprint *declared,
                              struct diag *diag)
@@ -105,7 +105,7 @@ enum status code_mark_deploy(struct db *db, const struct catalog *catalog,
     const char *last = strrchr(row->fingerprint, ',');
     const struct db_value id = db_string(row->id);
     enum fingerprint_verdict verdict = registry_verdict(row, declared);
-    bool marked = code_mark_is_set(registry_fingerprint(row)), found;
+    bool marked = code_note_is_set(registry_fingerprint(row)), found;
     int64_t sum = 0;
     enum status status;
 
@@ -115,6 +115,6 @@ enum status code_mark_deploy(struct db *db, const struct catalog *catalog,
                             1, &sum, &found, diag);
     if (status != STATUS_OK || (marked && strtoll(last + 1, NULL, 10) != sum))
         return status;
-    return marked ? code_mark_clear(db, catalog, row, diag)
+    return marked ? code_note_clear(db, catalog, row, diag)
                   : set(db, catalog, row, sum, diag);
 }
