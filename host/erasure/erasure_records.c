@@ -142,14 +142,16 @@ static enum status take_current(void *arg, size_t index, struct db_rows *row,
 
 static enum status read_current(struct search *s, struct diag *diag)
 {
+    struct db_table states = s->fold->table.lookup;
     bool exists = false;
     const enum status status = erasure_work_has_table(
         s->work, s->fold->declaration->table, &exists, diag);
 
     if (status != STATUS_OK || !exists)
         return status;
-    return db_lookup(s->work->app->db, &s->fold->table.lookup, s->keys,
-                     s->nkeys, take_current, s, diag);
+    states.ncolumns = 3; /* new fields have no columns until a rebuild */
+    return db_lookup(s->work->app->db, &states, s->keys, s->nkeys, take_current,
+                     s, diag);
 }
 
 /* The fold has judged the values that the row still has. Returns whether the
