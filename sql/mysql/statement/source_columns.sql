@@ -2,6 +2,7 @@
 -- t that reads an integer, text or bytes, the kind (json, text or other), and 1
 -- if an index starts with the column. The indexes of a view are unknown, so its
 -- columns count as indexed. Text is a type that can be compared with any text.
+-- The subqueries name the schema, or MariaDB would open every database.
 -- ?1 schema, or NULL  ?2 table
 SELECT concat('"', @name(c.table_schema), '"."', @name(c.table_name), '"'),
        @name(c.column_name),
@@ -16,12 +17,12 @@ SELECT concat('"', @name(c.table_schema), '"."', @name(c.table_name), '"'),
        CASE WHEN c.data_type = 'json' THEN 'json'
             WHEN c.character_set_name = 'utf8mb4' THEN 'text' ELSE 'other' END,
        CASE WHEN EXISTS (SELECT 1 FROM information_schema.statistics AS s
-                          WHERE s.table_schema = c.table_schema
+                          WHERE s.table_schema = coalesce(?1, DATABASE())
                             AND s.table_name = c.table_name
                             AND s.column_name = c.column_name
                             AND s.seq_in_index = 1)
               OR EXISTS (SELECT 1 FROM information_schema.tables AS v
-                          WHERE v.table_schema = c.table_schema
+                          WHERE v.table_schema = coalesce(?1, DATABASE())
                             AND v.table_name = c.table_name
                             AND v.table_type = 'VIEW')
             THEN 1 ELSE 0 END
