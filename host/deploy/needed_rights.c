@@ -276,7 +276,7 @@ static void want_declared(struct wants *w, const struct script *script)
     }
 }
 
-/* A user who cannot read the consumers is told the other privileges first. */
+/* A user who cannot read the consumers learns the other privileges first. */
 static unsigned rename_features(struct application *app,
                                 const struct script *script)
 {
