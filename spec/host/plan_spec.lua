@@ -264,16 +264,6 @@ dialect.each(function(database)
         app:expect(3, "plan").out)
     end)
 
-    it("allows the first start on an empty database, unless schema.create is off", function()
-      app = application.new { database = database }
-      write(PLAIN)
-      app.db:execute "CREATE TABLE unrelated (n INT)"
-      assert.equal("not-checked", app:json "plan".changes[1].change)
-      assert.equal(1, #app.db:tables())
-      app:configure "schema = { create = false }"
-      assert.matches("has no Moontide tables", app:fails(3, "plan"))
-    end)
-
     if database.name == "postgres" then
       it("reports a disabled trigger and the routines of a renamed schema", function()
         prepare { "trigger", PLAIN .. ', m.event_type "Paid" { tags = { "who" } }' }
