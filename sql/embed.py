@@ -164,6 +164,8 @@ class Sources:
 
     def untouched(self, root: Path) -> list[str]:
         """Lists the locking statements that have neither a touch nor a reason to lack one."""
+        if not (root / "mysql").is_dir():
+            return []
         mysql = Dialect(root, "mysql")
         locking = {name for name in self.statements
                    if LOCK.search(" ".join(tokens(self.statement(mysql, name) or "")))}
