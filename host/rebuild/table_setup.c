@@ -1,10 +1,10 @@
 #include "rebuild/table_setup.h"
 
-#include "schema/schema.h"
 #include "app/declared_table.h"
 #include "base/backoff.h"
 #include "rebuild/rebuild_trial.h"
 #include "schema/new_objects.h"
+#include "schema/schema.h"
 #include "schema/table_swap.h"
 #include "script/call/sql_text.h"
 
