@@ -63,10 +63,13 @@ dialect.only("postgres", function(database)
     it("waits briefly for a writer that has read pg_sequences, and reports its row if that is too short", function()
       local draw = ("BEGIN; SELECT count(last_value) FROM pg_sequences WHERE schemaname = '%s';")
         :format(app.shop.schema) .. "SELECT nextval('events_seq_seq');"
-      local writer = app.shop:hold(draw)
-      app:add { { "A", 3 } }
+      -- After a server checkpoint, a logged nextval would give the transaction an id, like a write.
+      app.shop:execute "ALTER SEQUENCE events_seq_seq SET UNLOGGED"
       local host = app:start "run"
       app:await("A", "1")
+      local writer = app.shop:hold(draw)
+      app:add { { "A", 3 } }
+      process.pause(700) -- longer than a poll, and much shorter than the wait
       writer.send(source.insert { { "A", 2, at = 2 } })
       writer.commit()
       app:await("A", "1 2 3")

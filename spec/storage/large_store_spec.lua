@@ -79,9 +79,9 @@ dialect.each(function(database)
       if not proxied then return end
       local reads = 0
       for _, step in ipairs(proxied:trace()) do
-        if step.statement and step.statement:lower():find "event_type" then reads = reads + 1 end
+        if step.statement and step.statement:lower():find "event_type.*event_store" then reads = reads + 1 end
       end
-      assert(reads >= 1 and reads <= 4, reads .. " statements read events")
+      assert(reads >= 1 and reads <= 2, reads .. " statements read events")
     end)
   end)
 end)
