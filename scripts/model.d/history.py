@@ -61,13 +61,16 @@ class CaseModel:
             steps += self.act(*self.actions.pop(0))
         return steps + [step for model in self.models.values() for step in model.before(tick.name)]
 
-    def tick(self, name: str) -> None:
+    def tick(self, tick: Tick) -> None:
+        name = tick.name
         self.world.now += HOUR * (name == "advance")
         self.world.version += name == "deploy"
         for model in self.models.values():
             if name in ("restart", "refused start"):
                 model.restart()
             elif name == "deploy":
+                if tick.restarts:
+                    model.lose_old_scripts()
                 model.deploy()
             elif name not in ("advance", "refused reload"):
                 # A consumer reads only from those that are declared before it.
@@ -98,7 +101,7 @@ def predict(application: Application, dialect: str) -> Prediction:
         for case in list(cases):
             steps += case.prepare(tick)
             try:
-                case.tick(tick.name)
+                case.tick(tick)
             except Undefined:
                 cases.remove(case)
         if tick.name == "advance":

@@ -13,7 +13,7 @@ def first_race(case: Case, ticks: tuple[Tick, ...]) -> int:
     for index, tick in enumerate(ticks):
         model.prepare(tick)
         try:
-            model.tick(tick.name)
+            model.tick(tick)
         except Undefined:
             return index
     return len(ticks)

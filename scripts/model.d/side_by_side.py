@@ -83,9 +83,12 @@ class Versions(Model):
     def after_run(self) -> list[Step]:
         return [["await_switch", self.current_name()]] if self.phase == "KEPT" else []
 
-    def restart(self) -> None:
+    def lose_old_scripts(self) -> None:
         for version in self.running():
             version.world.version = self.world.version
+
+    def restart(self) -> None:
+        self.lose_old_scripts()
         self.live.restart()  # a halted shadow waits for `resume`
 
     def deploy(self) -> None:
