@@ -104,7 +104,8 @@ def bare(url: str) -> None:
     while True:
         del link.notifies[:]
         cursor.execute(f"EXECUTE tail({position})")
-        page = cursor.fetchall()
+        # Nothing rolls back here, so a gap is an order that is about to commit.
+        page = [row for n, row in enumerate(cursor.fetchall(), position + 1) if row[0] == n]
         if not page:
             if not link.notifies and select.select([link], [], [], 0.5)[0]:
                 link.poll()
