@@ -253,9 +253,9 @@ dialect.each(function(database)
       assert.equal(3, #application.lines(app:ok("events", "--export", "--partial")))
     end)
 
-    local function source_reader(options)
+    local function source_reader(options, url, config)
       local reader = application.new { database = dialect.sqlite(),
-        config = ("databases = { other = %q }"):format(app.db.url),
+        config = ("databases = { other = %q }, %s"):format(url or app.db.url, config or ""),
         handlers = { ["a.lua"] = [[local moontide = require "moontide"
           return { moontide.source "things" { database = "other", layout = "moontide" }, ]]
           .. COUNTS:gsub('aggregates = %b{}', 'source = "table:things"' .. (options or "")) .. "}" } }
@@ -274,6 +274,22 @@ dialect.each(function(database)
         assert.equal("B1", reader.db:value "SELECT read_model_id || n FROM counts")
         assert.matches("is incomplete", reader:ok "status")
       end
+    end)
+
+    it("is seen by the next run of a test host that has cached the source's rows", function()
+      fill()
+      local reader = source_reader()
+      reader:write("handlers/b.lua", 'local moontide = require "moontide"\nreturn '
+        .. TOTAL:gsub('aggregates = %b{}', 'source = "table:things"'))
+      local host = require "moontide.testing".host { app = reader:file ".", databases = { other = app.db.url } }
+      app:on_close(function() host:close() end)
+      host:pause "counts"
+      host:run()
+      archive(0)
+      host:resume "counts"
+      host:run { failures = true }
+      assert.equal(4, host:read("total", "all").n)
+      assert.is_nil(host:read("counts", "A-1"))
     end)
 
     it("is missing history for a host that reads the store as a source", function()
@@ -303,14 +319,34 @@ dialect.each(function(database)
       archive(0)
     end)
 
+    local function await_stall(stalling)
+      process.wait_until(function()
+        return process.read_file(("/proc/%d/stat"):format(stalling.process.pid)):find "%) T"
+      end, 60, "the stalled answer")
+    end
+
+    it("halts a reader of the source if it takes rows from the middle of a page", function()
+      local open = many(100)
+      for _, event in ipairs(open) do event.aggregate_id = "B" end
+      open[10].payload = '"LastSeen"'
+      app:append(open)
+      fill()
+      local stalling = proxy.start(app, { stall = "LastSeen" })
+      local reader = source_reader("", stalling.url, 'poll = { min_interval = "1m", max_interval = "1m" }')
+      local running = reader:start("run", "--until-idle")
+      await_stall(stalling)
+      archive(0)
+      stalling.process:signal "CONT"
+      assert.matches("MISSING_HISTORY", running:wait(60).err)
+      assert.equal(0, reader:count "counts WHERE read_model_id = 'A-1'")
+    end)
+
     it("gives no freed sequence number to a writer that was frozen since before the closing", function()
       app:append { { type = "LastSeen" } }
       app:write("late.ndjson", application.ndjson { { type = "Late" } })
       local stalling = proxy.start(app, { stall = "LastSeen" })
       local writer = app:start("append", "late.ndjson", "--database", stalling.url)
-      process.wait_until(function()
-        return process.read_file(("/proc/%d/stat"):format(stalling.process.pid)):find "%) T"
-      end, 60, "the stalled answer")
+      await_stall(stalling)
       fill()
       archive(database.name == "postgres" and 75 or 0) -- PostgreSQL shows the writer's snapshot
       stalling.process:signal "CONT"
@@ -320,6 +356,20 @@ dialect.each(function(database)
     end)
 
     if database.name == "postgres" then
+      it("lets slow commands append to an open stream", function()
+        fill()
+        archive(0)
+        app:append { { aggregate_type = "other", type = "Asked" } }
+        app.db:client [[CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql
+            AS 'BEGIN PERFORM pg_sleep(0.21); RETURN NULL; END';
+          CREATE TRIGGER slow AFTER INSERT ON EVENT_STORE FOR EACH ROW EXECUTE FUNCTION slow();]]
+        declare(THING, [[moontide.listener "asks" { start = "beginning", on = { Asked = function(_, ctx)
+          for _ = 1, 2 do ctx:dispatch("spec.thing", "B", "touch", {}) end
+        end } }]])
+        run()
+        assert.equal(3, app:count "EVENT_STORE WHERE aggregate_id = 'B'")
+      end)
+
       it("waits for a SQL writer whose snapshot is older than the closing", function()
         app:append { {} }
         local old = app.db:hold "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1;"

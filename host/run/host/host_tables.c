@@ -324,7 +324,8 @@ enum status host_table_step(struct host_consumer *hosted, bool *steps,
     const struct host_table *t = hosted->topic->table;
     int64_t checkpoint;
 
-    *steps = t == NULL || has_news(t);
+    /* A run until idle uses nothing that was read before it began. */
+    *steps = t == NULL || (has_news(t) && t->goal >= 0);
     if (t == NULL || !*steps || !consumer_runs(c) || c->leases.count == 0) {
         reader->beyond_since = 0;
         return STATUS_OK;
