@@ -138,9 +138,6 @@ class Model:
     def restart(self) -> None:
         pass
 
-    def lose_old_scripts(self) -> None:
-        """Precedes a deployment that is a start instead of a reload."""
-
     def deploy(self) -> None:
         """Takes the next version of the scripts."""
 

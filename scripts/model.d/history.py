@@ -70,7 +70,7 @@ class CaseModel:
                 model.restart()
             elif name == "deploy":
                 if tick.restarts:
-                    model.lose_old_scripts()
+                    model.restart()
                 model.deploy()
             elif name not in ("advance", "refused reload"):
                 # A consumer reads only from those that are declared before it.

@@ -83,12 +83,9 @@ class Versions(Model):
     def after_run(self) -> list[Step]:
         return [["await_switch", self.current_name()]] if self.phase == "KEPT" else []
 
-    def lose_old_scripts(self) -> None:
+    def restart(self) -> None:
         for version in self.running():
             version.world.version = self.world.version
-
-    def restart(self) -> None:
-        self.lose_old_scripts()
         self.live.restart()  # a halted shadow waits for `resume`
 
     def deploy(self) -> None:
