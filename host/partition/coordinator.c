@@ -16,6 +16,10 @@
 #define POLLS_PER_BEAT 10
 #define POLL_PAUSE_MIN (CLOCK_SECOND / 100)
 
+/* Workers start together, and the first one takes every partition. The pause
+ * between polls therefore starts at this fraction, and grows with the age. */
+#define FIRST_PAUSE_DIVISOR 16
+
 /* Delay between another instance's expiry and the poll that detects it. */
 #define EXPIRY_GRACE (CLOCK_SECOND / 200)
 
@@ -88,6 +92,8 @@ enum status coordinator_join(struct coordinator *k, struct diag *diag)
     db_rollback(k->db);
     if (status != STATUS_OK)
         return status;
+    if (k->born_at == 0)
+        k->born_at = now;
     k->joined = true;
     k->outdated = false;
     k->beat_at = now;
@@ -155,8 +161,11 @@ int64_t coordinator_left(const struct coordinator *k)
 
 void coordinator_poll_again(struct coordinator *k, int64_t expires_in)
 {
-    int64_t pause = k->times.rebalance;
+    int64_t pause = k->times.rebalance / FIRST_PAUSE_DIVISOR +
+                    clock_monotonic() - k->born_at;
 
+    if (pause > k->times.rebalance)
+        pause = k->times.rebalance;
     if (k->awaits && k->times.heartbeat / POLLS_PER_BEAT < pause)
         pause = k->times.heartbeat / POLLS_PER_BEAT;
     if (expires_in + EXPIRY_GRACE < pause)

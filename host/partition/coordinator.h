@@ -60,6 +60,7 @@ struct coordinator {
     bool joined;
     bool outdated;   /* an `away` flag changed since the last join */
     bool awaits;     /* an assigned partition is not held yet */
+    int64_t born_at; /* monotonic time of the first join */
     int64_t beat_at; /* monotonic time of the last heartbeat */
     int64_t poll_at; /* monotonic time of the next poll */
     struct arena arena;

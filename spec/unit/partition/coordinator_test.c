@@ -1,6 +1,8 @@
 /* How instances divide the partitions of their consumers. */
 #include "lease_support.h"
 
+#include "partition/coordinator_parts.h"
+
 static void the_first_one_takes_everything(void **state)
 {
     struct ground *g = *state;
@@ -342,6 +344,19 @@ static void a_settled_instance_reads_its_other_leases_rarely(void **state)
     assert_int_equal(polls, 31);
 }
 
+static void polls_slow_down_to_the_rebalance_interval(void **state)
+{
+    const int64_t hour = 3600 * CLOCK_SECOND;
+    struct coordinator *k = &arrive(*state)->coordinator;
+
+    k->times.rebalance = hour;
+    coordinator_poll_again(k, 9 * hour);
+    assert_in_range(k->poll_at - clock_monotonic(), 1, hour / 4);
+    k->born_at -= 5 * hour;
+    coordinator_poll_again(k, 9 * hour);
+    assert_in_range(k->poll_at - clock_monotonic(), hour / 2, hour);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -359,6 +374,7 @@ int main(void)
         EVERYWHERE(what_was_held_meanwhile_is_not_taken),
         EVERYWHERE(a_settled_instance_notices_a_fence_at_its_next_poll),
         EVERYWHERE(a_settled_instance_reads_its_other_leases_rarely),
+        EVERYWHERE(polls_slow_down_to_the_rebalance_interval),
     };
 
     return cmocka_run_group_tests_name("coordinator", tests, NULL, NULL);
