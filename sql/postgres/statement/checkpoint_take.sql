@@ -25,5 +25,6 @@ SELECT k.partition_no, k.position, k.replay_through, k.incomplete_through,
    AND o.partition_no = k.partition_no
  WHERE c.id = @opaque(?1, text::uuid) AND k.source_name = ?2::text
    AND k.partition_no = ANY (?3::bigint[])
+   AND o.partition_no = ANY (?3::bigint[]) -- the planner does not infer it
  ORDER BY k.partition_no
    FOR UPDATE OF k, o
