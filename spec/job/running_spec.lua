@@ -151,6 +151,26 @@ dialect.each(function(database)
     assert.same({ job.id, job.id }, { requests[1].headers["idempotency-key"], requests[2].headers["idempotency-key"] })
   end)
 
+  if database.name == "postgres" then
+    it("keeps testing its writes while it waits for a job's owner, to notice an outage", function()
+      declare 'listen("mail", {}, call)'
+      say "a"
+      local host = app:start("run", "--workers", "0")
+      sink:wait(1)
+      host:signal "KILL"
+      host:wait(60)
+      app.db:client [[CREATE TABLE probes (n INTEGER);
+        CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql
+          AS 'BEGIN INSERT INTO probes VALUES (1); RETURN NULL; END';
+        CREATE TRIGGER note AFTER UPDATE ON MOONTIDE_JOBS FOR EACH ROW
+          WHEN (NEW.status = 'running' AND NEW.attempts = 1 AND NEW.due_at = OLD.due_at) EXECUTE FUNCTION note();]]
+      sink:answer {}
+      app:ok("run", "--until-idle")
+      assert.equal(1, app:count "ledger")
+      assert.is_true(app:count "probes" > 1)
+    end)
+  end
+
   it("sends each call of a topic's listener once while it recovers from a crash", function()
     declare [[listen("log", { type = "Log", source = "event-capture", start = "beginning", concurrency = 2,
       retry = { attempts = 3 } }, function(event, ctx) for _ = 1, 4 do call(event, ctx) end end)]]

@@ -3,6 +3,7 @@
 
 #include "db/catalog.h"
 #include "db/shape.h"
+#include "db/traits.h"
 
 static int64_t trips(struct fixture *f)
 {
@@ -486,6 +487,46 @@ static void a_table_that_grew_is_not_read_as_a_whole_for_some_keys(void **state)
     commit(f);
 }
 
+static void insert_amount(struct fixture *f, double amount)
+{
+    static const struct db_column column = {"a", DB_DOUBLE, DB_SET};
+    static const struct db_table table = {"amounts", &column, 1, DB_HOST};
+    const struct db_value value = db_number(amount);
+
+    begin(f);
+    ok(f, db_queue_bulk(f->db, DB_INSERT, &table, &value, 1, -1, &f->diag));
+    commit(f);
+}
+
+static void a_bulk_statement_is_prepared_again_as_its_table_grows(void **state)
+{
+    struct fixture *f = *state;
+
+    run(f, "CREATE TABLE amounts (a INTEGER)");
+    for (int i = 0; i < 300; i++)
+        insert_amount(f, i);
+    assert_in_range(number(f, "SELECT generic_plans + custom_plans"
+                              " FROM pg_prepared_statements"
+                              " WHERE statement LIKE 'INSERT%amounts%'"),
+                    1, 150);
+}
+
+static void new_traits_come_with_the_new_types_of_columns(void **state)
+{
+    struct fixture *f = *state;
+    struct db *other = fixture_connect(f);
+    const struct traits *traits;
+
+    run(f, "CREATE TABLE amounts (a INTEGER)");
+    insert_amount(f, 1);
+    ok(f, try_run(f, other, "ALTER TABLE amounts ALTER a TYPE NUMERIC"));
+    ok(f, traits_of(f->db, "amounts", &traits, &f->diag));
+    insert_amount(f, 0.25);
+    assert_int_equal(number(f, "SELECT count(*) FROM amounts WHERE a = 0.25"),
+                     1);
+    db_close(other);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -507,6 +548,8 @@ int main(void)
         on_postgres(only_a_whole_index_of_one_column_makes_it_unique),
         on_postgres(a_table_of_another_schema_is_not_seen),
         on_postgres(a_table_that_grew_is_not_read_as_a_whole_for_some_keys),
+        on_postgres(a_bulk_statement_is_prepared_again_as_its_table_grows),
+        on_postgres(new_traits_come_with_the_new_types_of_columns),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
