@@ -16,14 +16,15 @@ static int64_t least(int64_t a, int64_t b)
 void job_grace_restart(struct job_grace *grace)
 {
     grace->probed_horizon = 0;
+    grace->doubts = 0;
 }
 
-void job_grace_note_outage(struct job_grace *grace)
+static void note_gap(struct job_grace *grace)
 {
     if (grace->doubts >= DOUBTS_MAX)
         return;
     grace->doubts++;
-    job_grace_restart(grace);
+    grace->probed_horizon = 0;
 }
 
 /* A gap between two polls may have been an outage, and so may the time before
@@ -42,7 +43,7 @@ static int64_t horizon_of_polls(struct job_grace *grace,
     if (poll->first_expiry > poll->now)
         grace->doubts = 0;
     else if (gap)
-        job_grace_note_outage(grace);
+        note_gap(grace);
     if (grace->polled_at == 0 && !poll->in_kit)
         grace->starting_until = monotonic + poll->lease_us;
     grace->polled_at = monotonic;

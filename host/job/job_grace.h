@@ -32,10 +32,8 @@ enum status job_grace_horizon(struct job_grace *grace,
                               const struct job_grace_poll *poll, int64_t *until,
                               struct diag *diag) MUST_CHECK;
 
-/** Call it if the recovery has failed, because the owners may have failed too.
- */
+/** Call it after an outage or a failed recovery, which the owners have probably
+ * met too. */
 void job_grace_restart(struct job_grace *grace);
-/** Starts the wait for the owners again, but only a few times in a row. */
-void job_grace_note_outage(struct job_grace *grace);
 
 #endif

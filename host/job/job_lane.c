@@ -524,7 +524,7 @@ enum status job_lane_release(struct job_lane *lane, struct diag *diag)
 
 void job_lane_note_outage(struct job_lane *lane)
 {
-    job_grace_note_outage(&lane->grace);
+    job_grace_restart(&lane->grace);
 }
 
 bool job_lane_has_jobs(const struct job_lane *lane)
