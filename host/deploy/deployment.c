@@ -228,13 +228,15 @@ enum status deployment_claim(const struct deployment *deployment,
         status = manifest_write(&state, deployment->script, diag);
     if (status == STATUS_OK)
         status = job_roster_write(&state,
-                                  script_event_types(deployment->script), diag);
+                                  script_event_types(deployment->script),
+                                  script_version(deployment->script), diag);
     if (status == STATUS_OK)
         status = db_commit(db, NULL, diag);
     db_rollback(db);
-    if (status != STATUS_OK)
-        return status;
-    return claim_jobs(deployment, diag);
+    if (status == STATUS_OK)
+        status = claim_jobs(deployment, diag);
+    return status == STATUS_OK ? status
+                               : diag_append(diag, DEPLOYMENT_INTERRUPTED);
 }
 
 /* The live instances that run some consumers. */

@@ -9,6 +9,10 @@
 #include "app/application.h"
 #include "consumer/store/owner.h"
 
+#define DEPLOYMENT_INTERRUPTED                                                 \
+    "; the deployment was interrupted, and the next start or reload "          \
+    "completes it"
+
 struct deployment {
     struct application *app;
     struct script *script;

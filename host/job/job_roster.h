@@ -1,7 +1,7 @@
 /*
- * Job roster -- the names under which the scripts that were deployed last run
- * jobs, as rows of MOONTIDE_STATE. SQL finds blocked jobs with them. The host
- * never acts on them: during a deployment, another host may have the listener.
+ * Job roster -- the names under which each version of the scripts runs jobs, as
+ * rows of MOONTIDE_STATE. SQL joins them with the versions of the running hosts
+ * to find blocked jobs. The host never acts on them.
  */
 #ifndef HOST_JOB_JOB_ROSTER_H
 #define HOST_JOB_JOB_ROSTER_H
@@ -13,6 +13,6 @@
  * table is writable. */
 enum status job_roster_write(const struct state_table *state,
                              const struct event_types *types,
-                             struct diag *diag) MUST_CHECK;
+                             const char *version, struct diag *diag) MUST_CHECK;
 
 #endif

@@ -1,4 +1,6 @@
+local application = require "spec.support.application"
 local assert = require "luassert"
+local await = require "spec.support.await"
 local manual = require "spec.support.manual"
 
 local cases = {}
@@ -37,18 +39,36 @@ cases[MEMORY .. " (2)"] = { postgres = replays_after_a_reboot, mysql = replays_a
 cases["recipes: Finding blocked jobs in SQL"] = manual.everywhere(function(case, code)
   local typed = 'moontide.event_type "Said" { store = "typed", fields = { n = t.integer() } }, '
   local listener = typed .. 'moontide.listener %q { delivery = "deferred", on = { Said = function() end }, %s }'
-  local host = case:open("return { " .. listener:format("a", "") .. " }")
-  host:emit("Said", { n = 1 })
-  case:run()
-  host:emit("Said", { n = 2 }, { after = "1h" })
-  for _, step in ipairs { { listener:format("a", ""), 0 }, { listener:format("b", ""), 1 },
-    { 'moontide.projection "p" { on = { Other = function() end } }', 1 },
-    { listener:format("b", 'renamed_from = "a"'), 0 } } do
-    host = case:deploy("return { " .. step[1] .. " }")
-    case:run()
-    assert.equal(step[2], #host:query((code:gsub(";", ""))), step[1])
-    assert.equal("1", case.db:value "SELECT count(*) FROM MOONTIDE_JOBS WHERE status = 'scheduled'")
+  local app = application.new { database = case.database, config = "partitions = 4, reload = { watch = false }" }
+  table.insert(case.opened, app)
+  if case.dialect == "mysql" then code = code:gsub("now%(%)", "UTC_TIMESTAMP()") end
+  if case.dialect == "sqlite" then
+    code = code:gsub("now%(%).*MINUTE", "strftime('%%Y-%%m-%%dT%%H:%%M', 'now', '-2 minutes')")
   end
+  local blocked = ("SELECT count(*) FROM (%s) AS b"):format((code:gsub(";", "")))
+  local function write(declared) app:write("handlers/a.lua", manual.script("return { " .. declared .. " }")) end
+  local said = { stdin = '{"type":"Said","payload":{"n":1}}\n' }
+
+  write(listener:format("a", ""))
+  app:ok("emit", said)
+  app:ok("run", "--until-idle")
+  app:ok("emit", "--after", "1h", said)
+  local host = await.running(app, "run", "--workers", "1")
+  for _, step in ipairs { { listener:format("a", ""), "0" }, { listener:format("b", ""), "1" },
+    { 'moontide.projection "p" { on = { Other = function() end } }', "1" },
+    { listener:format("b", 'renamed_from = "a"'), "0" } } do
+    write(step[1])
+    app:ok "reload"
+    await.value(host, app.db, blocked, step[2])
+    assert.equal(1, app:count "MOONTIDE_JOBS WHERE status = 'scheduled'")
+  end
+
+  -- Another application removes only the old rows of scripts that no host runs.
+  app.db:execute "UPDATE MOONTIDE_STATE SET value = '1' WHERE kind = 'job-listener'"
+  write((listener:format("other", ""):gsub("Said", "Heard")))
+  app:ok("run", "--until-idle")
+  assert.equal("0", app.db:value(blocked))
+  assert.equal(3, app:count "MOONTIDE_STATE WHERE kind = 'job-listener'")
 end)
 
 return cases
