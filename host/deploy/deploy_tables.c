@@ -15,6 +15,7 @@
 #include "rebuild/side_by_side.h"
 #include "rebuild/table_setup.h"
 #include "schema/statistics.h"
+#include "script/call/sql_text.h"
 
 static bool has_shape_of(const struct script *previous,
                          const struct declaration *declaration)
@@ -32,23 +33,16 @@ static bool has_shape_of(const struct script *previous,
     return false;
 }
 
-/* Sets *creates unless the tables exist, or a rebuild will create them. */
-static enum status inspect_projection(const struct deploy_tables *t,
-                                      const struct declaration *d,
-                                      struct old_rows *found, bool *creates,
-                                      struct diag *diag)
+enum status deploy_tables_inspect(const struct deploy_tables *t,
+                                  const struct declaration *d, bool *creates,
+                                  struct diag *diag)
 {
     bool skips = false;
     enum status status;
 
-    /* This is a replacement worker; a later deployment may have changed the
-     * table. */
-    if (t->previous == t->script)
+    *creates = false;
+    if (t->exist || has_shape_of(t->previous, d))
         return STATUS_OK;
-    status = old_rows_check(t->app, t->script, d, found, diag);
-    if (status != STATUS_OK || t->exist || found->renamed ||
-        has_shape_of(t->previous, d))
-        return status;
     status = declared_table_on_change(t->app, d, &skips, diag);
     if (status == STATUS_OK && !skips)
         status = side_by_side_read_defers(t->app, d, &skips, diag);
@@ -60,6 +54,23 @@ static enum status inspect_projection(const struct deploy_tables *t,
                : STATUS_OK;
 }
 
+static enum status inspect_projection(const struct deploy_tables *t,
+                                      const struct declaration *d,
+                                      struct old_rows *found, bool *creates,
+                                      struct diag *diag)
+{
+    enum status status;
+
+    /* This is a replacement worker; a later deployment may have changed the
+     * table. */
+    if (t->previous == t->script)
+        return STATUS_OK;
+    status = old_rows_check(t->app, t->script, d, found, diag);
+    return status == STATUS_OK && !found->renamed
+               ? deploy_tables_inspect(t, d, creates, diag)
+               : status;
+}
+
 static enum status locate(const struct declaration *d, enum status status,
                           struct diag *diag)
 {
@@ -68,20 +79,49 @@ static enum status locate(const struct declaration *d, enum status status,
                : status;
 }
 
-static enum status run_setup(struct table_setup *setup, struct diag *diag)
+/* The tables that the scripts require, or that their files name. */
+static uint64_t host_tables(const struct table_setup *setup)
 {
-    enum status status = table_setup_run(setup, diag);
+    const struct names *names = &setup->app->settings->names;
+    uint64_t tables = needed_rights_tables(setup->app, setup->script);
 
-    if (status == STATUS_REFUSED || status == STATUS_FAILED) {
+    for (size_t i = 0; i < setup->count; i++) {
+        const struct text sql = setup->items[i].declaration->tables_sql;
+
+        for (enum table_id id = TABLE_FIRST_OPTIONAL; id < TABLE_COUNT; id++)
+            if (sql.len > 0 && sql_text_names(sql, names->table[id]))
+                tables |= TABLE_BIT(id);
+    }
+    return tables;
+}
+
+static enum status run_setup(struct deploy_tables *t,
+                             const struct table_setup_item *items, size_t count,
+                             struct diag *diag)
+{
+    const bool creates = !t->exist && t->app->settings->schema_create;
+    struct table_setup setup = {.app = t->app,
+                                .script = t->script,
+                                .items = items,
+                                .count = count,
+                                .typed = creates,
+                                .renames = t->plan != NULL};
+    enum status status;
+
+    if (creates && !t->app->tables_surveyed)
+        setup.host_tables = host_tables(&setup);
+    status = table_setup_run(&setup, diag);
+    t->committed = status == STATUS_OK;
+    if (setup.failed != NULL &&
+        (status == STATUS_REFUSED || status == STATUS_FAILED)) {
         diag->status = STATUS_REFUSED;
         status = diag_wrap(diag, "on_change");
     }
-    return locate(setup->failed, status, diag);
+    return locate(setup.failed, status, diag);
 }
 
 /* Prepares the first `ntyped` listeners of typed events, and `list`. */
-static enum status prepare_declared(const struct deploy_tables *t,
-                                    size_t ntyped,
+static enum status prepare_declared(struct deploy_tables *t, size_t ntyped,
                                     const struct declaration *list,
                                     size_t count, struct diag *diag)
 {
@@ -111,8 +151,7 @@ static enum status prepare_declared(const struct deploy_tables *t,
         status = locate(d, status, diag);
     }
     if (status == STATUS_OK)
-        status = run_setup(
-            &(struct table_setup){t->app, t->script, items, total, NULL}, diag);
+        status = run_setup(t, items, total, diag);
     for (size_t i = 0; status == STATUS_OK && i < total; i++)
         if (found[i].returns)
             status = old_rows_subscribe(t->app, items[i].declaration, &found[i],
@@ -126,7 +165,7 @@ enum status deploy_tables_restore(struct application *app,
                                   struct diag *diag)
 {
     const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
-    const struct deploy_tables tables = {.app = app, .script = app->script};
+    struct deploy_tables tables = {.app = app, .script = app->script};
     const char *successor = NULL;
     struct arena arena = ARENA_EMPTY;
     struct consumer_row row;
@@ -164,12 +203,10 @@ static enum status prepare_host_tables(struct application *app,
                                        struct diag *diag)
 {
     bool has_state;
-    enum status status = optional_tables_survey(app, diag);
+    enum status status = optional_tables_require(
+        app, needed_rights_tables(app, script), diag);
 
     app->typed_version[0] = '\0'; /* a failover may have lost those tables */
-    if (status == STATUS_OK)
-        status = optional_tables_require(app, needed_rights_tables(app, script),
-                                         diag);
     if (status == STATUS_OK)
         status = inboxes_prepare(app, script, diag);
     if (status == STATUS_OK)
@@ -183,25 +220,24 @@ static enum status prepare_host_tables(struct application *app,
     if (status == STATUS_OK && app->settings->http_allow != NULL &&
         app->settings->http_allow[0] != NULL)
         status = prepare_call_keys(app, diag);
-    app->tables_surveyed = false;
-    return status;
+    return status == STATUS_OK ? typed_events_record(app, script, diag)
+                               : status;
 }
 
-enum status deploy_tables_create(const struct deploy_tables *t,
-                                 struct diag *diag)
+enum status deploy_tables_create(struct deploy_tables *t, struct diag *diag)
 {
     size_t count;
     const struct declaration *list = script_declarations(t->script, &count);
-    enum status status = t->exist
-                             ? STATUS_OK
-                             : prepare_host_tables(t->app, t->script, diag);
+    enum status status = t->exist ? STATUS_OK
+                                  : optional_tables_survey(t->app, diag);
 
     if (status == STATUS_OK)
         status = prepare_declared(t, script_event_types(t->script)->nlisteners,
                                   list, count, diag);
-    return status == STATUS_OK && !t->exist
-               ? typed_events_record(t->app, t->script, diag)
-               : status;
+    if (status == STATUS_OK && !t->exist)
+        status = prepare_host_tables(t->app, t->script, diag);
+    t->app->tables_surveyed = false;
+    return status;
 }
 
 enum status deploy_tables_record(const struct deploy_tables *t,
@@ -229,7 +265,8 @@ enum status deploy_tables_prepare(struct application *app,
                                   const struct script *previous,
                                   struct diag *diag)
 {
-    const struct deploy_tables tables = {app, script, previous, NULL, false};
+    struct deploy_tables tables = {
+        .app = app, .script = script, .previous = previous};
     enum status status = deploy_tables_create(&tables, diag);
 
     return status == STATUS_OK ? deploy_tables_record(&tables, diag) : status;

@@ -10,14 +10,21 @@ struct deploy_tables {
     struct application *app;
     const struct script *script;
     const struct script *previous; /* the running scripts, or NULL */
-    const struct plan *plan; /* its SQL rebuilds get a trial; may be NULL */
-    bool exist;              /* deploy_tables_prepare has created the tables */
+    const struct plan *plan;       /* for its trials and renames; may be NULL */
+    bool exist;     /* deploy_tables_prepare has created the tables */
+    bool committed; /* set once a failure can no longer be undone */
 };
+
+/** Checks the tables of a projection that keeps its name, and only reads. Sets
+ * *creates unless they exist, or a rebuild will create them. */
+enum status deploy_tables_inspect(const struct deploy_tables *tables,
+                                  const struct declaration *declaration,
+                                  bool *creates, struct diag *diag) MUST_CHECK;
 
 /** Prepares the tables of the declarations that are new or whose shape differs
  * from `previous`. CONFIG, with file and line, if a table does not match or a
  * `tables` file fails. REFUSED if a privilege is missing or a trial fails. */
-enum status deploy_tables_create(const struct deploy_tables *tables,
+enum status deploy_tables_create(struct deploy_tables *tables,
                                  struct diag *diag) MUST_CHECK;
 /** Stores the tags and event types of the scripts. This affects running hosts.
  */

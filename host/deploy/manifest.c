@@ -1,8 +1,11 @@
 #include "deploy/manifest.h"
 
+#include "base/hash.h"
 #include "base/json.h"
 #include "model/tags/tag_spelling.h"
 #include "script/call/sql_text.h"
+
+#include <stdio.h>
 
 #define KIND "manifest"
 
@@ -31,6 +34,20 @@ static void add_tables(struct manifest *manifest, struct arena *arena,
                 arena_string(arena, buffer_text(&key)), "");
     }
     buffer_free(&key);
+}
+
+static void add_files(struct manifest *manifest, struct arena *arena,
+                      const struct declaration *list, size_t count)
+{
+    char hash[16];
+
+    for (size_t i = 0; i < count; i++) {
+        if (list[i].tables_file == NULL)
+            continue;
+        (void)snprintf(hash, sizeof(hash), "%08x",
+                       hash_fnv1a32(list[i].tables_sql));
+        add(manifest, arena, list[i].name, MANIFEST_FILE, hash);
+    }
 }
 
 static void add_spellings(struct manifest *manifest, struct arena *arena,
@@ -82,6 +99,9 @@ struct manifest manifest_describe(const struct script *script,
             add(&manifest, arena, o->table, MANIFEST_OUTBOX, o->name);
     }
     buffer_free(&names);
+    add_files(&manifest, arena, list, count);
+    add_files(&manifest, arena, script_event_types(script)->listeners,
+              script_event_types(script)->nlisteners);
     add_spellings(&manifest, arena, script);
     return manifest;
 }

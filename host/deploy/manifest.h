@@ -15,6 +15,7 @@
 #define MANIFEST_KEY       "key"       /* declaration.key_reach */
 #define MANIFEST_STRICT    "strict"    /* "true" or "false" */
 #define MANIFEST_DEADLINES "deadlines" /* a JSON array of names */
+#define MANIFEST_FILE      "file"      /* a hash of the `tables` file */
 /* Followed by the name of a table that a SQL projection has had. */
 #define MANIFEST_TABLE "table "
 

@@ -7,6 +7,8 @@
 #include "schema/columns.h"
 #include "schema/keys.h"
 #include "schema/rights.h"
+#include "schema/schema.h"
+#include "sql_statements.h"
 
 #define S   RIGHT_SELECT
 #define I   RIGHT_INSERT
@@ -43,6 +45,7 @@ enum feature {
     STRICT_COMMANDS = 1 << 25,
     RENAME = 1 << 26,         /* of a projection, until it is applied */
     RENAME_COUNTER = 1 << 27, /* the same, without sequences */
+    FIRST_CLOSING = 1 << 28,  /* until it has raised the schema version */
 };
 
 /* Every host also reads all core tables. */
@@ -109,13 +112,13 @@ static const struct {
     {TABLE_EVENT_TAGS, ALL, TAGS, 0},
     {TABLE_TAG_RULES, ALL, TAGS, 0},
     {TABLE_TAG_HEADS, ALL, TAGS, 0},
-    {TABLE_CLOSED_STREAMS, ALL, 0, CLOSING},
-    {TABLE_SCHEMA_VERSION, U, 0, CLOSING},
+    {TABLE_CLOSED_STREAMS, ALL, FIRST_CLOSING, CLOSING},
+    {TABLE_SCHEMA_VERSION, U, FIRST_CLOSING, CLOSING},
     {TABLE_REBUILDS, ALL, 0, SIDE_BY_SIDE},
     {TABLE_EVENT_CONTRACTS, ALL, 0, FIELDS},
     {TABLE_CALL_KEYS, ALL, 0, CALLS},
     {TABLE_FAILURE_TRACES, ALL, 0, HOST},
-    {TABLE_STATE, ALL, 0, HOST},
+    {TABLE_STATE, ALL, FIRST_CLOSING, HOST},
 };
 
 static unsigned when(bool condition, unsigned features)
@@ -207,16 +210,20 @@ static unsigned rights_of(enum table_id id, unsigned features, bool required)
     return rights;
 }
 
-uint64_t needed_rights_tables(const struct application *app,
-                              const struct script *script)
+static uint64_t required_tables(unsigned features)
 {
-    const unsigned features = features_of(app, script);
     uint64_t tables = 0;
 
     for (enum table_id id = TABLE_FIRST_OPTIONAL; id < TABLE_COUNT; id++)
         if (rights_of(id, features, true) != 0)
             tables |= TABLE_BIT(id);
     return tables;
+}
+
+uint64_t needed_rights_tables(const struct application *app,
+                              const struct script *script)
+{
+    return required_tables(features_of(app, script));
 }
 
 uint64_t needed_rights_keys(const struct declaration *list, size_t count)
@@ -294,6 +301,18 @@ static unsigned rename_features(struct application *app,
     return 0;
 }
 
+static bool admits_older(struct application *app)
+{
+    int64_t version = 0;
+    bool found;
+
+    return app->catalog != NULL &&
+           db_query_int64(app->db,
+                          catalog_sql(app->catalog, SQL_SCHEMA_VERSION_READ),
+                          NULL, 0, &version, &found, NULL) == STATUS_OK &&
+           version < SCHEMA_VERSION_CLOSING;
+}
+
 enum status needed_rights_survey(struct application *app,
                                  const struct script *script, const char *user,
                                  struct needed_rights *found, struct diag *diag)
@@ -303,13 +322,14 @@ enum status needed_rights_survey(struct application *app,
     struct wants w = {.app = app, .columns = COLUMNS_EMPTY};
     enum status status = db_begin_read(app->db, diag);
 
-    *found = (struct needed_rights){
-        .tables = needed_rights_tables(app, script)};
     if (status == STATUS_OK)
         status = columns_read(app->db, &w.columns, diag);
     if (status == STATUS_OK)
         features |= rename_features(app, script);
+    if (status == STATUS_OK && (features & CLOSING) != 0 && admits_older(app))
+        features |= FIRST_CLOSING;
     db_rollback(app->db);
+    *found = (struct needed_rights){.tables = required_tables(features)};
     want(&w, "", RIGHT_SCHEMA, true);
     for (size_t i = 0; i < names_tables(names); i++) {
         enum table_id like;

@@ -10,6 +10,7 @@
 #include "deploy/plan_consumer.h"
 #include "deploy/plan_database.h"
 #include "deploy/plan_jobs.h"
+#include "deploy/plan_outboxes.h"
 #include "deploy/plan_sources.h"
 #include "deploy/plan_values.h"
 #include "deploy/undeclared.h"
@@ -250,17 +251,51 @@ static enum status read_previous(struct plan *plan, struct diag *diag)
     return status;
 }
 
+/* A start or a reload runs these, but a preview must not write. */
+static enum status list_untried(struct plan *plan, struct diag *diag)
+{
+    struct manifest next;
+
+    (void)diag;
+    if (plan->occasion != PLAN_PREVIEW)
+        return STATUS_OK;
+    next = manifest_describe(plan->script, &plan->arena);
+    for (size_t i = 0; i < next.count; i++) {
+        const struct state_row *e = &next.entries[i];
+        const char *was = manifest_get(&plan->previous, e->name, e->key);
+
+        if (strcmp(e->key, MANIFEST_FILE) == 0 &&
+            plan->app->settings->schema_create &&
+            (was == NULL || strcmp(was, e->value) != 0))
+            plan_add(plan, CHANGE_NOT_CHECKED, e->name,
+                     "not checked: the tables file of '%s', which only a "
+                     "deployment runs",
+                     e->name);
+    }
+    for (size_t i = 0, count = plan->count; i < count; i++) {
+        const struct finding f = plan->findings[i];
+
+        if (f.change == CHANGE_REBUILD || f.change == CHANGE_SIDE_BY_SIDE)
+            plan_add(plan, CHANGE_NOT_CHECKED, f.name,
+                     "not checked: the trial of rebuilding '%s', which only a "
+                     "deployment runs",
+                     f.name);
+    }
+    return STATUS_OK;
+}
+
 /* Each runs outside a transaction, and only reads. It adds its findings, or
  * returns REFUSED or CONFIG for a CHANGE_ENVIRONMENT. */
 static enum status (*const INSPECTIONS[])(struct plan *, struct diag *) = {
-    read_previous,          inspect_settings,
-    plan_database_tables,   plan_database_routines,
-    plan_database_tags,     plan_jobs_schedules,
-    plan_consumers,         undeclared_inspect,
-    plan_sources,           closing_inspect,
-    inspect_typed_events,   closing_inspect_archives,
-    plan_database_outboxes, plan_jobs_listeners,
-    contracts_inspect,      plan_values,
+    read_previous,        inspect_settings,
+    plan_database_tables, plan_database_routines,
+    plan_database_tags,   plan_jobs_schedules,
+    plan_consumers,       undeclared_inspect,
+    plan_sources,         closing_inspect,
+    inspect_typed_events, closing_inspect_archives,
+    plan_outboxes,        plan_jobs_listeners,
+    contracts_inspect,    plan_values,
+    list_untried,
 };
 
 enum status plan_make(struct plan *plan, struct diag *diag)

@@ -29,9 +29,11 @@ struct plan {
     struct application *app;
     struct script *script;
     enum plan_occasion occasion;
-    bool accept;      /* `reload --accept` */
-    const char *user; /* in a preview: the hosts' database user, or NULL */
-    bool for_status;  /* skips what depends on the hosts' own environment */
+    bool accept;        /* `reload --accept` */
+    const char *user;   /* in a preview: the hosts' database user, or NULL */
+    bool for_status;    /* skips what depends on the hosts' own environment */
+    bool skips_sources; /* the caller inspects them itself */
+    const struct schedule_rows *schedules; /* if the caller has read them */
     struct arena arena;
     struct state_table state;
     /* The stored manifest. Without one, it describes the running scripts. */

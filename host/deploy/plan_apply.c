@@ -12,10 +12,11 @@
 
 static void log_warnings(const struct plan *plan)
 {
-    /* A consumer reports its own halt. */
+    /* A consumer reports its own halt, and a source its warnings. */
     for (const struct finding *f = plan->findings;
          f != NULL && f < plan->findings + plan->count; f++)
-        if (plan_verdict(f->change, PLAN_START) == VERDICT_WARN)
+        if (plan_verdict(f->change, PLAN_START) == VERDICT_WARN &&
+            f->change != CHANGE_SOURCE_WARNING)
             log_write(&plan->app->log, LOG_WARN,
                       &(struct log_about){.consumer = f->name, .every = true},
                       "%s", f->message);
@@ -54,9 +55,7 @@ static enum status try_rebuilds(struct plan *plan, struct diag *diag)
         if (status == STATUS_REFUSED)
             diag_wrap(diag, "%s:%d: on_change", d->file, d->line);
     }
-    return status == STATUS_OK
-               ? projection_rename_try(plan->app, plan->script, diag)
-               : status;
+    return status;
 }
 
 static enum status note_code(struct application *app,
@@ -119,20 +118,22 @@ static enum status apply(struct plan *plan, const struct deployment *deployment,
                          struct diag *diag)
 {
     struct application *app = plan->app;
-    const struct deploy_tables tables = {
-        app, plan->script, plan->occasion == PLAN_RELOAD ? app->script : NULL,
-        plan, deployment->has_tables};
+    struct deploy_tables tables = {app,
+                                   plan->script,
+                                   plan->occasion == PLAN_RELOAD ? app->script
+                                                                 : NULL,
+                                   plan,
+                                   deployment->has_tables,
+                                   false};
     enum status status = give_up(plan, try_rebuilds(plan, diag), diag);
 
     for (size_t i = 0; status == STATUS_OK && i < plan->nrekeyed; i++)
         status = deployment_hold(deployment, &plan->rekeyed[i], diag);
     if (status == STATUS_OK)
         status = deploy_tables_create(&tables, diag);
-    if (plan_has(plan, CHANGE_REBUILD, NULL)) /* that step has run its trial */
+    if (!tables.committed && (plan_has(plan, CHANGE_REBUILD, NULL) ||
+                              plan_has(plan, CHANGE_RENAMED, NULL)))
         status = give_up(plan, status, diag);
-    if (status == STATUS_OK)
-        status = give_up(plan, projection_rename(app, plan->script, diag),
-                         diag);
     if (status == STATUS_OK)
         status = side_by_side_on_change(app, plan->script, diag);
     if (status == STATUS_OK)
@@ -141,7 +142,9 @@ static enum status apply(struct plan *plan, const struct deployment *deployment,
         status = deploy_tables_record(&tables, diag);
     for (size_t i = 0; status != STATUS_OK && i < plan->nrekeyed; i++)
         deployment_release(app, &plan->rekeyed[i]);
-    return status;
+    return status != STATUS_OK && tables.committed
+               ? diag_append(diag, DEPLOYMENT_INTERRUPTED)
+               : status;
 }
 
 static enum status run(void *arg, struct diag *diag)
@@ -153,7 +156,8 @@ static enum status run(void *arg, struct diag *diag)
                         .occasion = deployment->script == app->script
                                         ? PLAN_START
                                         : PLAN_RELOAD,
-                        .accept = deployment->accept};
+                        .accept = deployment->accept,
+                        .skips_sources = deployment->findings == NULL};
     enum status status = plan_make(&plan, diag);
 
     if (status == STATUS_UNAVAILABLE)

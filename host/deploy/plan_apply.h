@@ -3,9 +3,9 @@
  * the plan, and prepares the tables and projections. deployment_claim completes
  * the deployment.
  *
- * The steps that can be refused come first, and change nothing that the running
- * scripts use. Every step can be repeated, so the next start completes an
- * interrupted deployment.
+ * The plan, the trials and rebuild/table_setup.h can refuse, and then change
+ * nothing. A later failure is an interruption. Every step can be repeated, so
+ * the next start or reload completes the deployment.
  */
 #ifndef HOST_DEPLOY_PLAN_APPLY_H
 #define HOST_DEPLOY_PLAN_APPLY_H

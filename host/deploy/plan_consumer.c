@@ -1,10 +1,10 @@
 #include "deploy/plan_consumer.h"
 
 #include "app/declared_consumer.h"
-#include "app/declared_table.h"
 #include "base/json.h"
 #include "consumer/operate/table_readers.h"
 #include "consumer/store/dropped_source.h"
+#include "deploy/deploy_tables.h"
 #include "deploy/key_change.h"
 #include "model/saga/saga_association_store.h"
 #include "model/saga/saga_declared.h"
@@ -199,20 +199,6 @@ static enum status check_rebuild(const struct subject *s, struct diag *diag)
     return status;
 }
 
-/* A reload keeps a table that the running scripts already use. */
-static bool keeps_table(const struct subject *s)
-{
-    const struct declaration *running;
-    struct diag ignored;
-
-    return s->defers ||
-           (s->plan->occasion == PLAN_RELOAD &&
-            declared_consumer_find(s->plan->app, s->d->name, &running,
-                                   &ignored) == STATUS_OK &&
-            strcmp(running->fingerprint.part[FINGERPRINT_SHAPE],
-                   s->d->fingerprint.part[FINGERPRINT_SHAPE]) == 0);
-}
-
 /* Outside a transaction. */
 static enum status inspect_tables(const struct subject *s, struct diag *diag)
 {
@@ -220,7 +206,11 @@ static enum status inspect_tables(const struct subject *s, struct diag *diag)
     const struct declaration *d = s->d;
     enum change change = CHANGE_OLD_ROWS;
     struct old_rows found;
-    bool recreates = false, missing;
+    const struct deploy_tables tables = {
+        .app = plan->app,
+        .script = plan->script,
+        .previous = plan->occasion == PLAN_RELOAD ? plan->app->script : NULL};
+    bool creates;
     enum status status = old_rows_check(plan->app, plan->script, d, &found,
                                         diag);
 
@@ -228,11 +218,9 @@ static enum status inspect_tables(const struct subject *s, struct diag *diag)
         plan_add(plan, CHANGE_UNSUBSCRIBED, d->name,
                  "%s was unsubscribed, and is rebuilt", s->title);
     if (status == STATUS_OK && d->kind == DECLARATION_PROJECTION &&
-        !found.renamed && !keeps_table(s)) {
+        !found.renamed && !s->defers) {
         change = CHANGE_TABLE;
-        status = declared_table_on_change(plan->app, d, &recreates, diag);
-        if (status == STATUS_OK && !recreates)
-            status = declared_table_check(plan->app, d, &missing, diag);
+        status = deploy_tables_inspect(&tables, d, &creates, diag);
     }
     if (status == STATUS_CONFIG)
         diag_wrap(diag, "%s:%d", d->file, d->line);
@@ -270,6 +258,8 @@ static enum status inspect_key(struct subject *s, struct diag *diag)
     const struct key_change change = {plan->app, plan->script, d, &s->owner,
                                       plan->accept};
     const char *reach = previous_entry(s, MANIFEST_KEY);
+    const bool reaches = reach != NULL && strcmp(reach, d->key_reach) != 0 &&
+                         key_change_keeps_text(&s->owner, d);
     enum status status = key_change_detect(&change, &s->rekeys, diag);
 
     explain_strict(s);
@@ -281,8 +271,7 @@ static enum status inspect_key(struct subject *s, struct diag *diag)
         plan->rekeyed[plan->nrekeyed++] = (struct held_consumer){
             .declaration = d};
     }
-    if (reach != NULL && strcmp(reach, d->key_reach) != 0 &&
-        key_change_keeps_text(&s->owner, d)) {
+    if (reaches) {
         s->rekeys = true;
         plan_add(plan, CHANGE_KEY_CODE, d->name,
                  "%s: code or values that its key depends on have changed; if "
@@ -292,6 +281,11 @@ static enum status inspect_key(struct subject *s, struct diag *diag)
                      ? "rebuild it"
                      : "deploy only while it has no lag");
     }
+    if (plan->occasion != PLAN_RELOAD && (reaches || status == STATUS_REFUSED))
+        plan_add(plan, CHANGE_NOT_CHECKED, d->name,
+                 "not checked: whether the messages of '%s' keep their keys; "
+                 "only a reload has both functions to compare",
+                 d->name);
     return plan_take(plan, CHANGE_KEY, d->name, status, diag);
 }
 

@@ -1,7 +1,6 @@
 #include "deploy/plan_database.h"
 
 #include "app/optional_tables.h"
-#include "app/publishing.h"
 #include "app/tagging.h"
 #include "deploy/needed_rights.h"
 #include "model/tags/tag_trigger.h"
@@ -106,50 +105,6 @@ enum status plan_database_routines(struct plan *plan, struct diag *diag)
     return plan_take(plan, CHANGE_ROUTINE, NULL,
                      routines_check(app->db, &app->settings->names, diag),
                      diag);
-}
-
-static void find_renamed_outboxes(struct plan *plan)
-{
-    const struct publishers *all = script_publishers(plan->script);
-
-    for (size_t i = 0; i < all->noutboxes; i++) {
-        const struct foreign_outbox *o = &all->outboxes[i];
-        const char *former = o->table != NULL
-                                 ? manifest_get(&plan->previous, o->table,
-                                                MANIFEST_OUTBOX)
-                                 : NULL;
-
-        for (size_t k = 0; former != NULL && k < all->noutboxes; k++)
-            if (strcmp(all->outboxes[k].name, former) == 0)
-                former = NULL;
-        if (former != NULL)
-            plan_add(
-                plan, CHANGE_OUTBOX, o->name,
-                "%s:%d: outbox '%s' does not take over the claims of '%s', so "
-                "it sends every row that table %s does not show as sent; "
-                "restore the name to avoid duplicates",
-                o->file, o->line, o->name, former, o->table);
-    }
-}
-
-enum status plan_database_outboxes(struct plan *plan, struct diag *diag)
-{
-    struct application *app = plan->app;
-    struct diag ignored;
-    bool writes;
-    enum status status = plan->for_status
-                             ? STATUS_OK
-                             : publishing_inspect(app, plan->script, diag);
-
-    find_renamed_outboxes(plan);
-    /* Another program's table may be hidden from a user who only reads. */
-    if (status != STATUS_CONFIG || plan->occasion != PLAN_PREVIEW ||
-        rights_held(app->db, app->settings->names.table[TABLE_CHECKPOINTS],
-                    RIGHT_UPDATE, &writes, &ignored) != STATUS_OK ||
-        writes)
-        return status;
-    plan_add(plan, CHANGE_NOT_CHECKED, NULL, "not checked: %s", diag->message);
-    return STATUS_OK;
 }
 
 static void judge_tag(struct plan *plan, const struct event_type *type,

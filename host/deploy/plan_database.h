@@ -17,7 +17,4 @@ enum status plan_database_tags(struct plan *plan, struct diag *diag) MUST_CHECK;
  * missing privileges to the error. The application must not be connected. */
 void plan_database_explain(struct application *app, struct diag *diag);
 
-enum status plan_database_outboxes(struct plan *plan,
-                                   struct diag *diag) MUST_CHECK;
-
 #endif

@@ -94,7 +94,9 @@ enum status plan_jobs_schedules(struct plan *plan, struct diag *diag)
     struct schedule_rows rows = {.count = 0};
     enum status status = STATUS_OK;
 
-    if (optional_tables_can_read(plan->app, TABLE_SCHEDULES))
+    if (plan->schedules != NULL)
+        rows = *plan->schedules;
+    else if (optional_tables_can_read(plan->app, TABLE_SCHEDULES))
         status = schedule_store_list(&env, &rows, diag);
     if (status == STATUS_PERMANENT && list->count == 0)
         return STATUS_OK;

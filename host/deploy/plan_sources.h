@@ -1,7 +1,6 @@
 /*
- * Plan sources -- inspects the stores of table sources for `moontide plan`. A
- * host makes the same inspection in the background, so that a slow store delays
- * neither a start nor a reload.
+ * Plan sources -- inspects the stores of table sources for `plan` and `reload`.
+ * A start makes the same inspection in the background, and logs its findings.
  */
 #ifndef HOST_DEPLOY_PLAN_SOURCES_H
 #define HOST_DEPLOY_PLAN_SOURCES_H

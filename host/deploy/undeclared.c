@@ -6,13 +6,6 @@
 
 #include <inttypes.h>
 
-static enum status take_count(void *arg, struct db_rows *row, struct diag *diag)
-{
-    (void)diag;
-    *(int64_t *)arg = db_get_int64(row, 0);
-    return STATUS_OK;
-}
-
 enum status undeclared_sagas(struct application *app, const char *type,
                              const char *name, int64_t *count,
                              struct diag *diag)
@@ -20,15 +13,16 @@ enum status undeclared_sagas(struct application *app, const char *type,
     const struct db_value params[] = {
         db_string(name), db_null(), db_boolean(true), db_null(), db_null(),
         db_null(),       db_null(), db_null(),        db_null()};
+    bool found;
 
     *count = 0;
     if (strcmp(type, CONSUMER_TYPE_SAGA) != 0)
         return STATUS_OK;
-    return db_rows_each(
+    return db_query_int64(
         app->db,
         catalog_sql(catalog_variant(app->catalog, text_of(name)),
                     SQL_SAGAS_COUNT),
-        params, sizeof(params) / sizeof(*params), take_count, count, diag);
+        params, sizeof(params) / sizeof(*params), count, &found, diag);
 }
 
 void undeclared_remedy(const char *type, const char *name, int64_t sagas,

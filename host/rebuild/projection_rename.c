@@ -20,6 +20,7 @@ struct rename {
     struct consumer_row row;   /* stored under the consumer's current name */
     struct declaration before; /* the declaration with the former names */
     char table[TABLE_NAME_MAX + 1]; /* the table to rename, or "" */
+    bool table_moved;
 };
 
 enum status projection_rename_pending(struct application *app,
@@ -387,104 +388,146 @@ static enum status store_fingerprint(struct application *app,
 }
 
 /* Locks the checkpoints of the consumers to rename, then rereads their rows. */
-static enum status prepare(struct application *app, const struct script *script,
-                           struct rename *list, size_t count,
-                           struct arena *arena, struct diag *diag)
+static enum status prepare(struct projection_renames *all, struct diag *diag)
 {
+    struct application *app = all->app;
     enum status status = STATUS_OK;
 
-    for (struct rename *r = list; status == STATUS_OK && r < list + count;
-         r++) {
-        status = plan(app, script, r, arena, diag);
+    for (size_t i = 0; status == STATUS_OK && i < 2 * all->count; i++) {
+        struct rename *r = &all->list[i % all->count];
+
+        status = plan(app, all->script, r, &all->arena, diag);
         if (status == STATUS_OK && r->former != NULL)
-            status = checkpoint_lock_all(app->db, app->catalog, r->row.id,
-                                         diag);
-    }
-    for (struct rename *r = list; status == STATUS_OK && r < list + count;
-         r++) {
-        status = plan(app, script, r, arena, diag);
-        if (status == STATUS_OK && r->former != NULL)
-            status = check(app, r, arena, diag);
+            status = i < all->count ? checkpoint_lock_all(app->db, app->catalog,
+                                                          r->row.id, diag)
+                                    : check(app, r, &all->arena, diag);
     }
     return status;
 }
 
-/* If DDL commits implicitly, the commit releases the locks, so the rows are
- * locked and read again. */
-static enum status rename_all(struct application *app,
-                              const struct script *script, struct rename *list,
-                              size_t count, bool trial, struct arena *arena,
-                              struct diag *diag)
+static enum status run_ddl(struct application *app,
+                           enum sql_statement statement, const char *from,
+                           const char *to, struct diag *diag)
 {
-    enum status status = prepare(app, script, list, count, arena, diag);
+    const struct db_value tables[] = {db_string(from), db_string(to)};
 
-    for (struct rename *r = list; status == STATUS_OK && r < list + count;
-         r++) {
-        const struct db_value tables[] = {db_string(r->table),
-                                          db_string(r->declaration->table)};
-
-        if (r->table[0] != '\0')
-            status = generated_ddl_run(
-                app->db, catalog_sql(app->catalog, SQL_TABLE_RENAME), tables, 2,
-                diag);
-    }
-    if (status != STATUS_OK || trial)
-        return status;
-    status = prepare(app, script, list, count, arena, diag);
-    for (struct rename *r = list; status == STATUS_OK && r < list + count;
-         r++) {
-        status = store_fingerprint(app, r, diag);
-        if (status == STATUS_OK && r->former != NULL)
-            status = move(app, r, arena, diag);
-    }
-    return status == STATUS_OK ? db_commit(app->db, NULL, diag) : status;
+    return generated_ddl_run(app->db, catalog_sql(app->catalog, statement),
+                             tables, 2, diag);
 }
 
-static enum status run(struct application *app, const struct script *script,
-                       bool trial, struct diag *diag)
+static enum status rename_tables(struct projection_renames *all,
+                                 enum sql_statement statement,
+                                 struct diag *diag)
 {
+    enum status status = prepare(all, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < all->count; i++) {
+        struct rename *r = &all->list[i];
+
+        if (r->table[0] == '\0')
+            continue;
+        status = run_ddl(all->app, statement, r->table, r->declaration->table,
+                         diag);
+        r->table_moved = status == STATUS_OK && statement == SQL_TABLE_RENAME;
+    }
+    return status;
+}
+
+enum status projection_rename_begin(struct projection_renames *all,
+                                    struct diag *diag)
+{
+    struct db *db = all->app->db;
     size_t count;
-    const struct declaration *declarations = script_declarations(script,
-                                                                 &count);
+    const struct declaration *list = script_declarations(all->script, &count);
     const char *former = NULL;
-    struct arena arena = ARENA_EMPTY;
-    struct rename *list;
-    enum status status = db_begin_read(app->db, diag);
+    enum status status = db_begin_read(db, diag);
 
     for (size_t i = 0; status == STATUS_OK && former == NULL && i < count; i++)
-        status = projection_rename_pending(app, &declarations[i], &former,
-                                           diag);
-    db_rollback(app->db);
+        status = projection_rename_pending(all->app, &list[i], &former, diag);
+    db_rollback(db);
     if (status != STATUS_OK || former == NULL)
         return status;
-    list = arena_alloc_zero(&arena, count * sizeof(*list));
-    for (size_t i = 0; i < count; i++)
-        list[i].declaration = &declarations[i];
-    status = db_begin_schema(app->db, diag);
+    all->list = arena_alloc_zero(&all->arena, count * sizeof(*all->list));
+    for (; all->count < count; all->count++)
+        all->list[all->count].declaration = &list[all->count];
+    if (catalog_raw(db_dialect(db), SQL_TABLE_RENAME_TRIAL).data == NULL)
+        return STATUS_OK;
+    status = db_begin_schema(db, diag);
     if (status == STATUS_OK)
-        status = rename_all(app, script, list, count, trial, &arena, diag);
-    db_rollback(app->db);
-    for (size_t i = 0; status == STATUS_OK && i < count; i++)
-        if (list[i].former != NULL && !trial)
-            log_write(&app->log, LOG_INFO,
-                      &(struct log_about){.consumer = declarations[i].name},
-                      "continues the work of '%s' because of renamed_from",
-                      list[i].former);
-    arena_free(&arena);
+        status = rename_tables(all, SQL_TABLE_RENAME_TRIAL, diag);
+    db_rollback(db);
     return status;
 }
 
-enum status projection_rename_try(struct application *app,
-                                  const struct script *script,
-                                  struct diag *diag)
+enum status projection_rename_apply(struct projection_renames *all,
+                                    struct diag *diag)
 {
-    return (db_abilities(app->db) & DB_CAN_UNDO_DDL) != 0
-               ? run(app, script, true, diag)
-               : STATUS_OK;
+    enum status status = rename_tables(all, SQL_TABLE_RENAME, diag);
+
+    /* DDL that commits has released the locks. */
+    if (status == STATUS_OK)
+        status = prepare(all, diag);
+    for (size_t i = 0; status == STATUS_OK && i < all->count; i++) {
+        status = store_fingerprint(all->app, &all->list[i], diag);
+        if (status == STATUS_OK && all->list[i].former != NULL)
+            status = move(all->app, &all->list[i], &all->arena, diag);
+    }
+    return status;
+}
+
+static enum status restore_table(struct projection_renames *all,
+                                 struct rename *r, struct diag *diag)
+{
+    struct application *app = all->app;
+    enum status status = db_begin_schema(app->db, diag);
+
+    /* Another host may have completed the rename. */
+    if (status == STATUS_OK)
+        status = plan(app, all->script, r, &all->arena, diag);
+    if (status == STATUS_OK && r->table[0] != '\0')
+        status = run_ddl(app, SQL_TABLE_RENAME, r->declaration->table, r->table,
+                         diag);
+    db_rollback(app->db);
+    return status;
+}
+
+void projection_rename_end(struct projection_renames *all, enum status outcome,
+                           struct diag *diag)
+{
+    const bool restores = outcome != STATUS_OK &&
+                          (db_abilities(all->app->db) & DB_CAN_UNDO_DDL) == 0;
+    struct diag error;
+
+    for (size_t i = 0; i < all->count; i++) {
+        struct rename *r = &all->list[i];
+
+        if (outcome == STATUS_OK && r->former != NULL)
+            log_write(&all->app->log, LOG_INFO,
+                      &(struct log_about){.consumer = r->declaration->name},
+                      "continues the work of '%s' because of renamed_from",
+                      r->former);
+        if (restores && r->table_moved &&
+            restore_table(all, r, &error) != STATUS_OK)
+            diag_append(diag, "; table %s keeps its new name: %s",
+                        r->declaration->table, error.message);
+    }
+    arena_free(&all->arena);
 }
 
 enum status projection_rename(struct application *app,
                               const struct script *script, struct diag *diag)
 {
-    return run(app, script, false, diag);
+    struct projection_renames all = {.app = app, .script = script};
+    enum status status = projection_rename_begin(&all, diag);
+
+    if (status == STATUS_OK && all.count > 0) {
+        status = db_begin_schema(app->db, diag);
+        if (status == STATUS_OK)
+            status = projection_rename_apply(&all, diag);
+        if (status == STATUS_OK)
+            status = db_commit(app->db, NULL, diag);
+        db_rollback(app->db);
+    }
+    projection_rename_end(&all, status, diag);
+    return status;
 }

@@ -36,9 +36,25 @@ enum status projection_rename(struct application *app,
                               const struct script *script,
                               struct diag *diag) MUST_CHECK;
 
-/** Renames only the tables and rolls back, if the database can undo DDL. */
-enum status projection_rename_try(struct application *app,
-                                  const struct script *script,
-                                  struct diag *diag) MUST_CHECK;
+/** The steps of projection_rename, for a larger schema change. The caller sets
+ * the first two fields, and zeroes the rest. */
+struct projection_renames {
+    struct application *app;
+    const struct script *script;
+    struct arena arena;
+    struct rename *list;
+    size_t count; /* 0 if no rename is pending */
+};
+
+/** Outside a transaction: finds the pending renames, and changes nothing. */
+enum status projection_rename_begin(struct projection_renames *all,
+                                    struct diag *diag) MUST_CHECK;
+/** Inside db_begin_schema. The caller commits. */
+enum status projection_rename_apply(struct projection_renames *all,
+                                    struct diag *diag) MUST_CHECK;
+/** Always call it after the transaction, with its outcome. After a failure, it
+ * gives the tables their former names, or adds the obstacle to `diag`. */
+void projection_rename_end(struct projection_renames *all, enum status outcome,
+                           struct diag *diag);
 
 #endif

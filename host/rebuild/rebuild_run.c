@@ -149,7 +149,8 @@ static enum status prepare_sql(struct application *app,
                                struct diag *diag)
 {
     struct table_setup_item item = {d, true, !force};
-    struct table_setup setup = {app, app->script, &item, 1, NULL};
+    struct table_setup setup = {
+        .app = app, .script = app->script, .items = &item, .count = 1};
     struct fingerprint_change change;
     bool runs;
     enum status status = declared_table_read_change(app, d, &change, &runs,
@@ -268,13 +269,6 @@ enum status rebuild_run(struct application *app,
     return status;
 }
 
-static enum status take_hosts(void *arg, struct db_rows *row, struct diag *diag)
-{
-    (void)diag;
-    *(int64_t *)arg = db_get_int64(row, 0);
-    return STATUS_OK;
-}
-
 /* Counts the hosts that run the consumer. A replay needs at least one. */
 static enum status read_hosts(struct application *app,
                               const struct consumer_name *name, int64_t *hosts,
@@ -282,9 +276,11 @@ static enum status read_hosts(struct application *app,
 {
     const struct db_value params[] = {db_string(name->type),
                                       db_string(name->name)};
+    bool found;
 
-    return db_rows_each(app->db, catalog_sql(app->catalog, SQL_CONSUMER_HOSTS),
-                        params, 2, take_hosts, hosts, diag);
+    return db_query_int64(app->db,
+                          catalog_sql(app->catalog, SQL_CONSUMER_HOSTS), params,
+                          2, hosts, &found, diag);
 }
 
 static enum status take_failures(void *arg, struct db_rows *row,

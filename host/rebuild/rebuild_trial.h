@@ -13,7 +13,7 @@ typedef enum status (*rebuild_trial_fn)(void *arg, struct diag *diag);
 /** `declaration` belongs to `script`. FAILED if `reset` fails. REFUSED if a
  * handler's SQL does not fit the tables, or if the tables have rows and every
  * sampled message fails. Call it outside of a transaction. `prepare` may be
- * NULL; it changes the schema for the trial, and needs DB_CAN_UNDO_DDL. */
+ * NULL; it runs first, inside db_begin_schema, and must not commit. */
 enum status rebuild_trial(struct application *app, const struct script *script,
                           const struct declaration *declaration,
                           rebuild_trial_fn prepare, void *arg,

@@ -6,6 +6,7 @@
 #include "consumer/store/lost_history.h"
 #include "rebuild/shadow_tables.h"
 #include "rebuild/side_by_side_check.h"
+#include "schema/schema.h"
 #include "schema/table_swap.h"
 #include "topic/compaction.h"
 #include "topic/read_model_topic.h"
@@ -22,7 +23,8 @@ struct request {
     struct rebuild_report *report;
     bool automatic;
     struct shadow shadow;
-    bool trial; /* leaves everything unchanged */
+    bool trial;         /* leaves everything unchanged */
+    bool lacks_records; /* a trial has found no MOONTIDE_REBUILDS */
 };
 
 static bool is_sql(const struct declaration *d)
@@ -307,6 +309,21 @@ static enum status clean_up(struct request *r, struct diag *diag)
                : STATUS_OK;
 }
 
+/* A trial must not leave MOONTIDE_REBUILDS behind. Unless it can undo DDL, it
+ * writes no record. */
+static enum status read_record(struct request *r, struct diag *diag)
+{
+    struct shadow *s = &r->shadow;
+    uint64_t table = TABLE_BIT(TABLE_REBUILDS);
+    enum status status = STATUS_OK;
+
+    if (!r->lacks_records)
+        return shadow_read_record(s, diag);
+    if ((db_abilities(s->db) & DB_CAN_UNDO_DDL) != 0)
+        status = schema_create(s->db, s->names, &table, diag);
+    return status == STATUS_OK ? shadow_read(s, diag) : status;
+}
+
 static enum status with_schema_lock(struct request *r,
                                     enum status (*fn)(struct request *,
                                                       struct diag *),
@@ -316,7 +333,7 @@ static enum status with_schema_lock(struct request *r,
     enum status status = db_begin_schema(s->db, diag);
 
     if (status == STATUS_OK)
-        status = shadow_read_record(s, diag);
+        status = read_record(r, diag);
     if (status == STATUS_OK &&
         (s->phase == SHADOW_SWITCHING || s->phase == SHADOW_SYNCING))
         status = diag_set(diag, STATUS_CONFLICT,
@@ -333,7 +350,7 @@ static enum status run_once(struct request *r, struct diag *diag)
 {
     const struct rebuild_order *order = r->order;
     struct shadow *s = &r->shadow;
-    bool starts = order->side_by_side || order->rollback;
+    bool starts = order->side_by_side || order->rollback, has_records = true;
     const struct side_by_side_check check = {r->app, r->declaration, order, s};
     struct diag ignored;
     enum status status = shadow_step_settle(r->app, s, diag);
@@ -354,7 +371,12 @@ static enum status run_once(struct request *r, struct diag *diag)
                         s->projection);
     if (!starts)
         return STATUS_OK;
-    status = side_by_side_check_request(&check, diag);
+    if (r->trial)
+        status = schema_has_table(s->db, s->names, TABLE_REBUILDS, &has_records,
+                                  diag);
+    r->lacks_records = !has_records;
+    if (status == STATUS_OK && has_records)
+        status = side_by_side_check_request(&check, diag);
     if (status != STATUS_OK)
         return status;
     status = with_schema_lock(r, start, diag);
@@ -387,6 +409,7 @@ enum status side_by_side_run(struct application *app,
                         report,
                         false,
                         shadow_step_of(app, d->name),
+                        false,
                         false};
     enum status status = run(&r, diag);
 
@@ -461,8 +484,8 @@ static enum status on_change(struct application *app,
                                         .keep_us = SIDE_BY_SIDE_KEEP_US};
     struct rebuild_report report = {.table = NULL};
     struct request r = {
-        app,  script, d, &order, &report, true, shadow_step_of(app, d->name),
-        trial};
+        app,   script, d, &order, &report, true, shadow_step_of(app, d->name),
+        trial, false};
     enum status status = shadow_step_read(&r.shadow, diag);
 
     /* An in-place rebuild relies on the epoch rows that the sync writes. */

@@ -1,10 +1,10 @@
 /*
- * Table setup -- creates the query tables and runs the `tables` files of some
- * declarations, all or none. A unique index or a trigger that remained after a
+ * Table setup -- creates and renames the tables of a deployment, and runs its
+ * `tables` files: all or none. A unique index or a row that remained after a
  * refusal could break the running scripts.
  *
  * Where DDL commits at once, a refusal drops the new views, indexes and empty
- * tables instead. Rows that a file has written stay there.
+ * tables, and renames tables back.
  */
 #ifndef HOST_REBUILD_TABLE_SETUP_H
 #define HOST_REBUILD_TABLE_SETUP_H
@@ -22,11 +22,14 @@ struct table_setup {
     const struct script *script;
     const struct table_setup_item *items;
     size_t count;
+    uint64_t host_tables; /* TABLE_BIT of the optional ones to create */
+    bool typed;           /* creates the tables of new typed events */
+    bool renames;         /* applies rebuild/projection_rename.h */
     const struct declaration *failed; /* set with an error, if it has one */
 };
 
-/** CONFIG if a file fails; REFUSED or FAILED if a trial does. Call it outside a
- * transaction. */
+/** CONFIG if a file fails; REFUSED or FAILED if a trial or a rename does. Call
+ * it outside a transaction. */
 enum status table_setup_run(struct table_setup *setup,
                             struct diag *diag) MUST_CHECK;
 

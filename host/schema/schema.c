@@ -323,31 +323,32 @@ static enum status apply_one(void *arg, struct text filled, const char *table,
     return db_script(arg, filled, DB_HOST, diag);
 }
 
-/* Whether to apply the script. The core scripts are applied together. They are
- * skipped if only an optional table is missing, because even with IF NOT EXISTS
- * they lock tables that running hosts use. */
-static bool is_needed(struct text script, uint64_t tables)
+/* The core scripts count as one. They are skipped if only an optional table is
+ * missing, because even with IF NOT EXISTS they lock tables that hosts use. */
+static uint64_t tables_of(struct text script)
 {
     uint64_t creates = 0;
 
     for (int id = TABLE_FIRST_OPTIONAL; id < TABLE_COUNT; id++)
         if (fill_creates(script, (enum table_id)id))
             creates |= TABLE_BIT(id);
-    return (tables & (creates != 0 ? creates : TABLES_CORE)) != 0;
+    return creates != 0 ? creates : TABLES_CORE;
 }
 
-static enum status apply_scripts(struct db *db, const struct names *names,
-                                 uint64_t tables, struct diag *diag)
+enum status schema_create(struct db *db, const struct names *names,
+                          uint64_t *tables, struct diag *diag)
 {
     size_t count = 0;
     const struct catalog_script *scripts = catalog_scripts(db_dialect(db),
                                                            &count);
 
     for (size_t i = 0; i < count; i++) {
+        const uint64_t creates = tables_of(scripts[i].text);
         enum status status;
 
-        if (!is_needed(scripts[i].text, tables))
+        if ((*tables & creates) == 0)
             continue;
+        *tables |= creates;
         status = fill_each(scripts[i].text, names, apply_one, db, diag);
         if (status != STATUS_OK && diag != NULL && diag->denied)
             return diag_wrap(
@@ -388,10 +389,10 @@ static enum status mend(struct db *db, const struct schema_options *options,
     if (older)
         status = upgrade_run(db, names, finding->version, report, diag);
     if (status == STATUS_OK && (older || finding->missing > 0)) {
-        bool all = older || finding->tables == 0;
+        uint64_t tables = older || finding->tables == 0 ? TABLES_ALL
+                                                        : finding->absent;
 
-        status = apply_scripts(db, names, all ? TABLES_ALL : finding->absent,
-                               diag);
+        status = schema_create(db, names, &tables, diag);
         if (status == STATUS_OK && report != NULL)
             report_tables(db, names, finding, report);
     }

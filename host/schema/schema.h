@@ -50,6 +50,11 @@ enum status schema_has_table(struct db *db, const struct names *names,
 /** Like db_begin_schema, but takes the lock at once on every database. */
 enum status schema_lock(struct db *db, struct diag *diag) MUST_CHECK;
 
+/** Inside db_begin_schema: applies the scripts of *tables (TABLE_BIT of each),
+ * and adds the other tables of those scripts to the set. */
+enum status schema_create(struct db *db, const struct names *names,
+                          uint64_t *tables, struct diag *diag) MUST_CHECK;
+
 /** Creates all missing tables, including the optional ones. Appends one line
  * per change to `report`. */
 enum status schema_upgrade(struct db *db, const struct schema_options *options,

@@ -40,6 +40,46 @@ static bool accept_word(struct text *tokens, const char *word)
     return true;
 }
 
+static bool is_word(struct text token, const char *word)
+{
+    return token.len == strlen(word) &&
+           strncasecmp(token.data, word, token.len) == 0;
+}
+
+bool table_definition_statement(struct text *rest, const char *dialect,
+                                struct table_statement *s)
+{
+    struct text token, kind = TEXT_NONE, last = TEXT_NONE;
+
+    *s = (struct table_statement){.sql = *rest};
+    if (rest->len == 0)
+        return false;
+    for (size_t n = 0; placeholder_next_token(rest, dialect, &token);
+         n++, last = token) {
+        if (is_word(token, ";")) {
+            s->sql.len -= rest->len;
+            return true;
+        }
+        if (n == 0 && is_word(token, "DELIMITER")) {
+            s->defines = s->reads = true;
+            break;
+        }
+        if (n == 0)
+            s->defines = is_word(token, "CREATE");
+        else if (n == 1)
+            kind = token;
+        else if (is_word(kind, "TABLE"))
+            s->reads |= is_word(token, "SELECT") || is_word(token, "TABLE");
+        else if (is_word(kind, "UNIQUE") && is_word(token, "(") &&
+                 s->indexed.len == 0)
+            s->indexed = last.len > 2 && strchr("\"`", last.data[0]) != NULL
+                             ? (struct text){last.data + 1, last.len - 2}
+                             : last;
+    }
+    *rest = (struct text){text_end(s->sql), 0};
+    return true;
+}
+
 static const char *unquote(const char *token, struct arena *arena)
 {
     size_t len = strlen(token);

@@ -15,6 +15,18 @@
 bool table_definition_next(struct text *tokens, struct arena *arena,
                            struct db_shape *table);
 
+struct table_statement {
+    struct text sql;     /* with its leading comments and its semicolon */
+    bool defines;        /* it creates an object, and so may commit */
+    bool reads;          /* its result may depend on the rows of any table */
+    struct text indexed; /* the table of a unique index, or empty */
+};
+
+/** Consumes the next statement of a script. From a DELIMITER on, the rest is
+ * one statement that defines and reads. */
+bool table_definition_statement(struct text *rest, const char *dialect,
+                                struct table_statement *statement);
+
 /** REFUSED if an existing table lacks a column of the script. With `thorough`,
  * also if its primary key differs or a type is narrower; that creates a
  * temporary table. Call it outside of a transaction. */

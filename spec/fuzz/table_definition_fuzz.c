@@ -1,5 +1,5 @@
 /*
- * The parser of CREATE TABLE advances on any input and stays within it.
+ * The parsers of `tables` files advance on any input and stay within it.
  */
 #include "db/placeholder.h"
 #include "schema/table_definition.h"
@@ -21,6 +21,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct arena arena = ARENA_EMPTY;
     struct buffer tokens = BUFFER_EMPTY;
     struct db_shape table;
+    struct table_statement statement;
     struct text rest;
 
     placeholder_tokens((struct text){(const char *)data, size},
@@ -36,6 +37,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
                         strlen(table.columns[i].declared) <=
                     2 * size);
     }
+    rest = (struct text){(const char *)data, size};
+    for (const char *at = rest.data;
+         table_definition_statement(&rest, dialects[size % 3], &statement);
+         at = rest.data)
+        require(statement.sql.len > 0 && statement.sql.data == at &&
+                text_end(statement.sql) == rest.data);
+    require(rest.len == 0);
     buffer_free(&tokens);
     arena_free(&arena);
     return 0;

@@ -88,7 +88,34 @@ end
 
 local function fielded(kind) return ('m.event_type "Paid" { fields = { who = m.types.%s() } }'):format(kind) end
 
--- The finding, the declarations before and after, and what happens in between.
+local LEGACY = [[CREATE TABLE legacy (id VARCHAR(36) PRIMARY KEY, aggregatetype VARCHAR(9), aggregateid VARCHAR(9),
+  type VARCHAR(9), payload VARCHAR(9));]]
+local SENT = LEGACY .. "INSERT INTO legacy VALUES ('x', 'a', 'b', 'T', '{}');"
+local SHOP = "CREATE TABLE shop (seq BIGINT PRIMARY KEY, stream TEXT, kind TEXT, body TEXT, is_deleted BOOLEAN)"
+
+local function sourced(payload)
+  return PLAIN .. ([[, m.source "shop" { table = "shop", settle = "50ms", columns = { position = "seq", key = "stream",
+    type = "kind", payload = %q } }, totals("d", { source = "table:shop" })]]):format(payload)
+end
+
+local function execute(sql) return function(app) app.db:execute(sql) end end
+
+local function filed(name)
+  return ('m.listener "c" { start = "now", tables = "%s.sql", on = { Paid = function() end } }'):format(name)
+end
+
+local CLOSES = [[m.aggregate "spec.thing" { closes = true, apply = { Paid = function() end },
+  commands = { pay = function() return m.event "Paid" end } }, ]]
+
+local function archive(app)
+  app:append { { type = "Paid" }, { type = "stream.Closed" } }
+  app:ok("run", "--until-idle")
+  app:ok("archive", "--closed-before", "1ms", "--to", "archived")
+end
+
+local KEYS, TRIAL = "keep their keys", "the trial of rebuilding 'c'"
+
+-- The finding, the declarations before and after, and what happens in between. `unchecked` is what `plan` cannot know.
 local CASES = {
   { "added", PLAIN, PLAIN .. ', totals("d", {})' },
   { "removed", PLAIN .. ', totals("d", {})', PLAIN, says = "it does not run here" },
@@ -98,19 +125,20 @@ local CASES = {
   { "totals", summing "a", summing "b", says = "moontide rebuild c" },
   { "stopped", PLAIN, 'totals("c", { ' .. WIDER .. " })", function(app) app:ok("pause", "c") end,
     status = "projection 'c' is paused" },
-  { "rebuild", PLAIN, 'totals("c", { on_change = "rebuild", ' .. WIDER .. " })" },
-  { "side-by-side", PLAIN, 'totals("c", { on_change = "side-by-side", ' .. WIDER .. " })" },
+  { "rebuild", PLAIN, 'totals("c", { on_change = "rebuild", ' .. WIDER .. " })", unchecked = TRIAL },
+  { "side-by-side", PLAIN, 'totals("c", { on_change = "side-by-side", ' .. WIDER .. " })", unchecked = TRIAL },
   { "cannot-rebuild", PLAIN .. ', totals("e", {})',
-    'totals("d", { renamed_from = "c" }), totals("e", { on_change = "side-by-side", revision = 2 })', watch },
+    'totals("d", { renamed_from = "c" }), totals("e", { on_change = "side-by-side", revision = 2 })', watch,
+    unchecked = "rebuilding 'e'" },
   { "cannot-rename", PLAIN, 'totals("d", { renamed_from = "c", ' .. WIDER .. " })" },
   { "table", PLAIN, 'totals("c", { fields = { n = m.types.integer(), x = m.types.integer() } })', code = 78,
     status = "projection 'c' will be halted", unaccepted = { message = "projection 'c' would be halted" } },
   { "old-rows", PLAIN, 'totals("d", { table = "c" })', code = 78 },
   { "unsubscribed", PLAIN .. ', totals("d", {})', PLAIN .. ', totals("d", { revision = 2 })',
     function(app) app:ok("unsubscribe", "d", "--force") end },
-  { "key", keyed 'function() return "a" end', keyed 'function() return "b" end', lag },
-  { "key-code", helped "a", helped "b" },
-  { "retractions", undoing("a", "upper"), undoing("a", "lower"), name = "a helper of id" },
+  { "key", keyed 'function() return "a" end', keyed 'function() return "b" end', lag, unchecked = KEYS },
+  { "key-code", helped "a", helped "b", unchecked = KEYS },
+  { "retractions", undoing("a", "upper"), undoing("a", "lower"), name = "a helper of id", unchecked = KEYS },
   { "retractions", undoing("a", "upper"), undoing("b", "upper"), name = "another source" },
   { "step", OUT .. saga 'steps = { step "one", step "two" }', OUT .. saga 'steps = { step "two" }',
     says = "is no longer declared" },
@@ -133,9 +161,19 @@ local CASES = {
   { "schedule", DAILY, PLAIN, name = "a removed one" },
   { "fields", fielded "text", fielded "integer", says = "changed incompatibly" },
   { "environment", PLAIN, outbox "a", code = 78, name = "another outbox", not_in_status = true },
-  { "outbox", outbox "a", outbox "b", sql = [[CREATE TABLE legacy (id VARCHAR(36) PRIMARY KEY, aggregatetype TEXT,
-    aggregateid TEXT, type TEXT, payload TEXT)]] },
-  { "cannot-rebuild", PLAIN, 'totals("c", { on_change = "side-by-side", table = "other" })', name = "another table" },
+  { "outbox", outbox "a", outbox "b", sql = LEGACY },
+  { "sent-rows", outbox "a", outbox "b", sql = SENT, not_in_status = true },
+  { "sent-rows", outbox "a", outbox "b", execute "DELETE FROM MOONTIDE_STATE WHERE kind = 'manifest'", sql = SENT,
+    not_in_status = true, name = "without a manifest" },
+  { "source", PLAIN, sourced "nothing", sql = SHOP, says = "source 'shop': " },
+  { "source-warning", PLAIN, sourced "body", sql = SHOP, says = "is ignored; if it", status = "is ignored; if it" },
+  { "archived", CLOSES .. PLAIN, CLOSES .. PLAIN .. ', totals("d", {})', archive,
+    says = "MISSING_HISTORY" },
+  { "added", PLAIN, PLAIN .. ", " .. filed "a":gsub('"c"', '"d"'), name = "a tables file", unchecked = "file of 'd'" },
+  { "added", filed "a", filed "b" .. ', totals("d", {})', name = "another tables file", unchecked = "file of 'c'" },
+  { "added", filed "a", filed "a" .. ', totals("d", {})', name = "the same tables file" },
+  { "cannot-rebuild", PLAIN, 'totals("c", { on_change = "side-by-side", table = "other" })', name = "another table",
+    unchecked = TRIAL },
   { "time-zone", DAILY, DAILY .. PLAIN, shift, again = true, says = "gets another due time" },
 }
 
@@ -146,6 +184,7 @@ local function read(path)
   return text
 end
 
+local BLOCKS = { halt = true, accept = true, refuse = true }
 local MANUAL = {}
 for change, start, reload in read "docs/deploying.md":gmatch "\n| `([%w-]+)` | (%l+) | (%l+) |" do
   MANUAL[change] = { start = start, reload = reload }
@@ -159,6 +198,16 @@ describe("the manual's table of changes", function()
     end
     assert.same(code, MANUAL)
     assert.is_table(MANUAL.added)
+  end)
+
+  it("has a case for each change of the scripts", function()
+    -- These come from a server or a setting; see below, storage/grants_spec.lua and model/tag_change_spec.lua.
+    local covered = { routine = true, trigger = true, grants = true, ["optional-grants"] = true, spelling = true }
+    for _, case in ipairs(CASES) do
+      covered[case[1]] = true
+      if case.unchecked then covered["not-checked"] = true end
+    end
+    for change in pairs(MANUAL) do assert.is_true(covered[change], change) end
   end)
 end)
 
@@ -180,6 +229,9 @@ dialect.each(function(database)
     local function prepare(case)
       app = application.new { database = database, config = "partitions = 4, reload = { watch = false }" }
       write(case[2])
+      for _, name in ipairs { "a", "b" } do
+        app:write(name .. ".sql", ("CREATE TABLE IF NOT EXISTS file_%s (n INT);"):format(name))
+      end
       if case.sql then app.db:execute(case.sql) end
       app:append { { type = "Paid", payload = '{"who":"Ann"}' } }
       app:ok("run", "--until-idle")
@@ -192,15 +244,20 @@ dialect.each(function(database)
       local before, result = stored(), app:moontide("plan", "--json")
       assert.same(before, stored())
       assert.not_equal("", result.out, result.err)
-      local verdicts, found = MANUAL[case[1]], nil
+      local verdicts, found, unchecked = MANUAL[case[1]], nil, ""
       for _, finding in ipairs(application.json.decode(result.out).changes) do
         if finding.change == case[1] then found = finding end
+        if finding.change == "not-checked" then unchecked = unchecked .. finding.message end
       end
+      assert.matches(case.unchecked or "^$", unchecked)
       assert.is_table(found, result.out)
       assert.same(verdicts, { start = found.start, reload = found.reload })
-      assert.equal((verdicts.reload == "accept" or verdicts.reload == "refuse") and 3 or 0, result.code, result.out)
+      assert.equal((BLOCKS[verdicts.start] or BLOCKS[verdicts.reload]) and 3 or 0, result.code, result.out)
       return found
     end
+
+    -- A reload checks everything that the plan could not.
+    local function checked_lines() return (app:moontide("plan").out:gsub("not%-checked [^\n]*\n", "")) end
 
     local function check_refusal(case, found, ...)
       local before = stored()
@@ -208,7 +265,7 @@ dialect.each(function(database)
       assert.matches(found.message, result.err, 1, true)
       if ... == "reload" and not case.by_trial then
         assert.matches(found.message, result.out, 1, true)
-        assert.equal(app:moontide("plan").out, result.out)
+        assert.equal(checked_lines(), result.out)
       end
       assert.same(before, stored())
     end
@@ -228,6 +285,7 @@ dialect.each(function(database)
         if found.start == "refuse" then return check_refusal(case, found, "run", "--until-idle") end
         local result = app:moontide("run", "--until-idle")
         assert.equal(found.start == "halt", result.code ~= 0, result.err)
+        assert.equal(case.unchecked == KEYS, result.err:find "not checked" ~= nil, result.err)
         if found.start == "halt" or found.start == "warn" then
           assert.matches(case.says or found.message:gsub('".*', ""), result.err, 1, true)
         end
@@ -246,7 +304,7 @@ dialect.each(function(database)
           check_refusal(case, found, "reload")
         end
         if found.reload == "refuse" then return check_refusal(case, found, "reload", "--accept") end
-        local lines = app:moontide("plan").out
+        local lines = checked_lines()
         local out = found.reload == "accept" and app:ok("reload", "--accept") or app:ok "reload"
         assert.equal(lines, out:match "^version [^\n]*\n(.*)")
         if found.reload == "warn" then await.logged(host, case.says or found.message) end
@@ -273,8 +331,23 @@ dialect.each(function(database)
         assert.same({ 2, "routine", "trigger" }, { #changes, changes[1].change, changes[2].change })
         assert.matches(changes[2].message, app:expect(0, "run", "--until-idle").err, 1, true)
         assert.same({}, app:json "plan".changes)
+
+        await.running(app, "run", "--workers", "1")
+        app.db:execute "ALTER FUNCTION moontide_emit SET search_path = former_name"
+        write(PLAIN)
+        assert.matches(changes[1].message, app:ok "reload", 1, true)
       end)
     end
+
+    it("sends no row again after the remedy for a renamed outbox", function()
+      prepare { "sent-rows", outbox "a", sql = SENT }
+      write(outbox "b")
+      app.db:execute "UPDATE MOONTIDE_OUTBOX_CLAIMS SET outbox_name = 'b'"
+      assert.same({}, app:json "plan".changes)
+      assert.not_matches('"x"', app:ok("run", "--until-idle"))
+      write(outbox "b" .. ', m.outbox "second" { table = "legacy", layout = "debezium", to = "out" }')
+      assert.matches('"x"', app:ok("run", "--until-idle"))
+    end)
 
     it("can pause a projection before on_change has begun its rebuild", function()
       prepare(CASES[1])

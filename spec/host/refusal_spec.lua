@@ -5,10 +5,21 @@ local dialect = require "spec.support.dialect"
 
 local NOTES = "CREATE TABLE IF NOT EXISTS notes (n INT);"
 local STRICTER = NOTES .. [[CREATE UNIQUE INDEX one_note ON notes (n);
+  UPDATE notes SET n = 7; -- and; a comment
+  CREATE VIEW noted AS SELECT n FROM notes;
   CREATE TABLE IF NOT EXISTS a_parent (id INT PRIMARY KEY);
+  INSERT INTO a_parent VALUES (1);
   CREATE TABLE IF NOT EXISTS b_child (id INT, FOREIGN KEY (id) REFERENCES a_parent (id));]]
 local ON = 'on = { Paid = function(_, ctx) ctx:execute "INSERT INTO notes VALUES (1)" end }'
 local BROKEN = ', m.listener "z" { start = "now", tables = "broken.sql", on = { Paid = function() end } }'
+
+local TYPED = [[, m.event_type "Due" { store = "typed", recorded = true, fields = { n = m.types.integer() } },
+  m.schedule "daily" { cron = "0 3 * * *", emit = "Tick" }]]
+
+local function counter(name, former)
+  return (', m.projection %q { renamed_from = %s, fields = { n = m.types.integer() }, \z
+    on = { Paid = function(s) s.n = (s.n or 0) + 1 end } }'):format(name, former and ("%q"):format(former))
+end
 
 local function listener(key)
   return ('m.listener "c" { start = "beginning", tables = "c.sql", key = function() return %q end, %s }')
@@ -40,13 +51,19 @@ dialect.each(function(database)
     pay "1"
   end
 
-  local function refused(code, ...)
+  local function unchanged(action)
     local function stored()
-      return { app.db:tables(), app.db:value "SELECT version FROM SCRIPT_VERSIONS WHERE outcome = 'OWNER' ORDER BY 1" }
+      return { app.db:tables(), app.db:value "SELECT sum(n) FROM notes",
+        app.db:value "SELECT version FROM SCRIPT_VERSIONS WHERE outcome = 'OWNER' ORDER BY 1" }
     end
     local before = stored()
-    assert.matches("missing", app:expect(code, ...).err)
+    action()
     assert.same(before, stored())
+  end
+
+  local function refused(code, ...)
+    local words = { ... }
+    unchanged(function() assert.matches("missing", app:expect(code, unpack(words)).err:lower()) end)
   end
 
   before_each(function()
@@ -73,12 +90,66 @@ dialect.each(function(database)
       pay "2"
     end)
 
+    it("creates no table of the host or of a typed event, although a file can use them", function()
+      start(listener "a")
+      app.db:execute "DROP TABLE MOONTIDE_SCHEDULES; DROP TABLE MOONTIDE_FAILURE_TRACES"
+      local sql = NOTES .. "SELECT 1 FROM typed_due, MOONTIDE_FAILURE_TRACES;"
+      write(listener "a" .. TYPED .. BROKEN, sql)
+      refused(78, "reload")
+      refused(78, "run", "--until-idle")
+      write(listener "a" .. TYPED, sql)
+      app:ok "reload"
+    end)
+
+    it("undoes the files and the renamed tables if a rename fails", function()
+      local before = listener "a" .. counter "p" .. counter "q"
+      start(before)
+      await.value(host, app.db, "SELECT count(*) FROM p, q", "1")
+      app.db:execute "CREATE UNIQUE INDEX no_copy ON CONSUMERS (declaration_fingerprint)" -- a rename copies the row
+      write(listener "a" .. counter("r", "p") .. counter("s", "q") .. TYPED, STRICTER)
+      unchanged(function() assert.not_equal(0, app:moontide("reload").code) end)
+      pay "2"
+      write(before, NOTES)
+      app:ok("run", "--until-idle")
+      await.value(host, app.db, "SELECT p.n + q.n FROM p, q", "4")
+    end)
+
+    it("keeps the former name if a file takes the new one, or its rows fail", function()
+      start(listener "a" .. counter "p")
+      write(listener "a" .. counter("missing", "p"), STRICTER .. "CREATE TABLE missing (n INT);")
+      refused(3, "reload")
+      write(listener "a" .. counter("r", "p"), STRICTER .. "INSERT INTO missing VALUES (1);")
+      refused(78, "reload")
+      pay "2"
+      await.value(host, app.db, "SELECT n FROM p", "2")
+    end)
+
+    it("leaves no table of a side-by-side rebuild", function()
+      start(listener "a" .. counter "p")
+      app.db:execute "DROP TABLE MOONTIDE_REBUILDS"
+      local rebuilt = listener "a" .. counter "p":gsub("fields", 'on_change = "side-by-side", revision = 2, %0')
+      write(rebuilt .. BROKEN, NOTES)
+      refused(78, "reload")
+      write(rebuilt, NOTES)
+      app:ok "reload"
+    end)
+
     it("returns a consumer with a new key to the running scripts", function()
       start(listener "a")
       write(listener "b" .. BROKEN, NOTES)
       refused(78, "reload")
       pay "2"
     end)
+  end)
+
+  it("runs a statement before the objects that depend on its rows", function()
+    start(listener "a")
+    pay "2"
+    write(listener "a", NOTES .. ([[DELETE FROM notes; CREATE UNIQUE INDEX one_note ON notes (n);
+      INSERT INTO notes VALUES (LENGTH('a;b')); CREATE TABLE copied AS (SELECT n FROM notes)]])
+      :gsub("AS %((.*)%)", database.jdbc and "%0 WITH DATA" or "AS %1"))
+    app:ok "reload"
+    assert.equal("3", app.db:value "SELECT n FROM copied")
   end)
 
   it("stops a consumer with a new key before the first write, so that it cannot be refused later", function()
@@ -96,6 +167,29 @@ dialect.each(function(database)
     assert.matches("cannot%-rebuild %(refuse%)[^\n]*lacks the column missing", app:expect(3, "plan").out)
     refused(3, "reload")
   end)
+
+  if database.name == "sqlite" then
+    it("keeps the previous scripts after an interruption, and completes it at the next start", function()
+      start(listener "a")
+      app.db:execute "CREATE TRIGGER fault BEFORE INSERT ON MOONTIDE_STATE BEGIN SELECT RAISE(ABORT, 'no'); END"
+      write(listener "a" .. counter "p", NOTES)
+      assert.matches("the deployment was interrupted", app:moontide("reload").err)
+      pay "2"
+      app.db:execute "DROP TRIGGER fault"
+      app:ok("run", "--until-idle")
+      assert.equal("2", app.db:value "SELECT n FROM p")
+    end)
+  end
+
+  if database.name == "mysql" then
+    it("finds a lock that prevents a rename before it creates anything #slow", function()
+      start(listener "a" .. counter "p")
+      write(listener "a" .. counter("r", "p"), STRICTER)
+      local reader = app.db:hold "BEGIN; SELECT * FROM p;"
+      unchanged(function() assert.matches("reload again later", app:expect(3, "reload").err) end)
+      reader.commit()
+    end)
+  end
 
   if database.name ~= "postgres" then return end
 

@@ -151,6 +151,23 @@ dialect.servers(function(database)
       app:ok("run", "--until-idle", "--database", url)
     end)
 
+    it("gets the same findings from a plan, a reload and a start, before a first `closes` writes", function()
+      create(JOBS, "partitions = 4, reload = { watch = false },")
+      grant_missing()
+      app.db:execute("GRANT SELECT ON MOONTIDE_CLOSED_STREAMS TO " .. who) -- MariaDB would hide the table
+      await.running(app, "run", "--workers", "1", "--database", url)
+      for _, case in ipairs { { "grants", 3, "closes = true" },
+        { "optional-grants", 0, "snapshot = { every = 1 }" } } do
+        app:write("handlers/more.lua", PRELUDE .. ([[m.aggregate "a" { %s, apply = { Made = function() end },
+          commands = { make = function() return m.event "Made" end } } }]]):format(case[3]))
+        local found = findings(case[2], "--user", role)[1]
+        local grants = found.message:match "GRANT [%u, ]+"
+        assert.equal(case[1], found.change)
+        assert.matches(grants, app:expect(case[2], "reload", "--database", url).out, 1, true)
+        assert.matches(grants, app:expect(case[2], "run", "--until-idle", "--database", url).err, 1, true)
+      end
+    end)
+
     it("who only reads can plan, and is told to name the hosts' user", function()
       create(JOBS, "partitions = 4,")
       local statements = findings(3, "--user", role)[1].message:match "GRANT .*"

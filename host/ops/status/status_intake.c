@@ -55,6 +55,7 @@ enum status status_intake_schedules(struct application *app,
                                   diag);
     if (status == STATUS_OK && exists)
         status = schedule_store_list(&env, &rows, diag);
+    intake->stored = rows;
     for (size_t i = 0; status == STATUS_OK && i < rows.count; i++) {
         const struct status_schedule stored = describe(&rows.items[i], script,
                                                        intake->now);

@@ -20,6 +20,7 @@ struct status_schedule {
 struct status_intake {
     struct status_schedule *schedules;
     size_t nschedules;
+    struct schedule_rows stored;
     struct request_counts requests;
     int64_t now; /* current time on the clock of the due times */
 };

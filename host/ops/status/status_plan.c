@@ -1,6 +1,7 @@
 #include "ops/status/status_plan.h"
 
 #include "deploy/plan.h"
+#include "ops/status/status_intake.h"
 #include "ops/status/status_word.h"
 
 static bool is_reported(const struct finding *f,
@@ -26,10 +27,13 @@ static bool is_reported(const struct finding *f,
 
 void status_plan_add(struct application *app, struct status_report *report)
 {
-    struct plan plan = {.app = app,
-                        .script = app->script,
-                        .occasion = PLAN_PREVIEW,
-                        .for_status = true};
+    struct plan plan = {
+        .app = app,
+        .script = app->script,
+        .occasion = PLAN_PREVIEW,
+        .for_status = true,
+        .skips_sources = true,
+        .schedules = report->intake != NULL ? &report->intake->stored : NULL};
     struct buffer sentence = BUFFER_EMPTY;
     struct diag diag;
 
