@@ -39,6 +39,10 @@ dialect.each(function(database)
     app:write("c.sql", sql)
   end
 
+  local function copy(name, query)
+    return ("CREATE TABLE IF NOT EXISTS %s AS " .. (database.jdbc and "(%s) WITH DATA" or "%s")):format(name, query)
+  end
+
   local function pay(notes)
     app:append { { type = "Paid" } }
     await.value(host, app.db, "SELECT count(*) FROM notes", notes)
@@ -145,17 +149,15 @@ dialect.each(function(database)
   it("runs a statement before the objects that depend on its rows", function()
     start(listener "a")
     pay "2"
-    write(listener "a", NOTES .. ([[DELETE FROM notes; CREATE UNIQUE INDEX one_note ON notes (n);
-      INSERT INTO notes VALUES (LENGTH('a;b')); CREATE TABLE copied AS (SELECT n FROM notes)]])
-      :gsub("AS %((.*)%)", database.jdbc and "%0 WITH DATA" or "AS %1"))
+    write(listener "a", NOTES .. [[DELETE FROM notes; CREATE UNIQUE INDEX one_note ON notes (n);
+      INSERT INTO notes VALUES (LENGTH('a;b'));]] .. copy("copied", "SELECT n FROM notes"))
     app:ok "reload"
     assert.equal("3", app.db:value "SELECT n FROM copied")
   end)
 
   it("stops a consumer with a new key before the first write, so that it cannot be refused later", function()
     start(listener "a")
-    write(listener "b", NOTES .. [[CREATE TABLE IF NOT EXISTS owners AS
-      SELECT version FROM SCRIPT_VERSIONS WHERE outcome = 'OWNER';]])
+    write(listener "b", NOTES .. copy("owners", "SELECT version FROM SCRIPT_VERSIONS WHERE outcome = 'OWNER'"))
     app:ok "reload"
     assert.matches("!$", app.db:value "SELECT version FROM owners")
     pay "2"
