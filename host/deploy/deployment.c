@@ -51,12 +51,10 @@ static enum status choose_version(struct application *app,
     return status;
 }
 
-/* Fences the consumer's leases. Missing leases are created first, so that no
- * lease can be taken without being fenced. With `all`, the instances of this
- * deployment are fenced too. */
-static enum status fence(const struct deployment *deployment,
-                         const struct consumer_name *name, bool all,
-                         struct diag *diag)
+/* Missing leases are created first, so that none can be taken unfenced. */
+enum status deployment_fence(const struct deployment *deployment,
+                             const struct consumer_name *name, bool all,
+                             struct diag *diag)
 {
     struct application *app = deployment->app;
     const struct text type = text_of(name->type),
@@ -108,70 +106,7 @@ static enum status claim(const struct deployment *deployment,
     if (status != STATUS_OK || strcmp(version, OWNER_ANY) == 0)
         return status;
     /* Two key functions must never run at the same time. */
-    return fence(deployment, &name, rekeys, diag);
-}
-
-static enum status lock_owner(struct application *app,
-                              const struct consumer_name *name,
-                              struct owner *owner, struct diag *diag)
-{
-    enum status status = db_begin(app->db, diag);
-
-    if (status == STATUS_OK)
-        status = owner_read(app->db, app->catalog, name, owner, diag);
-    if (status != STATUS_OK || owner->consumer_id[0] == '\0')
-        return status;
-    status = checkpoint_lock_all(app->db, app->catalog, owner->consumer_id,
-                                 diag);
-    return status == STATUS_OK
-               ? owner_read(app->db, app->catalog, name, owner, diag)
-               : status;
-}
-
-enum status deployment_hold(const struct deployment *deployment,
-                            struct held_consumer *hold, struct diag *diag)
-{
-    struct application *app = deployment->app;
-    const struct declaration *d = hold->declaration;
-    const struct consumer_name name = name_of(d);
-    const struct key_change change = {app, deployment->script, d, &hold->before,
-                                      deployment->accept};
-    enum status status = lock_owner(app, &name, &hold->before, diag);
-
-    if (status != STATUS_OK || strcmp(hold->before.version, d->version) == 0 ||
-        strlen(hold->before.version) < FINGERPRINT_VERSION_PREFIX) {
-        db_rollback(app->db);
-        return status;
-    }
-    /* This version has the owner's key, and code that no host has. */
-    hold->held = hold->before;
-    memcpy(hold->held.version + FINGERPRINT_VERSION_PREFIX, "!", sizeof("!"));
-    status = key_change_check(&change, diag);
-    if (status == STATUS_OK)
-        status = owner_write(app->db, app->catalog, hold->held.consumer_id,
-                             hold->held.version, true, diag);
-    if (status == STATUS_OK)
-        status = fence(deployment, &name, true, diag);
-    if (status == STATUS_OK)
-        status = db_commit(app->db, NULL, diag);
-    db_rollback(app->db);
-    return status;
-}
-
-void deployment_release(struct application *app,
-                        const struct held_consumer *hold)
-{
-    const struct consumer_name name = name_of(hold->declaration);
-    struct owner owner;
-    struct diag ignored;
-
-    if (hold->held.version[0] != '\0' &&
-        lock_owner(app, &name, &owner, &ignored) == STATUS_OK &&
-        strcmp(owner.version, hold->held.version) == 0 &&
-        owner_write(app->db, app->catalog, owner.consumer_id,
-                    hold->before.version, true, &ignored) == STATUS_OK)
-        (void)!db_commit(app->db, NULL, &ignored);
-    db_rollback(app->db);
+    return deployment_fence(deployment, &name, rekeys, diag);
 }
 
 static enum status deploy_routes(void *arg, struct diag *diag)
@@ -268,6 +203,17 @@ static enum status add_runners(struct application *app,
 
     return db_rows_each(app->db, catalog_sql(app->catalog, SQL_CONSUMER_HOSTS),
                         params, 2, take_runners, runners, diag);
+}
+
+enum status deployment_is_running(struct application *app,
+                                  const struct declaration *d, bool *runs,
+                                  struct diag *diag)
+{
+    struct runners runners = {.any = false};
+    enum status status = add_runners(app, d, &runners, diag);
+
+    *runs = runners.any;
+    return status;
 }
 
 /* The declarations of the running scripts that another version owns. */

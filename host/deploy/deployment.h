@@ -32,22 +32,16 @@ struct deployment {
 enum status deployment_claim(const struct deployment *deployment,
                              struct diag *diag) MUST_CHECK;
 
-struct held_consumer {
-    const struct declaration *declaration;
-    struct owner before, held; /* zero until the consumer is held */
-};
+/** Queues the fence of a consumer's leases; the caller has locked its
+ * checkpoints. With `all`, the deployment's own instances are fenced too. */
+enum status deployment_fence(const struct deployment *deployment,
+                             const struct consumer_name *name, bool all,
+                             struct diag *diag) MUST_CHECK;
 
-/** Stops a consumer that gets other keys on all hosts, so that its partitions
- * cannot move apart and make deployment_claim refuse a half-applied deployment.
- * After a crash, deployment_adopt ends the hold. REFUSED: see
- * deploy/key_change.h. */
-enum status deployment_hold(const struct deployment *deployment,
-                            struct held_consumer *hold,
-                            struct diag *diag) MUST_CHECK;
-
-/** Returns a held consumer to its owner, if the database allows that. */
-void deployment_release(struct application *app,
-                        const struct held_consumer *hold);
+/** Sets *runs if a live instance runs the consumer. */
+enum status deployment_is_running(struct application *app,
+                                  const struct declaration *d, bool *runs,
+                                  struct diag *diag) MUST_CHECK;
 
 enum deployment_verdict {
     /* no consumer is to be taken back, or live hosts run the consumers */

@@ -224,16 +224,16 @@ static const struct declaration *find_prior(const struct key_change *change)
     return NULL;
 }
 
-static enum status run(const struct key_change *change, bool writes,
+static enum status run(const struct key_change *change,
+                       const struct declaration *prior, bool writes,
                        struct diag *diag)
 {
     const struct declaration *d = change->declaration;
     enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++) {
-        struct gap gap = {.change = change,
-                          .source = d->sources[i],
-                          .prior = find_prior(change)};
+        struct gap gap = {
+            .change = change, .source = d->sources[i], .prior = prior};
 
         checkpoints_init(&gap.checkpoints, change->app->settings->partitions);
         status = read_gap(&gap, writes, diag);
@@ -344,7 +344,8 @@ enum status key_change_detect(const struct key_change *change, bool *applies,
         if (status != STATUS_OK || *applies)
             return status;
     }
-    if (strlen(change->owner->version) < FINGERPRINT_VERSION_KEY)
+    if (strlen(change->owner->version) < FINGERPRINT_VERSION_KEY ||
+        strcmp(change->owner->version, d->version) == 0)
         return STATUS_OK;
     if (!key_change_keeps_text(change->owner, d)) {
         *applies = !declaration_is_projection(d);
@@ -357,13 +358,19 @@ enum status key_change_detect(const struct key_change *change, bool *applies,
 
 enum status key_change_check(const struct key_change *change, struct diag *diag)
 {
-    return run(change, false, diag);
+    return run(change, find_prior(change), false, diag);
+}
+
+enum status key_change_check_level(const struct key_change *change,
+                                   struct diag *diag)
+{
+    return run(change, NULL, false, diag);
 }
 
 enum status key_change_prepare(const struct key_change *change,
                                struct diag *diag)
 {
-    return run(change, true, diag);
+    return run(change, find_prior(change), true, diag);
 }
 
 enum status key_change_check_undoing(const struct key_change *change,

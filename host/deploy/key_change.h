@@ -36,6 +36,10 @@ enum status key_change_detect(const struct key_change *change, bool *applies,
 enum status key_change_check(const struct key_change *change,
                              struct diag *diag) MUST_CHECK;
 
+/** Like key_change_check, but every message counts as unsafe. */
+enum status key_change_check_level(const struct key_change *change,
+                                   struct diag *diag) MUST_CHECK;
+
 /** Like key_change_check, but locks the checkpoints. It also advances lagging
  * partitions that have no message to apply, where the change needs that. */
 enum status key_change_prepare(const struct key_change *change,

@@ -7,8 +7,8 @@
 #define HOST_DEPLOY_PLAN_H
 
 #include "app/application.h"
-#include "deploy/deployment.h"
 #include "deploy/manifest.h"
+#include "deploy/rekeying.h"
 #include "deploy/verdicts.h"
 
 enum plan_occasion {
@@ -38,8 +38,8 @@ struct plan {
     struct state_table state;
     /* The stored manifest. Without one, it describes the running scripts. */
     struct manifest previous;
-    bool has_associations;         /* their optional table can be read */
-    struct held_consumer *rekeyed; /* the consumers that get other keys */
+    bool has_associations;    /* their optional table can be read */
+    struct rekeying *rekeyed; /* the consumers that get other keys */
     size_t nrekeyed;
     struct finding *findings;
     size_t count;

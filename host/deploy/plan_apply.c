@@ -127,8 +127,8 @@ static enum status apply(struct plan *plan, const struct deployment *deployment,
                                    false};
     enum status status = give_up(plan, try_rebuilds(plan, diag), diag);
 
-    for (size_t i = 0; status == STATUS_OK && i < plan->nrekeyed; i++)
-        status = deployment_hold(deployment, &plan->rekeyed[i], diag);
+    if (status == STATUS_OK)
+        status = rekeying_hold(deployment, plan->rekeyed, plan->nrekeyed, diag);
     if (status == STATUS_OK)
         status = deploy_tables_create(&tables, diag);
     if (!tables.committed && (plan_has(plan, CHANGE_REBUILD, NULL) ||
@@ -141,7 +141,7 @@ static enum status apply(struct plan *plan, const struct deployment *deployment,
     if (status == STATUS_OK && !tables.exist)
         status = deploy_tables_record(&tables, diag);
     for (size_t i = 0; status != STATUS_OK && i < plan->nrekeyed; i++)
-        deployment_release(app, &plan->rekeyed[i]);
+        rekeying_release(app, &plan->rekeyed[i]);
     return status != STATUS_OK && tables.committed
                ? diag_append(diag, DEPLOYMENT_INTERRUPTED)
                : status;

@@ -260,16 +260,20 @@ static enum status inspect_key(struct subject *s, struct diag *diag)
     const char *reach = previous_entry(s, MANIFEST_KEY);
     const bool reaches = reach != NULL && strcmp(reach, d->key_reach) != 0 &&
                          key_change_keeps_text(&s->owner, d);
+    bool waits = false;
     enum status status = key_change_detect(&change, &s->rekeys, diag);
 
     explain_strict(s);
-    if (status == STATUS_OK && s->rekeys)
+    if (status == STATUS_OK && plan->occasion == PLAN_START &&
+        (s->rekeys || (reaches && !s->defers && !s->starts_rebuild)))
+        status = deployment_is_running(plan->app, d, &waits, diag);
+    if (status == STATUS_OK && s->rekeys && !waits)
         status = key_change_check(&change, diag);
-    if (status == STATUS_OK && s->rekeys) {
+    if (status == STATUS_OK && (s->rekeys || waits)) {
         plan->rekeyed = arena_grow(&plan->arena, plan->rekeyed, plan->nrekeyed,
                                    sizeof(*plan->rekeyed));
-        plan->rekeyed[plan->nrekeyed++] = (struct held_consumer){
-            .declaration = d};
+        plan->rekeyed[plan->nrekeyed++] = (struct rekeying){
+            .declaration = d, .waits = waits, .optional = !s->rekeys};
     }
     if (reaches) {
         s->rekeys = true;

@@ -183,7 +183,7 @@ struct declaration {
      * fingerprint; see deploy/manifest.h. */
     const char *key_reach;
     /* The key function reads only its message. Other keys therefore need a new
-     * text, which a deployment notices. */
+     * text or upcast step, which a deployment notices. */
     bool stable_key;
     /* Index in the script's list; identifies the declaration in handler
      * calls. */

@@ -132,18 +132,43 @@ local function reads_only_arguments(inspect, fn)
   return tokens ~= nil and next(upvalues) == nil
 end
 
+--- Adds the upcast steps that a key's input has passed to its digest.
+---@param consumers table[]
+---@param event_type table
+---@param inspect moontide.Inspect
+local function add_upcasts(consumers, event_type, inspect)
+  local texts = {}
+  for revision, step in pairs(event_type.upcast or {}) do
+    texts[#texts + 1] = revision .. ":" .. (type(step) == "table" and native.json_encode(step) or digest(inspect, step))
+  end
+  table.sort(texts)
+  for _, d in ipairs(#texts > 0 and consumers or {}) do
+    local reads = d.first_field or contains(d.types, "*") or contains(d.types, event_type.name)
+    for _, name in ipairs(event_type.into) do reads = reads or contains(d.types, name) end
+    if reads and d.declared_key and not d.applies_all then
+      d.key_reach = native.sha256(d.key_reach .. table.concat(texts, " ")):sub(1, 32)
+    end
+  end
+end
+
 --- A retraction must go to the keys that its state went to, so the fingerprint of such a projection's key also covers
 --- the functions and values that its key function reads. For other consumers, only the manifest holds that digest.
 ---@param consumers table[]
+---@param event_types table[]
 ---@param inspect moontide.Inspect
-function sources.digest_keys(consumers, inspect)
+function sources.digest_keys(consumers, event_types, inspect)
+  local has_settings = next((inspect(native.config or {}))) ~= nil
   for _, d in ipairs(consumers) do
     if d.applies_all and d.kind ~= "saga" and d.key and not d.key_field then d.key_digest = digest(inspect, d.key) end
     local has_code = type(d.declared_key) == "function" and not d.key_field and not d.first_field
     d.key_reach = d.key_digest or has_code and digest(inspect, d.declared_key) or ""
+    local reads_more = has_code and not reads_only_arguments(inspect, d.declared_key)
+    -- Hosts with equal scripts must not share a consumer if their settings give it different keys.
+    d.key_values = has_settings and reads_more and d.key_reach or nil
     d.stable_key = (d.source == "event-store" or d.source == "event-capture") and #d.sources == 1 and not d.first_field
-      and (d.key_field ~= nil or has_code and reads_only_arguments(inspect, d.declared_key))
+      and (d.key_field ~= nil or has_code and not reads_more)
   end
+  for _, event_type in ipairs(event_types) do add_upcasts(consumers, event_type, inspect) end
 end
 
 ---@param d table

@@ -243,6 +243,7 @@ struct consumer_live {
     /* The time of the first, and the end of the last, of the pages that left
      * checkpoints unwritten (consumer/run/narrow.h). */
     int64_t narrowed_at, narrowed_to;
+    int64_t loaded_at;  /* when the checkpoints were last read */
     int64_t applied_at; /* time of the last page */
     /* After a shared transaction that failed or was slow, the projection has
      * transactions of its own for a while. */

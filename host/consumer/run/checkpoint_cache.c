@@ -105,6 +105,7 @@ enum status checkpoint_cache_load(struct consumer *c, struct diag *diag)
     copy_positions(&c->checkpoints.before, &c->checkpoints.stored);
     c->batch.per_unit = false;
     c->live.narrowed_to = 0;
+    c->live.loaded_at = clock_monotonic();
     fire_poll_now(c);
     c->retries = (struct consumer_retries){
         .any = lock.undelivered,

@@ -42,7 +42,8 @@ static bool may_lag(const struct consumer *c, int64_t now)
                 c->checkpoints.stored.position[c->leases.mine[i]] >
             NARROW_KEYED_POSITIONS)
             return false;
-    return keys_repeat(c) && now - c->live.narrowed_at < KEYED_LAG_US &&
+    return keys_repeat(c) && now - c->live.loaded_at >= NARROW_FENCED_US &&
+           now - c->live.narrowed_at < KEYED_LAG_US &&
            now - c->live.applied_at < CONSUMER_BUSY_US &&
            c->page.count <= (size_t)c->env->partitions;
 }

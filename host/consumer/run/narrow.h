@@ -11,6 +11,10 @@
 /** With a key function, a checkpoint lags by at most this many positions. */
 #define NARROW_KEYED_POSITIONS 1000
 
+/** With a key function, no checkpoint lags for this long after a fence. A
+ * deployment can thereby bring them to one position. */
+#define NARROW_FENCED_US (3 * CLOCK_SECOND)
+
 /** Removes the partitions for which the consumer's page has no message, if they
  * may lag. This can remove all of them. It may call the key function. */
 void narrow_poll(struct consumer *consumer, struct poll *poll);

@@ -185,6 +185,8 @@ void fingerprint_version(const struct fingerprint *fingerprint,
     memcpy(out, key, key_len);
     digest_begin(&digest);
     digest_text(&digest, text_of(fingerprint->part[FINGERPRINT_CODE]));
+    if (fingerprint->key_values[0] != '\0')
+        digest_text(&digest, text_of(fingerprint->key_values));
     digest_end(&digest, code);
     memcpy(out + FINGERPRINT_VERSION_PREFIX, code,
            DIGEST_LEN - FINGERPRINT_VERSION_PREFIX);

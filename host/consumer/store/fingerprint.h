@@ -34,6 +34,9 @@ struct fingerprint {
      * mark of a tables file. A stored shape also matches this hash. It is never
      * written, and is "" if the file has no byte order mark. */
     char raw_shape[FINGERPRINT_PART_MAX + 1];
+    /* Digests the values that the key reads if they can come from settings, or
+     * is "". Only the version includes it. */
+    char key_values[DIGEST_LEN + 1];
 };
 
 /** The result of comparing a declaration with the stored fingerprint. */

@@ -217,6 +217,11 @@ static void compute_key(lua_State *L, struct declaration *declaration,
     if (code->strict_key.data != NULL)
         digest_text(&digest, code->strict_key);
     end_part(&digest, declaration, FINGERPRINT_KEY);
+    if (code->key_values.data == NULL)
+        return;
+    digest_begin(&digest);
+    digest_text(&digest, code->key_values);
+    digest_end(&digest, declaration->fingerprint.key_values);
 }
 
 /* --- shape

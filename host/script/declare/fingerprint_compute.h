@@ -14,6 +14,7 @@ struct fingerprint_code {
     const char *key_field;  /* the field of moontide.by, or NULL */
     int key;                /* reference of the key function, or LUA_NOREF */
     struct text key_digest; /* of all that the key function reads, or none */
+    struct text key_values; /* the same, if that can include settings */
     /* How `strict` changes the values that the key reads, or none; and whether
      * it changes any value that the handlers receive. */
     struct text strict_key;
