@@ -18,17 +18,23 @@ static enum status take_column(void *arg, struct db_rows *row,
     (void)diag;
     columns->table = arena_string(arena, db_get_text(row, 0));
     buffer_printf(&quoted, "\"%s\"", name);
-    for (size_t i = 0; i < columns->declared->ncolumns; i++)
-        if (strcasecmp(name, columns->declared->columns[i].name) == 0)
-            columns->found[i] = (struct found_column){
-                .name = arena_string(arena, buffer_text(&quoted)),
-                .content = arena_string(arena, db_get_text(row, 3)),
-                .is_boolean = strcmp(kind, "boolean") == 0,
-                .is_number = strcmp(kind, "number") == 0,
-                .is_time = strcmp(kind, "time") == 0,
-                .length = db_get_int64(row, 4),
-                .nullable = db_get_int64(row, 5) != 0,
-            };
+    for (size_t i = 0; i < columns->declared->ncolumns; i++) {
+        if (strcasecmp(name, columns->declared->columns[i].name) != 0)
+            continue;
+        columns->found[i] = (struct found_column){
+            .name = arena_string(arena, buffer_text(&quoted)),
+            .content = arena_string(arena, db_get_text(row, 3)),
+            .is_boolean = strcmp(kind, "boolean") == 0,
+            .is_number = strcmp(kind, "number") == 0,
+            .is_time = strcmp(kind, "time") == 0,
+            .length = db_get_int64(row, 4),
+            .nullable = db_get_int64(row, 5) != 0,
+        };
+        /* A payload of 16 bytes is not a UUID. */
+        if (strcmp(kind, "packed uuid") == 0 &&
+            strcmp(columns->declared->columns[i].role, "payload") == 0)
+            columns->found[i].content = columns->found[i].name;
+    }
     buffer_free(&quoted);
     return STATUS_OK;
 }

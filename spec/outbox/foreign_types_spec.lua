@@ -153,5 +153,11 @@ dialect.each(function(database)
       assert.equal("0190f6a0-0000-7000-8000-0000000000ff", relay "id")
       assert.equal("", relay())
     end)
+
+    it("does not read a payload of 16 bytes as a UUID", function()
+      declare(SENT_AT .. 'content_type = "application/avro"')
+      create("id INT, type TEXT, payload BINARY(16), sent_at BIT", ("(1, 'A', x'%s', 0)"):format(("ff00"):rep(8)))
+      assert.equal(("\255\0"):rep(8), relay "body")
+    end)
   end
 end)

@@ -3,6 +3,7 @@
 -- ?1 schema, or NULL  ?2 table
 SELECT concat('"', table_schema, '"."', table_name, '"'), column_name,
        CASE WHEN data_type IN ('tinyint', 'bit') THEN 'boolean'
+            WHEN column_type = 'binary(16)' THEN 'packed uuid'
             WHEN numeric_precision IS NOT NULL THEN 'number'
             WHEN datetime_precision IS NOT NULL THEN 'time' ELSE 'other' END,
        CASE WHEN column_type = 'binary(16)'
