@@ -35,6 +35,9 @@ dialect.each(function(database)
     options = options or {}
     local letter = app:json("dead-letters").messages[1]
     local spec = app:ok("dead-letters", "export", letter.id, unpack(options))
+    if database.jdbc then -- the rest has generated names, which differ in the spec
+      letter.reason = letter.reason:match "^unique: .-violation" or letter.reason
+    end
     app:write("letter_spec.lua", (spec:gsub("%-%- Assert the expected result here.", options.check or "")))
     for _, url in ipairs { app.db.url, not options.native and database.name ~= "sqlite" and "" or nil } do
       write(true)
@@ -90,7 +93,7 @@ dialect.each(function(database)
       run('a Sat {"desk":"d-1"}', 'other Sat {"desk":"d-2"}')
       run 'b Sat {"desk":"d-1"}'
       reproduces { native = true }
-      if database.name == "sqlite" then -- its error does not quote the value
+      if database.name == "sqlite" or database.name == "hsqldb" then -- their errors do not quote the value
         assert.matches("--related", app:json("dead-letters", "export", "3", "--rows", "1").notes[1], 1, true)
       else
         assert.not_matches("other", reproduces { "--rows", "1", native = true })
@@ -118,11 +121,12 @@ dialect.each(function(database)
     end)
 
     it("includes the related rows of a SQL projection, and a named table", function()
-      local serial = ({ sqlite = "INTEGER", postgres = "INT GENERATED ALWAYS AS IDENTITY" })[database.name] or "SERIAL"
+      local serial = ({ sqlite = "INTEGER", mysql = "SERIAL" })[database.name] or "INT GENERATED ALWAYS AS IDENTITY"
       local bytes = database.name == "postgres" and "BYTEA" or "BLOB"
+      local stored = database.jdbc and "" or "STORED"
       app:write("t.sql", ([[CREATE TABLE IF NOT EXISTS seen (id %s PRIMARY KEY, name VARCHAR(20) UNIQUE,
-        twice BIGINT GENERATED ALWAYS AS (big * 2) STORED,
-        big BIGINT, day DATE, price DECIMAL(6, 2), open BOOLEAN, raw %s);]]):format(serial, bytes))
+        big BIGINT, twice BIGINT GENERATED ALWAYS AS (big * 2) %s,
+        day DATE, price DECIMAL(6, 2), open BOOLEAN, raw %s);]]):format(serial, stored, bytes))
       script = [[return m.sql_projection "it" { tables = "t.sql", on = { Saw = function(e, ctx)
         assert(ctx:query("SELECT v FROM outside")[1].v == 7)
         ctx:execute("INSERT INTO seen (name, big, day, price, open, raw) VALUES (?, ?, '2025-01-02', 1.5, TRUE, ?)",
