@@ -1,5 +1,6 @@
 -- The rules of H2 and HSQLDB that the other databases do not have. Some specs change or kill the server.
 local application = require "spec.support.application"
+local cluster = require "spec.support.cluster"
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"
 local jdbc_session = require "spec.support.jdbc_session"
@@ -30,6 +31,7 @@ local UNSAFE = {
     { "SET DATABASE TRANSACTION CONTROL LOCKS", "SET DATABASE TRANSACTION CONTROL MVCC" },
     { "SET DATABASE SQL CHARACTER LITERAL TRUE", "SET DATABASE SQL CHARACTER LITERAL FALSE" },
     { "SET DATABASE COLLATION SQL_TEXT PAD SPACE", "SET DATABASE COLLATION SQL_TEXT NO PAD" },
+    { "SET DATABASE SQL IGNORECASE TRUE", "SET DATABASE SQL IGNORECASE FALSE" },
   },
 }
 
@@ -45,6 +47,8 @@ end
 
 dialect.jdbc(function(database)
   local app
+  local jar_variable = ("MOONTIDE_%s_JAR"):format(database.name:upper())
+  local jar = os.getenv(jar_variable) or ("/usr/share/java/%s.jar"):format(database.name)
 
   local function append(id, sql)
     app:append { { aggregate_id = id, type = sql and "spec.Run" or "spec.Put",
@@ -85,6 +89,42 @@ dialect.jdbc(function(database)
     end)
   end
 
+  local function refusal(url)
+    local refused = app:moontide("schema", "upgrade", "--database", url)
+    assert.equal(78, refused.code, refused.err)
+    return refused.err
+  end
+
+  if database.name == "h2" then
+    local function in_memory(name) return app.db.url:match "^.-//.-/" .. "mem:" .. name .. ";user=sa" end
+
+    it("refuses a database that is deleted with its last connection", function()
+      assert.matches("add ;DB_CLOSE_DELAY=-1", refusal(in_memory "brief"), 1, true)
+    end)
+
+    it("refuses names that are not in upper case, and gives no other advice", function()
+      for _, name in ipairs { "lower;DATABASE_TO_LOWER=TRUE", "mixed;DATABASE_TO_UPPER=FALSE" } do
+        assert.matches("settings; names must be stored in upper case[^;]*$", refusal(in_memory(name)))
+      end
+    end)
+  else
+    it("refuses a day that its calendar lacks", function()
+      assert.error_matches(function()
+        app:append { { aggregate_id = "a", occurred_at = "1582-10-10T00:00:00Z" } }
+      end, "its calendar lacks that day")
+    end)
+
+    it("refuses a server that does not write its files", function()
+      app:write("kept.properties", "version=2.7.1\nmodified=no\nfiles_readonly=true\n")
+      app:write("kept.script", "CREATE USER SA PASSWORD ''\nCREATE SCHEMA PUBLIC AUTHORIZATION DBA\nGRANT DBA TO SA\n")
+      local port = cluster.free_port()
+      local server = app:launch("java", "-XX:TieredStopAtLevel=1", "-cp", jar, "org.hsqldb.server.Server",
+        "--address", "127.0.0.1", "--port", port, "--database.0", "file:kept", "--dbname.0", "kept")
+      process.wait_until(function() return server:out():find "is online" end, 60, function() return server:err() end)
+      assert.matches("without files_readonly", refusal(("jdbc:hsqldb:hsql://127.0.0.1:%d/kept;user=SA"):format(port)))
+    end)
+  end
+
   it("refuses an account that is no administrator", function()
     app.db:execute "CREATE USER plain PASSWORD 'secret'"
     local refused = app:moontide("status", "--database", app.db.url:match "^[^;]*" .. ";user=PLAIN;password=secret")
@@ -110,10 +150,9 @@ dialect.jdbc(function(database)
   end)
 
   it("says in one line what to install", function()
-    local jar = ("MOONTIDE_%s_JAR"):format(database.name:upper())
     for package, env in pairs {
       ["default-jre-headless"] = { PATH = "/nowhere", JAVA_HOME = "", MOONTIDE_JDBC_OWNER = "0" },
-      [("lib%s-java"):format(database.name)] = { [jar] = "/nowhere.jar" },
+      [("lib%s-java"):format(database.name)] = { [jar_variable] = "/nowhere.jar" },
     } do
       local refused = app:moontide("status", { env = env })
       assert.equal(78, refused.code)
@@ -135,9 +174,7 @@ dialect.jdbc(function(database)
   end)
 
   local function append_from_java()
-    local variable = ("MOONTIDE_%s_JAR"):format(database.name:upper())
-    return app:exec("java", "-XX:TieredStopAtLevel=1",
-      "-cp", os.getenv(variable) or ("/usr/share/java/%s.jar"):format(database.name),
+    return app:exec("java", "-XX:TieredStopAtLevel=1", "-cp", jar,
       folder.source "examples/writers/Append.java", "spec.thing", "a", "spec.Put", "{}",
       { env = { DATABASE_URL = app.db.url } })
   end
@@ -160,9 +197,10 @@ dialect.jdbc(function(database)
       "SELECT count(DISTINCT partition_key), max(sequence_no), max(global_position) FROM EVENT_STORE")
   end)
 
-  it("never prints the password", function()
+  it("names the server that refuses it, but never prints the password", function()
     local refused = app:moontide("status", "--database", app.db.url .. ";password=hun&ter=two")
     assert.not_equal(0, refused.code)
+    assert.matches(app.db.url:match "^[^;]*", refused.err, 1, true)
     assert.is_nil((refused.out .. refused.err):match "hun" or refused.err:match "two")
   end)
 
@@ -194,6 +232,14 @@ dialect.jdbc(function(database)
     app:ok "events" -- a reader does not wait
     held.release()
     assert.matches("locked by another writer", refused.err)
+  end)
+
+  it("keeps writers out between the statements of a schema change, until its lease expires", function()
+    append "a"
+    app.db:execute "UPDATE MOONTIDE_WRITE_LOCK SET holder = 'other', expires_at = LOCALTIMESTAMP + INTERVAL '1' SECOND"
+    app.db:execute "UPDATE EVENT_STORE SET event_revision = 0"
+    assert.equal("1", app.db:value
+      "SELECT count(*) FROM MOONTIDE_WRITE_LOCK WHERE expires_at < LOCALTIMESTAMP AND holder IS NULL")
   end)
 
   it("ends the transaction of a suspended host", function()

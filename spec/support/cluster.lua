@@ -51,7 +51,7 @@ local function place(folder, user, name)
   return path
 end
 
-local function free_port()
+function cluster.free_port()
   return tonumber(command [[python3 -c 'import socket
 s = socket.socket()
 s.bind(("127.0.0.1", 0))
@@ -88,7 +88,7 @@ end
 --- h2(folder, settings): a database in memory, which a JDBC client opens with `settings` in its URL. The user and the
 --- password are app and secret.
 function cluster.h2(folder, settings)
-  local port, jdbc_port = free_port(), free_port()
+  local port, jdbc_port = cluster.free_port(), cluster.free_port()
   return setmetatable({
     folder = folder, port = port, database = "mem:shop",
     words = java("h2", "org.h2.tools.Server", "-pg", "-pgPort", tostring(port), "-tcp", "-tcpPort", tostring(jdbc_port),
@@ -100,7 +100,7 @@ end
 
 --- hsqldb(folder): a database in files, with the same user and password as in h2.
 function cluster.hsqldb(folder)
-  local port = free_port()
+  local port = cluster.free_port()
   return setmetatable({
     folder = folder, port = port, database = "shop",
     words = java("hsqldb", "org.hsqldb.server.Server", "--address", "127.0.0.1", "--port", tostring(port),
@@ -122,7 +122,7 @@ local function bin()
 end
 
 local function postgres_at(folder, path, programs)
-  local self = setmetatable({ folder = folder, path = path, port = free_port() }, Postgres)
+  local self = setmetatable({ folder = folder, path = path, port = cluster.free_port() }, Postgres)
   self.host = "127.0.0.1:" .. self.port
   self.url = ("postgresql://moontide@%s/postgres"):format(self.host)
   self.words = join(as "postgres", { (programs or bin()) .. "/postgres", "-D", path .. "/data", "-p", self.port,
@@ -190,7 +190,7 @@ end
 
 --- pooler(mode[, size]): starts pgbouncer in front of the server; returns its URL.
 function Postgres:pooler(mode, size)
-  local port, file = free_port(), place(self.folder, "postgres", "pooler") .. "/pgbouncer.ini"
+  local port, file = cluster.free_port(), place(self.folder, "postgres", "pooler") .. "/pgbouncer.ini"
   local url = ("postgresql://moontide@127.0.0.1:%d/postgres"):format(port)
   process.write_file(file, table.concat({ "[databases]", "postgres = host=127.0.0.1 user=moontide port=" .. self.port,
     "[pgbouncer]", "listen_addr = 127.0.0.1", "listen_port = " .. port, "unix_socket_dir =", "auth_type = any",
@@ -213,7 +213,7 @@ end
 -- It is a MySQL server if the other specs run on one.
 function cluster.mariadb(folder, options)
   local path = place(folder, "mysql", "mariadb")
-  local port = free_port()
+  local port = cluster.free_port()
   local self = setmetatable({ folder = folder, path = path, port = port }, Mariadb)
   if mysql.oracle then
     local cache = os.getenv "XDG_CACHE_HOME" or os.getenv "HOME" .. "/.cache"

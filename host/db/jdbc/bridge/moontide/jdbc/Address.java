@@ -67,8 +67,22 @@ final class Address {
         }
     }
 
+    /** The drivers' errors do not name the server. */
+    private Connection open(String jar) throws Failure {
+        try {
+            return driver(jar).connect(url, account);
+        } catch (SQLException error) {
+            String place = url.split(";")[0];
+            String reason = Failure.of(engine, error).getMessage();
+
+            // Any other form may hold a password.
+            throw new Failure(Kind.UNAVAILABLE, place.matches("[\\w:]+//[\\w.-]+(:\\d+)?/[\\w./~:-]*")
+                ? place + ": " + reason : reason);
+        }
+    }
+
     Connection connect(String jar, long lockWaitMs) throws Failure, SQLException {
-        Connection db = driver(jar).connect(url, account);
+        Connection db = open(jar);
 
         if (db == null)
             throw new Failure(Kind.CONFIG, "the driver does not accept the URL");

@@ -22,6 +22,9 @@ enum Engine {
 
         @Override
         List<String> corrections(Connection db, boolean durable) throws SQLException {
+            // The queries below depend on it.
+            if (!db.getMetaData().storesUpperCaseIdentifiers())
+                return List.of("names must be stored in upper case: remove DATABASE_TO_LOWER and DATABASE_TO_UPPER");
             Map<String, String> settings = pairs(db,
                 "SELECT setting_name, min(setting_value) FROM information_schema.settings GROUP BY setting_name"
                 + " UNION ALL SELECT 'PATH', DATABASE_PATH() UNION ALL SELECT 'RELEASE', H2VERSION()");
@@ -33,6 +36,8 @@ enum Engine {
             if (pairs(db, "SELECT 1, 1 FROM information_schema.users WHERE user_name = USER AND is_admin").isEmpty())
                 return List.of("only an administrator can turn the write delay off: run ALTER USER \""
                     + db.getMetaData().getUserName() + "\" ADMIN TRUE");
+            if (durable && settings.get("PATH") == null && !"-1".equals(settings.get("DB_CLOSE_DELAY")))
+                found.add("a mem: database is deleted with its last connection: add ;DB_CLOSE_DELAY=-1 to the URL");
             if (stored && release.startsWith("2.1."))
                 finishRecovery(db, settings);
             // After a crash, 2.5.252 misses the commits that it wrote into reused space.
@@ -49,8 +54,6 @@ enum Engine {
             if (!"OFF".equals(settings.getOrDefault("COLLATION", "OFF"))
                 || List.of("1", "true").contains(settings.getOrDefault("IGNORECASE", "0")))
                 found.add("a collation treats different keys as equal: run SET COLLATION OFF and SET IGNORECASE FALSE");
-            if (!db.getMetaData().storesUpperCaseIdentifiers())
-                found.add("names must be stored in upper case: remove DATABASE_TO_LOWER and DATABASE_TO_UPPER");
             return found;
         }
 
@@ -114,6 +117,8 @@ enum Engine {
                 found.add("a write delay loses commits when the server is killed: run SET FILES WRITE DELAY FALSE");
             if (durable && "false".equals(settings.get("hsqldb.log_data")))
                 found.add("commits are not logged: run SET FILES LOG TRUE");
+            if (durable && "true".equals(settings.get("files_readonly")) && !db.isReadOnly())
+                found.add("commits are not stored: start the server without files_readonly");
             if (!"MVCC".equalsIgnoreCase(settings.get("hsqldb.tx")))
                 found.add("readers would wait for writers: run SET DATABASE TRANSACTION CONTROL MVCC");
             if (!pairs(db, "SELECT 'equal', 'yes' FROM (VALUES (0)) WHERE CAST('x' AS VARCHAR(2)) IN "
@@ -121,6 +126,8 @@ enum Engine {
                 found.add("the collation treats different keys as equal: run SET DATABASE COLLATION SQL_TEXT NO PAD");
             if (!"false".equals(settings.get("sql.char_literal")))
                 found.add("CASE and UNION would pad text with spaces: run SET DATABASE SQL CHARACTER LITERAL FALSE");
+            if ("true".equals(settings.get("sql.ignore_case")))
+                found.add("new columns would treat different keys as equal: run SET DATABASE SQL IGNORECASE FALSE");
             return found;
         }
 

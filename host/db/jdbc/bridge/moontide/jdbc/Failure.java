@@ -36,17 +36,18 @@ final class Failure extends Exception {
     }
 
     static Failure of(Engine engine, SQLException error) {
-        // The engines append the statement, and H2 also its error code.
+        // The engines append the statement, and H2 also its error code and advice for embedded databases.
         String message = String.valueOf(error.getMessage())
-            .split("; SQL statement:| in statement \\[| \\[\\d+-\\d+]")[0].replaceAll("\\s+", " ");
+            .split("; SQL statement:| in statement \\[| \\[\\d+-\\d+]| \\(to disable automatic")[0]
+            .replaceAll("\\s+", " ");
         String state = String.valueOf(error.getSQLState());
         Kind kind = engine.classify(state, error.getErrorCode());
-        Matcher name = QUOTED.matcher(message);
 
         // Scripts write names in lower case. Other messages can quote values.
         if (state.startsWith("23") || engine.meansMissingTable(state) || state.equals("42S22"))
             message = NAME.matcher(message).replaceAll(found -> Matcher.quoteReplacement(
                 found.group(1) == null ? found.group() : found.group().toLowerCase(Locale.ROOT)));
+        Matcher name = QUOTED.matcher(message);
         if ((kind == Kind.UNIQUE || engine.meansMissingTable(state)) && name.find())
             for (int i = 1; i <= name.groupCount(); i++)
                 if (name.group(i) != null)
