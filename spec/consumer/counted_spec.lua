@@ -183,7 +183,7 @@ dialect.each(function(database)
 
     it("is also found when another process recorded it while the host had nothing undelivered", function()
       counted()
-      rig:query "CREATE TABLE kept AS SELECT * FROM CONSUMER_UNDELIVERED_MESSAGES"
+      rig.app.db:execute "CREATE TABLE kept AS SELECT * FROM CONSUMER_UNDELIVERED_MESSAGES"
       mend()
       rig:query "UPDATE CONSUMER_UNDELIVERED_MESSAGES SET next_retry_at = NULL"
       rig:run()

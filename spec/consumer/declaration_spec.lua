@@ -514,7 +514,7 @@ dialect.each(function(database)
         declare({ from = '"models" {', to = '"models" { table = "Order",' }, MORE, SET)
         app:ok("rebuild", "models")
         run()
-        assert.equal("1", columns(database.name == "postgres" and '"order"' or '"Order"'))
+        assert.equal("1", columns((database.name == "postgres" or database.jdbc) and '"order"' or '"Order"'))
       end)
 
       it("continues a rebuild that died while the table was missing", function()

@@ -52,10 +52,10 @@ dialect.each(function(database)
     it("records the first failure as FAILED with the time of the next attempt, and lets the consumer run", function()
       start(RETRY)
       assert.same({ "2 B FAILED", "4 B WAITING", "6 B WAITING" }, rig:waiting())
-      local row = rig:query([[SELECT next_retry_at AS at, recorded_at AS since
+      local row = rig:query([[SELECT next_retry_at AS due, recorded_at AS since
         FROM CONSUMER_UNDELIVERED_MESSAGES WHERE status = 'FAILED']])[1]
-      assert.is_string(row.at)
-      assert.is_true(row.at > row.since)
+      assert.is_string(row.due)
+      assert.is_true(row.due > row.since)
       assert.equal("RUNNING", rig:state "notes")
       assert.same({ "A:1", "C:3", "A:5" }, rig:ledger())
     end)
@@ -147,8 +147,8 @@ dialect.each(function(database)
       assert.same({ "2 B HALTED", "4 B WAITING", "6 B WAITING" }, rig:waiting())
       assert.equal(3, rig:undelivered()[1].failures)
       assert.equal("HALTED APPLY_ERROR", rig:state "notes")
-      local row = rig:query "SELECT next_retry_at AS at FROM CONSUMER_UNDELIVERED_MESSAGES WHERE status = 'HALTED'"[1]
-      assert.is_nil(row.at)
+      local row = rig:query "SELECT next_retry_at AS due FROM CONSUMER_UNDELIVERED_MESSAGES WHERE status = 'HALTED'"[1]
+      assert.is_nil(row.due)
       rig:restart()
       rig:run()
       assert.equal(1, rig:undelivered()[1].failures) -- the attempts were reset

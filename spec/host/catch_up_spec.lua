@@ -46,7 +46,9 @@ dialect.each(function(database)
       local kills = 0
       while kills < KILLS do -- a kill after all work is done does not count
         local host = app:start "run"
-        process.wait_until(function() return ledger.count(app) > before end, 60, function() return host:err() end)
+        -- the killed host's last commit can raise the count too
+        process.wait_until(function() return host:workers()[1] and ledger.count(app) > before end, 60,
+          function() return host:err() end)
         process.pause(math.random(300))
         -- sometimes kill one worker first, so that the others run for a moment
         if kills % 2 == 1 then

@@ -49,7 +49,10 @@ dialect.each(function(database)
   describe(("a unique field whose values change owner (seed %d)"):format(seeded.seed), function()
     local rig
 
-    after_each(function() rig:close() end)
+    after_each(function()
+      if rig then rig:close() end
+      rig = nil
+    end)
 
     local function check(states)
       assert.same({}, rig:undelivered())
@@ -59,6 +62,7 @@ dialect.each(function(database)
     for i, field in ipairs(TYPES) do
       local batch = ({ 1, 7, 25 })[i % 3 + 1]
       it(("is rebuilt as %s in batches of %d"):format(field[1]:match "%a+", batch), function()
+        if database.name == "hsqldb" and (field[2] or ""):find "^0000" then database.skip "needs the year 0" end
         local events, states = history(field[2])
         rig = kit.start(database, DESKS:format(field[1]), { batch = batch })
         rig:append_all(events)

@@ -185,9 +185,10 @@ dialect.each(function(database)
       local host = app:start "run"
       app:await("A-1", "1")
       write(2, "order", 'aggregates = { order = { events = "order_events" } }')
-      process.wait_until(function() return host:err():find "also has events in order_events" end, 30, "the stall")
+      local said = "also has events in " .. (database.jdbc and "ORDER_EVENTS" or "order_events")
+      process.wait_until(function() return host:err():find(said) end, 30, "the stall")
       host:stop()
-      assert.matches("also has events in order_events", app:moontide("run", "--until-idle").err)
+      assert.matches(said, app:moontide("run", "--until-idle").err)
       app:declare [[database = "shop", layout = "moontide", table = { "EVENT_STORE", "order_events" }]]
       app:drain()
       assert.same({ ["A-1"] = "1 2" }, app:seen())
