@@ -42,7 +42,7 @@ const struct admin_shape admin_named_shapes[] = {
     SHAPE("ErasureEntry", {
         "place": "string", "table": "string|null", "name": "string|null",
         "count": "integer|null", "reason": "string|null", "ids": ["string"],
-        "advisory": "boolean"}),
+        "advisory": "boolean", "unclear": "boolean"}),
     SHAPE("ReadModel", {
         "key": "string", "state": "any", "position": "integer"}),
     SHAPE("Waited", {"projection": "string", "position": "integer"}),

@@ -42,6 +42,8 @@ static void append_entries(struct buffer *out, const char *heading,
         if (entry->reason != NULL &&
             (!entry->advisory || strchr(entry->reason, ';') != NULL))
             buffer_printf(&line, ": %s", entry->reason);
+        if (entry->unclear)
+            buffer_append_string(&line, " (unclear)");
         output_safe(out, buffer_text(&line));
         buffer_append_char(out, '\n');
     }
@@ -54,6 +56,10 @@ static const char *conclusion(const struct erasure_report *report)
         return "nothing was changed; remove the obstacles, or use --force";
     if (report->dry_run)
         return "dry run: nothing was changed";
+    if (report->partial && !erasure_report_is_open(report, true))
+        return "copies may remain; remove them and run `moontide forget "
+               "--resume`, or repeat with --accept if they are not the "
+               "subject's";
     if (report->partial)
         return "copies remain; when their causes have ended, run `moontide "
                "forget --resume`";
@@ -116,6 +122,8 @@ static enum status run_orders(struct cli *cli, struct application *app,
 
         order.dry_run = cli_given(cli, "dry-run");
         order.force = cli_given(cli, "force");
+        order.accept = cli_given(cli, "accept");
+        order.scan = cli_given(cli, "scan");
         order.waits = true;
         order.stop = stop;
         status = erasure_run(app, &order, &report, diag);

@@ -169,18 +169,17 @@ bool erased_values_any(const struct erased_values *values, struct text text)
     return false;
 }
 
-bool erased_values_any_case(const struct erased_values *values,
-                            struct text text)
+bool erased_values_holds_any_case(const struct erased_values *values,
+                                  size_t index, struct text text)
 {
-    for (size_t i = 0; i < values->count; i++) {
-        const struct text value = values->items[i];
+    const struct text value = values->items[index];
 
-        for (size_t at = 0; at + value.len <= text.len; at++)
-            if (strncasecmp(text.data + at, value.data, value.len) == 0 &&
-                (value.len >= DISTINCTIVE ||
-                 is_word(text, text.data + at, value.len)))
-                return true;
-    }
+    for (size_t at = 0; at + value.len <= text.len; at++)
+        if ((text.data[at] | 0x20) == (value.data[0] | 0x20) &&
+            strncasecmp(text.data + at, value.data, value.len) == 0 &&
+            (value.len >= DISTINCTIVE ||
+             is_word(text, text.data + at, value.len)))
+            return true;
     return false;
 }
 

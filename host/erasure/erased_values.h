@@ -38,9 +38,9 @@ const char *erased_values_locate(struct text text, struct text value,
 bool erased_values_holds(const struct erased_values *values, size_t index,
                          struct text text);
 bool erased_values_any(const struct erased_values *values, struct text text);
-/** The same, but ignores the case of ASCII letters. */
-bool erased_values_any_case(const struct erased_values *values,
-                            struct text text);
+/** Like erased_values_holds, but ignores the case of ASCII letters. */
+bool erased_values_holds_any_case(const struct erased_values *values,
+                                  size_t index, struct text text);
 
 /** Returns the text with each value replaced by "***". It never grows. */
 struct text erased_values_redact(const struct erased_values *values,

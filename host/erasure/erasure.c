@@ -14,7 +14,9 @@
 #include "erasure/erasure_namesakes.h"
 #include "erasure/erasure_projections.h"
 #include "erasure/erasure_rights.h"
+#include "erasure/erasure_states.h"
 #include "erasure/erasure_statistics.h"
+#include "erasure/erasure_strays.h"
 #include "erasure/erasure_streams.h"
 #include "erasure/erasure_tags.h"
 #include "erasure/erasure_texts.h"
@@ -36,6 +38,7 @@ struct run {
     struct erasure_subject subject;
     struct erased_values values;
     struct erasure_namesakes namesakes;
+    struct erasure_strays strays;
     struct erasure_request prior;   /* the row before this run */
     enum erasure_state reached;     /* by the latest turn that wrote */
     struct erasure_request written; /* by that turn */
@@ -253,7 +256,8 @@ static enum status conclude(struct run *r, struct erasure_work *work,
         request.erased_at = r->now;
     r->announced |= is_new || work->announces;
     r->awaits = work->awaits;
-    r->reached = work->partial || work->awaits ? ERASURE_PARTIAL : ERASURE_DONE;
+    r->reached = work->report->partial || work->awaits ? ERASURE_PARTIAL
+                                                       : ERASURE_DONE;
     /* The request stays pending until a turn has found no echo. */
     request.state = r->erasing && r->turn + 1 < ECHO_TURNS ? ERASURE_PENDING
                                                            : r->reached;
@@ -270,13 +274,14 @@ static enum status erase_rest(struct erasure_work *work, struct diag *diag)
 {
     static enum status (*const steps[])(struct erasure_work *,
                                         struct diag *) = {
-        erasure_calls_warn,        erasure_namesakes_update,
-        erasure_undeclared_report, erasure_streams_check,
-        erasure_fence_survey,      erasure_projections_update,
-        erasure_abandoned_redact,  erasure_fence_wait,
-        erasure_namesakes_update,  erasure_streams_drop_snapshots,
-        erasure_letters_rewrite,   erasure_copies_redact,
-        erasure_texts_redact,      erasure_tags_replace,
+        erasure_undeclared_report,  erasure_strays_check,
+        erasure_calls_warn,         erasure_namesakes_update,
+        erasure_streams_check,      erasure_fence_survey,
+        erasure_projections_update, erasure_states_report,
+        erasure_abandoned_redact,   erasure_fence_wait,
+        erasure_namesakes_update,   erasure_streams_drop_snapshots,
+        erasure_letters_rewrite,    erasure_copies_redact,
+        erasure_texts_redact,       erasure_tags_replace,
     };
     enum status status = STATUS_OK;
 
@@ -304,6 +309,7 @@ static enum status erase(struct run *r, bool *keep, struct diag *diag)
         .report = report,
         .values = &r->values,
         .namesakes = &r->namesakes,
+        .strays = &r->strays,
         .takes_new = r->turn == 0 && !r->resumes,
         .takes_echoes = r->turn > 0,
         .takes_caused = r->resumes && r->prior.state != ERASURE_DONE,
@@ -321,7 +327,7 @@ static enum status erase(struct run *r, bool *keep, struct diag *diag)
     r->erasing = work.fresh > 0 || (r->turn > 0 && work.changed);
     if (status == STATUS_OK && (r->turn == 0 || r->erasing)) {
         status = erase_rest(&work, diag);
-        report->partial = work.partial;
+        report->partial = erasure_report_is_open(report, r->order->accept);
         report->refused = report->obstacles.count > 0 && !r->order->force &&
                           r->turn == 0 && !r->resumes;
         if (r->order->dry_run &&

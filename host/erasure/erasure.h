@@ -13,8 +13,10 @@
 struct erasure_order {
     const char *subject; /* TAG=VALUE, or VALUE if all types use one tag */
     bool dry_run;
-    bool force; /* erase what can be erased, despite obstacles */
-    bool waits; /* give running hosts time to apply subject.Forgotten */
+    bool force;  /* erase what can be erased, despite obstacles */
+    bool accept; /* the operator has checked the unclear entries */
+    bool scan;   /* search all events for undeclared copies */
+    bool waits;  /* give running hosts time to apply subject.Forgotten */
     /* Continue a recorded request, and leave later events unchanged. */
     bool resume;
     /* The time of an exported request, or 0. If the database already has that

@@ -14,7 +14,6 @@ struct row {
     int64_t item;
     bool names; /* it names the subject under its tag */
     bool holds; /* it holds an erased value */
-    bool open;  /* a value is not known to be a namesake's too */
     bool own;   /* a value is known to be the subject's */
 };
 
@@ -188,8 +187,7 @@ static enum status redact_row(const struct search *s, struct row *row,
             found = erasure_owners_match(owners, row->texts[i], json);
         }
         row->own |= found.own;
-        row->open |= found.own || found.unknown;
-        row->holds |= row->open || found.shared;
+        row->holds |= found.own || found.unclear;
         if (text_equal(row->texts[i], text))
             continue;
         status = write_cell(s, row, i, diag);
@@ -244,12 +242,13 @@ static void report_row(struct search *s, const struct row *row)
                                         .name = cells->name,
                                         .reason = reason_of(s, row),
                                         .count = 1,
-                                        .advisory = !row->holds};
+                                        .advisory = !row->holds,
+                                        .unclear = row->holds &&
+                                                   (!row->own || cells->alien)};
 
     if (!cells->kept)
         erasure_report_add(work->report, &work->report->remaining, &entry,
                            erased_values_redact(work->values, row->owner));
-    work->partial |= row->open && !cells->alien;
     if (!row->holds || s->remembered++ >= ERASURE_RECALL_ROWS)
         return;
     for (size_t i = 0; i < s->ncolumns; i++)
@@ -301,9 +300,9 @@ enum status erasure_cells_redact(const struct erasure_cells *cells,
         return STATUS_OK;
     status = rights_held(work->app->db, table, RIGHT_SELECT, &readable, diag);
     if (status == STATUS_OK && !readable && !cells->alien && !cells->kept)
-        erasure_work_remaining(work, cells->layout->place, table, cells->name,
-                               "no script declares the table, and the user "
-                               "lacks SELECT on it; drop the table");
+        erasure_work_unclear(work, cells->layout->place, table, cells->name,
+                             "no script declares the table, and the user "
+                             "lacks SELECT on it; drop the table");
     if (status == STATUS_OK && readable && !cells->alien && !cells->read_only)
         status = rights_held(work->app->db, table, RIGHT_UPDATE, &s.writable,
                              diag);

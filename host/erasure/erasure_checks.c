@@ -48,10 +48,10 @@ static const struct event_personal *rule_of(const struct erasure_work *work,
 }
 
 bool erasure_checks_is_orphan(struct erasure_work *work,
-                              const struct message *event)
+                              const struct message *event, struct arena *arena)
 {
     struct event_part *parts = NULL;
-    const size_t count = parts_of(work, event, &work->arena, &parts);
+    const size_t count = parts_of(work, event, arena, &parts);
 
     for (size_t p = 0; p < count; p++) {
         const struct event_personal *rule = rule_of(work, parts[p].type);
@@ -197,7 +197,8 @@ void erasure_checks_keys(struct erasure_work *work)
         .place = "ids",
         .reason = "the id of a stream or the key of an event holds an erased "
                   "value; ids cannot be erased",
-        .count = 1};
+        .count = 1,
+        .permanent = true};
 
     for (size_t i = 0; i < work->nkeys; i++) {
         const struct text key = work->keys[i];
@@ -218,6 +219,9 @@ void erasure_checks_warn(struct erasure_work *work)
     const struct event_types *types = script_event_types(work->app->script);
     struct buffer reason = BUFFER_EMPTY;
 
+    if (work->order->scan && work->covered && !work->takes_echoes)
+        warn(work, "scan", NULL,
+             "--scan cannot find the values that an earlier run has erased");
     if (!work->takes_new && !work->takes_echoes)
         return;
     if (work->report->events == 0 && work->report->obstacles.count == 0)

@@ -9,7 +9,7 @@
 
 /** Whether the event has personal members to erase, but names no subject. */
 bool erasure_checks_is_orphan(struct erasure_work *work,
-                              const struct message *event);
+                              const struct message *event, struct arena *arena);
 
 /** Notes which members of `erase` an event of the subject has. */
 void erasure_checks_note(struct erasure_work *work,

@@ -357,7 +357,7 @@ static const char *reason_to_keep(const struct search *s,
     if (found->fixed)
         return "the value names a JSON member or is part of a number; it stays "
                "until its row is deleted";
-    if (found->shared || found->unknown)
+    if (found->unclear)
         return "it holds an erased value, but may be another person's; if it "
                "is not, delete the row";
     return NULL;
@@ -375,7 +375,7 @@ static enum status redact_row(struct search *s, const struct copy *copy,
     const enum erasure_origin origin = origin_of(s, copy);
     struct uuid id = {{0}};
     struct erasure_owners owners = erasure_owners_new(work);
-    bool written = false;
+    bool written = false, certain = false;
     enum status status = find_owners(s, copy, &owners, diag);
 
     (void)uuid_parse(copy->id, &id);
@@ -386,8 +386,7 @@ static enum status redact_row(struct search *s, const struct copy *copy,
             &owners, text, treatment == DOCUMENT || treatment == KEEP);
         const char *reason;
 
-        if (!(found.own || found.shared || found.unknown) ||
-            is_only_name(s, text))
+        if (!(found.own || found.unclear) || is_only_name(s, text))
             continue;
         if (treatment > KEEP && !copy->finished)
             treatment = KEEP;
@@ -400,8 +399,8 @@ static enum status redact_row(struct search *s, const struct copy *copy,
         reason = reason_to_keep(s, treatment, &found);
         if (reason == NULL)
             continue;
-        /* No later run could tell a shared value from the namesake's. */
-        work->partial |= treatment <= KEEP || found.fixed || found.unknown;
+        certain |= treatment <= KEEP ? found.own : found.fixed;
+        entry.unclear = !certain;
         entry.reason = reason;
         if (s->remembered < ERASURE_RECALL_ROWS)
             erasure_recall_keep(work, words_of(s, copy), text);

@@ -6,22 +6,17 @@
 /* A line "due-type NAME" names the type of such events. */
 #define DUE_TYPE "due-type"
 
-static void keep_due(struct erasure_work *work, struct text id)
-{
-    erasure_work_keep_line(work, DUE, id);
-    work->partial = true;
-}
-
 void erasure_due_keep(struct erasure_work *work, struct text id,
                       struct text type)
 {
-    keep_due(work, id);
-    erasure_work_keep_line(work, DUE_TYPE, type);
+    erasure_work_keep_line(work, DUE, id);
+    if (type.data != NULL)
+        erasure_work_keep_line(work, DUE_TYPE, type);
 }
 
 void erasure_due_keep_all(struct erasure_work *work)
 {
-    keep_due(work, TEXT_LITERAL(DUE_ALL));
+    erasure_work_keep_line(work, DUE, TEXT_LITERAL(DUE_ALL));
 }
 
 bool erasure_due_has(const struct erasure_work *work, struct text id)
@@ -70,5 +65,6 @@ void erasure_due_report_lost(struct erasure_work *work,
     }
     lines = work->request.copies.data;
     while (lost && (line = erasure_work_next_line(&lines, DUE)) != NULL)
-        keep_due(work, (struct text){line, strcspn(line, "\n")});
+        erasure_work_keep_line(work, DUE,
+                               (struct text){line, strcspn(line, "\n")});
 }

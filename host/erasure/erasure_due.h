@@ -7,7 +7,8 @@
 
 #include "erasure/erasure_work.h"
 
-/** Leaves an event to a later run, which makes the request partial. */
+/** Leaves an event to a later run. The caller reports it. `type` is TEXT_NONE
+ * if it may not be personal yet. */
 void erasure_due_keep(struct erasure_work *work, struct text id,
                       struct text type);
 /** The same for all events of the subject. */

@@ -9,6 +9,7 @@
 #include "erasure/erasure_indexes.h"
 #include "erasure/erasure_recall.h"
 #include "erasure/erasure_search.h"
+#include "erasure/erasure_strays.h"
 #include "model/field_value.h"
 #include "model/typed/typed_store.h"
 #include "sql_statements.h"
@@ -74,18 +75,20 @@ static enum status read_known(struct candidates *c, struct diag *diag)
     return erased_events_find(app->db, table, ids, c->count, c->caused, diag);
 }
 
-static bool add_link(struct erasure_work *work, struct text link)
+static bool add_link(struct erasure_work *work, struct text link,
+                     enum erasure_link kind)
 {
     bool added = false;
 
     if (link.data != NULL)
-        (void)map_put(&work->links, link, 0, &added);
+        (void)map_put(&work->links, link, kind, &added);
     return added;
 }
 
-static void add_key(struct erasure_work *work, struct text key)
+static void add_key(struct erasure_work *work, struct text key,
+                    enum erasure_link kind)
 {
-    if (!add_link(work, key))
+    if (!add_link(work, key, kind))
         return;
     work->keys = arena_grow(&work->arena, work->keys, work->nkeys,
                             sizeof(*work->keys));
@@ -109,29 +112,6 @@ static bool is_echo(const struct candidates *c, size_t index,
             (emitted && erasure_recall_knows(work, removed->items[i])))
             return true;
     return false;
-}
-
-static void report_orphan(struct candidates *c, size_t index, bool due)
-{
-    struct erasure_work *work = c->work;
-    const struct message *event = &c->items[index];
-    const bool own = event_rewrite_is_subject(work->subject, event->key);
-    const struct erasure_entry entry = {
-        .place = "events",
-        .name = arena_string(&work->arena, event->type),
-        .reason =
-            own ? "the event has personal members but no subject; set "
-                  "personal.stream = true if its stream's id is the subject"
-                : "the event has personal members but no subject; add "
-                  "the subject in an upcast step",
-        .count = 1,
-    };
-
-    if (!due || !erasure_checks_is_orphan(work, event))
-        return;
-    erasure_report_add(work->report, &work->report->remaining, &entry,
-                       c->ids[index]);
-    erasure_due_keep(work, c->ids[index], event->type);
 }
 
 static enum status record(struct erasure_work *work, const struct uuid *id,
@@ -161,8 +141,11 @@ static enum status take(struct candidates *c, size_t index,
     *change = (struct erasure_change){.before = *event};
     status = event_rewrite(work->app->script, work->subject, event,
                            &change->after, taken, &removed, &cause);
-    if (status == STATUS_OK && !*taken)
-        report_orphan(c, index, due);
+    if (status == STATUS_OK && !*taken && due &&
+        erasure_checks_is_orphan(work, event, &work->arena))
+        erasure_strays_add_orphan(
+            work, c->ids[index], event->type,
+            event_rewrite_is_subject(work->subject, event->key));
     *taken = *taken && status == STATUS_OK &&
              (due || is_echo(c, index, &removed));
     for (size_t i = 0; *taken && i < removed.count; i++)
@@ -183,8 +166,10 @@ static enum status take(struct candidates *c, size_t index,
     work->event_ids = arena_grow(&work->arena, work->event_ids,
                                  work->nevent_ids, sizeof(*work->event_ids));
     work->event_ids[work->nevent_ids++] = c->ids[index];
-    (void)add_link(work, c->ids[index]);
-    add_key(work, event->key);
+    (void)add_link(work, c->ids[index], LINK_OWN);
+    /* Other people's typed events with this key may have been deleted. */
+    add_key(work, event->key,
+            event->position > 0 ? LINK_UNCHECKED : LINK_SHARED);
     if (c->known[index] || !erasure_work_differs(change))
         return STATUS_OK;
     return record(work, &event->id, diag);
@@ -483,6 +468,8 @@ static enum status rewrite_found(struct erasure_work *work,
             if (work->takes_new || erasure_due_has(work, c.ids[i]))
                 erasure_due_keep(work, c.ids[i], text_of(held.name));
         }
+        if (taken)
+            erasure_work_add(work, &work->typed, &change);
         if (status != STATUS_OK || !taken || !erasure_work_differs(&change))
             continue;
         if (map_get(&s->unfinished, c.ids[i]) != MAP_ABSENT) {
@@ -548,7 +535,7 @@ enum status erasure_events_rewrite(struct erasure_work *work, struct diag *diag)
     enum status status = STATUS_OK;
 
     for (size_t i = 0; i < work->subject->nspellings; i++)
-        add_key(work, work->subject->spellings[i]);
+        add_key(work, work->subject->spellings[i], LINK_UNCHECKED);
     list_types(work, types);
     if (work->ntypes > 0)
         status = rewrite_store(work, diag);

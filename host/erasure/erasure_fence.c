@@ -97,7 +97,6 @@ static void note_undeclared(struct erasure_work *work, struct text name,
     }
     erasure_report_add(work->report, &work->report->remaining, &entry,
                        TEXT_NONE);
-    work->partial = true;
 }
 
 enum status erasure_fence_survey(struct erasure_work *work, struct diag *diag)

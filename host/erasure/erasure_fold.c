@@ -1,46 +1,14 @@
 #include "erasure/erasure_fold.h"
 
 #include "app/archived_reads.h"
-#include "base/digest.h"
 #include "base/hash.h"
 #include "base/memory.h"
+#include "erasure/erasure_namesakes.h"
+#include "erasure/erasure_owners.h"
 #include "erasure/erasure_sides.h"
 #include "rebuild/key_reader.h"
 
 #include <inttypes.h>
-
-/* --- the topic's states --------------------------------------------------- */
-
-static struct text digest_of(struct text key, struct text state,
-                             char out[DIGEST_LEN + 1])
-{
-    struct digest digest;
-
-    digest_begin(&digest);
-    digest_text(&digest, key);
-    digest_text(&digest, state);
-    digest_end(&digest, out);
-    return (struct text){out, DIGEST_LEN};
-}
-
-static void index_records(struct folding *f)
-{
-    const struct erasure_topic *records = &f->fold->records;
-    struct arena *arena = &f->fold->work->arena;
-
-    f->same = arena_alloc(arena, records->count * sizeof(*f->same) + 1);
-    f->fold->others = arena_alloc_zero(arena, records->count + 1);
-    for (size_t i = records->count; i-- > 0;) {
-        const struct message *m = &records->changes[i].before;
-        struct text name = digest_of(m->key, m->payload,
-                                     arena_alloc(arena, DIGEST_LEN + 1));
-        bool added;
-        int64_t later = map_put(&f->states, name, (int64_t)i, &added);
-
-        f->same[i] = added ? MAP_ABSENT : later;
-        map_set(&f->states, name, (int64_t)i);
-    }
-}
 
 static struct text last_state(const struct folding *f, size_t model)
 {
@@ -58,37 +26,18 @@ static struct text state_of(const struct folding *f, size_t slot)
                                                  : TEXT_NONE;
 }
 
-/* Gives the erased state to the first unpaired record that holds the state of
- * either side. A later record with that state may be another person's. */
-static void pair_record(struct folding *f, size_t model,
-                        const struct message *message, bool others)
+static void note_states(struct folding *f, size_t model,
+                        const struct message *others)
 {
-    struct erasure_change *records = f->fold->records.changes;
+    const struct track *tracks = &f->tracks[SIDES * model];
     const struct text original = state_of(f, SIDES * model + ORIGINAL);
     const struct text erased = state_of(f, SIDES * model + ERASED);
 
-    if (f->states.count > 0 && original.data != NULL && erased.data != NULL)
+    if (original.data != NULL && erased.data != NULL)
         erasure_merge_learn(&f->merges[model], original, erased);
-    for (size_t side = SIDES; f->states.count > 0 && side-- > 0;) {
-        char name[DIGEST_LEN + 1];
-        int64_t at = map_get(
-            &f->states,
-            digest_of(f->fold->models[model].key,
-                      buffer_text(&f->tracks[SIDES * model + side].json),
-                      name));
-
-        while (at != MAP_ABSENT && !records[at].guessed)
-            at = f->same[at];
-        if (at == MAP_ABSENT)
-            continue;
-        records[at].after.payload = last_state(f, model);
-        records[at].guessed = false;
-        /* A batch or a compaction may have dropped the record of the message.
-         */
-        f->fold->others[at] = others && text_equal(records[at].before.metadata,
-                                                   message->metadata);
-        return;
-    }
+    erasure_history_pair(&f->history, f->keys[model],
+                         buffer_text(&tracks[ORIGINAL].json),
+                         buffer_text(&tracks[ERASED].json), others);
 }
 
 /* --- messages ------------------------------------------------------------- */
@@ -144,7 +93,8 @@ static bool note_message(struct folding *f, size_t model,
         note_person(work, merge, message);
     merge->sole &= !others || text_equal(message->key, work->subject->value);
     for (size_t i = 0; i < work->values->count; i++)
-        if (erased_values_holds(work->values, i, message->payload) ||
+        if ((others ? erased_values_holds_any_case
+                    : erased_values_holds)(work->values, i, message->payload) ||
             erased_values_holds(work->values, i, message->metadata))
             erased_values_add_spelling(&merge->shared, work->values->items[i]);
     return others;
@@ -178,8 +128,8 @@ static enum status apply_sides(struct folding *f, size_t model,
                         message->position, f->declaration->source,
                         f->failure.reason);
     f->skipped[model] |= status == STATUS_FAILED;
-    if (f->paired && !f->ahead && status == STATUS_OK)
-        pair_record(f, model, message, others);
+    if (f->fold->records.count > 0 && !f->ahead && status == STATUS_OK)
+        note_states(f, model, others ? message : NULL);
     return status == STATUS_FAILED ? STATUS_OK : status;
 }
 
@@ -377,6 +327,28 @@ static enum status take_fields(struct folding *f, size_t index,
     return STATUS_OK;
 }
 
+/* Older code may have read events that the folds do not. */
+static enum status add_rivals(struct folding *f, size_t index,
+                              struct diag *diag)
+{
+    struct erasure_work *work = f->fold->work;
+    struct erasure_merge *merge = &f->merges[index];
+    struct erasure_owners owners = erasure_owners_new(work);
+    const enum status status = erasure_owners_add_key(&owners, NULL,
+                                                      f->keys[index], diag);
+
+    if (owners.alone || f->fold->models[index].foreign)
+        return status;
+    work->namesakes->needed = true;
+    for (size_t i = 0; i < work->values->count; i++) {
+        if (!owners.rivals[i])
+            continue;
+        erased_values_add_spelling(&merge->shared, work->values->items[i]);
+        merge->sole = false;
+    }
+    return status;
+}
+
 static enum status merge_row(struct folding *f, size_t index, struct diag *diag)
 {
     const struct erased_values *values = f->fold->work->values;
@@ -401,6 +373,8 @@ static enum status merge_row(struct folding *f, size_t index, struct diag *diag)
     }
     if (status != STATUS_OK || model->stored.data == NULL)
         return status;
+    if (compacted && merge->original.data != NULL && merge->erased.data != NULL)
+        erasure_merge_learn(merge, merge->original, merge->erased);
     merged = erasure_merge_state(merge, model->stored, compacted);
     if (merged.conflict != NULL)
         return diag_set(diag, STATUS_FAILED,
@@ -418,27 +392,6 @@ static enum status merge_row(struct folding *f, size_t index, struct diag *diag)
     return status;
 }
 
-/* Readers retract the last record of a key, so it must match the row. */
-static void merge_records(struct folding *f)
-{
-    struct erasure_fold *fold = f->fold;
-    bool *met = arena_alloc_zero(&fold->work->arena, fold->count);
-
-    for (size_t i = fold->records.count; i-- > 0;) {
-        struct erasure_change *record = &fold->records.changes[i];
-        const int64_t at = map_get(&fold->keys, record->before.key);
-        const struct erasure_model *model = &fold->models[at];
-        struct text state = record->after.payload;
-
-        if (!met[at] && text_equal(record->before.payload, model->stored))
-            state = model->last;
-        else if (record->guessed)
-            state = erasure_merge_state(&f->merges[at], state, true).state;
-        record->after.payload = state.data != NULL ? state : model->last;
-        met[at] = true;
-    }
-}
-
 static void free_merges(struct folding *f)
 {
     for (size_t i = 0; i < f->fold->count; i++)
@@ -451,6 +404,7 @@ static enum status run_once(struct folding *f, struct diag *diag)
     const size_t count = f->fold->count;
     struct arena *arena = &f->fold->work->arena;
     struct failure ignored;
+    bool settled;
     enum status status;
 
     f->tracks = mem_alloc(SIDES * count * sizeof(*f->tracks));
@@ -458,6 +412,7 @@ static enum status run_once(struct folding *f, struct diag *diag)
     for (size_t i = 0; i < count; i++)
         f->merges[i] = (struct erasure_merge){.arena = arena,
                                               .subject = f->fold->work->subject,
+                                              .values = f->fold->work->values,
                                               .own.arena = arena,
                                               .shared.arena = arena,
                                               .sole = true,
@@ -467,6 +422,10 @@ static enum status run_once(struct folding *f, struct diag *diag)
     status = fold_sources(f, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         status = conclude(f, i, diag);
+    settled = erasure_history_settle(&f->history);
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        if (!settled || !is_stored(f, SIDES * i + ORIGINAL))
+            status = add_rivals(f, i, diag);
     f->ahead = true;
     if (status == STATUS_OK)
         status = fold_sources(f, diag);
@@ -477,7 +436,7 @@ static enum status run_once(struct folding *f, struct diag *diag)
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         status = merge_row(f, i, diag);
     if (status == STATUS_OK)
-        merge_records(f);
+        erasure_history_merge(&f->history, f->merges);
     free_merges(f);
     for (size_t i = 0; i < SIDES * count; i++)
         buffer_free(&f->tracks[i].json);
@@ -505,7 +464,7 @@ enum status erasure_fold_run(struct erasure_fold *fold, struct diag *diag)
         f.keys[i] = fold->models[i].key;
     checkpoints_init(&f.checkpoints, app->settings->partitions);
     handler_sql_batch_begin(f.sql, false);
-    index_records(&f);
+    erasure_history_init(&f.history, fold);
     status = run_once(&f, diag);
     if (status == STATUS_FAILED && !f.paired) {
         f.paired = true;
@@ -513,7 +472,7 @@ enum status erasure_fold_run(struct erasure_fold *fold, struct diag *diag)
     }
     checkpoints_free(&f.checkpoints);
     skips_free(&f.skips);
-    map_free(&f.states);
+    erasure_history_free(&f.history);
     buffer_free(&f.json);
     arena_free(&f.scratch);
     handler_sql_free(f.sql);

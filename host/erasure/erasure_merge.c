@@ -5,7 +5,8 @@
 
 #include <strings.h>
 
-#define ABSENT ((struct json_value){JSON_NULL, TEXT_NONE})
+#define ABSENT   ((struct json_value){JSON_NULL, TEXT_NONE})
+#define REDACTED TEXT_LITERAL("\"***\"")
 
 /* One member in the stored state and in both folds. */
 struct member {
@@ -16,12 +17,14 @@ struct member {
 struct scope {
     const struct erasure_merge *merge;
     bool subject, other;
+    bool peer;   /* it appears to be another person's */
     bool nested; /* an id at the top may be only that of the latest person */
 };
 
 struct merging {
     struct erasure_merge *merge;
     struct scope scope;
+    struct erasure_peers peers; /* of the current object or array */
     bool earlier;
     struct arena scratch;
     struct buffer path, out;
@@ -97,11 +100,76 @@ static void enter(struct buffer *path, struct text name)
     buffer_append_text(path, name);
 }
 
+/* --- the parts of a shared row -------------------------------------------- */
+
+static void take_id(void *arg, struct text id, bool tagged)
+{
+    struct scope *s = arg;
+
+    if (event_rewrite_is_subject(s->merge->subject, id))
+        s->subject = true;
+    else
+        s->other |= (tagged && !erased_values_any(s->merge->values, id)) ||
+                    map_get(&s->merge->people, id) != MAP_ABSENT;
+}
+
+static void narrow(struct merging *m, struct text name, struct json_value part,
+                   bool nested)
+{
+    struct scope s = {.merge = m->merge, .nested = nested};
+
+    if (!m->merge->foreign)
+        erasure_owners_ids(m->merge->subject, name, part, take_id, &s);
+    if (s.subject || s.other)
+        m->scope = s;
+    else
+        m->scope.peer |= erasure_owners_is_peer(&m->peers, part);
+}
+
+static bool in_own_part(const struct merging *m)
+{
+    return m->scope.subject && !m->scope.other && !m->scope.peer;
+}
+
+static bool in_other_part(const struct merging *m)
+{
+    return m->scope.other && !m->scope.subject && m->scope.nested;
+}
+
+/* Finds a value in any case. With `whole`, the string has nothing else. */
+static bool has_value(const struct erased_values *values,
+                      struct json_value value, bool whole)
+{
+    for (size_t i = 0; i < values->count; i++)
+        if ((!whole || (value.kind == JSON_STRING &&
+                        value.raw.len == values->items[i].len + 2)) &&
+            erased_values_holds_any_case(values, i, value.raw))
+            return true;
+    return false;
+}
+
+/* Redacts the values whose sole candidate is the subject, by the rule of
+ * erasure/erasure_owners.h. */
+static struct text redact(const struct merging *m, struct json_value stored)
+{
+    const struct erasure_merge *merge = m->merge;
+    const struct erased_values *own = in_own_part(m) && m->scope.nested
+                                          ? merge->values
+                                          : &merge->own;
+
+    if (in_other_part(m) || m->scope.peer)
+        return stored.raw;
+    if (m->earlier && has_value(own, stored, true))
+        return REDACTED;
+    return erased_values_redact_json(own, stored.raw);
+}
+
 /* --- intermediate states -------------------------------------------------- */
 
 static struct text step_name(struct merging *m, struct json_value value)
 {
     buffer_append_char(&m->path, '\0');
+    buffer_append_char(&m->path, m->scope.subject ? 's' : '-');
     buffer_append_text(&m->path, value.raw);
     return buffer_text(&m->path);
 }
@@ -120,12 +188,11 @@ static void learn_leaf(struct merging *m, struct json_value original,
                                    sizeof(*merge->became));
         at = map_put(&merge->steps, arena_copy(merge->arena, name),
                      (int64_t)merge->nbecame++, &added);
-        merge->became[at].kept = false;
+        merge->became[at] = (struct erasure_step){
+            .erased = arena_copy(merge->arena, erased.raw)};
     }
-    if (added || (!is_same(original, erased) &&
-                  !text_equal(merge->became[at].erased, erased.raw)))
-        merge->became[at].erased = arena_copy(merge->arena, erased.raw);
-    merge->became[at].kept |= is_same(original, erased);
+    merge->became[at].varies |= !text_equal(merge->became[at].erased,
+                                            erased.raw);
     cut(&m->path, len);
 }
 
@@ -139,6 +206,7 @@ static void learn(struct merging *m, struct json_value original,
     const bool aligned = original.kind == kind && erased.kind == kind &&
                          (kind == JSON_OBJECT || o.count == e.count);
     const size_t len = m->path.len;
+    const struct scope outer = m->scope;
 
     if (!aligned)
         learn_leaf(m, original, erased);
@@ -147,8 +215,11 @@ static void learn(struct merging *m, struct json_value original,
     for (size_t i = 0; aligned && i < o.count; i++) {
         if (kind == JSON_OBJECT)
             enter(&m->path, o.names[i]);
+        narrow(m, kind == JSON_OBJECT ? o.names[i] : TEXT_NONE, o.values[i],
+               true);
         learn(m, o.values[i],
               kind == JSON_OBJECT ? child_named(&e, o.names[i]) : e.values[i]);
+        m->scope = outer;
         cut(&m->path, len);
     }
     map_free(&o.index);
@@ -167,6 +238,7 @@ void erasure_merge_learn(struct erasure_merge *merge, struct text original,
 {
     struct merging m = {.merge = merge};
 
+    narrow(&m, TEXT_NONE, json_first(original), false);
     learn(&m, json_first(original), json_first(erased));
     merging_free(&m);
 }
@@ -175,52 +247,10 @@ static const struct erasure_step *recall(struct merging *m,
                                          struct json_value stored)
 {
     const size_t len = m->path.len;
-    const int64_t at = m->earlier
-                           ? map_get(&m->merge->steps, step_name(m, stored))
-                           : MAP_ABSENT;
+    const int64_t at = map_get(&m->merge->steps, step_name(m, stored));
 
     cut(&m->path, len);
     return at != MAP_ABSENT ? &m->merge->became[at] : NULL;
-}
-
-/* --- the parts of a shared row -------------------------------------------- */
-
-static void take_id(void *arg, struct text id, bool tagged)
-{
-    struct scope *s = arg;
-
-    if (event_rewrite_is_subject(s->merge->subject, id))
-        s->subject = true;
-    else
-        s->other |= tagged || map_get(&s->merge->people, id) != MAP_ABSENT;
-}
-
-static void narrow(struct merging *m, struct text name, struct json_value part,
-                   bool nested)
-{
-    struct scope s = {.merge = m->merge, .nested = nested};
-
-    if (!m->merge->sole && !m->merge->foreign)
-        erasure_owners_ids(m->merge->subject, name, part, take_id, &s);
-    if (s.subject || s.other)
-        m->scope = s;
-}
-
-/* Whether a scalar is in another person's part, and owes nothing to the
- * subject. */
-static bool is_others(struct merging *m, struct member v)
-{
-    const struct erasure_step *step;
-
-    if (!m->scope.other || m->scope.subject)
-        return false;
-    step = recall(m, v.stored);
-    if (step != NULL)
-        return step->kept;
-    return m->scope.nested &&
-           (m->earlier ||
-            (is_same(v.original, v.erased) && !m->merge->blind)) &&
-           !erased_values_any_case(&m->merge->own, v.stored.raw);
 }
 
 /* --- merging -------------------------------------------------------------- */
@@ -255,46 +285,42 @@ static bool may_derive(const struct erasure_merge *merge, struct member v,
                        struct text redacted)
 {
     return !merge->foreign && !merge->clean && v.stored.kind != JSON_NULL &&
-           !text_equal(redacted, TEXT_LITERAL("\"***\"")) &&
+           !text_equal(redacted, REDACTED) &&
            (v.stored.kind == JSON_STRING || v.erased.raw.data == NULL);
 }
 
-/* Whether an unexplained member of an earlier state is the subject's. In a
- * shared row, it is more often another person's, which older code wrote. */
-static bool is_subjects(const struct erasure_merge *merge, struct member v)
+/* Whether a member that no fold explains owes nothing to an erased value. */
+static bool is_unrelated(const struct merging *m, struct json_value stored)
 {
-    if (erased_values_any_case(&merge->own, v.stored.raw))
-        return true;
-    return merge->sole || (merge->blind && v.erased.raw.data != NULL);
+    if (in_other_part(m) && (m->earlier || !m->merge->blind))
+        return !has_value(&m->merge->own, stored, false);
+    return stored.kind == JSON_STRING &&
+           event_rewrite_is_subject(
+               m->merge->subject,
+               (struct text){stored.raw.data + 1, stored.raw.len - 2});
+}
+
+static void check_rest(struct merging *m, struct text out)
+{
+    m->result.unsure |= erased_values_in_json(&m->merge->shared, out) ||
+                        erased_values_in_json(&m->merge->own, out);
 }
 
 static struct text merge_leaf(struct merging *m, struct member v)
 {
     struct erasure_merge *merge = m->merge;
-    const bool own = m->scope.subject && !m->scope.other && m->scope.nested;
-    const struct erasure_step *step = recall(m, v.stored);
     struct text out;
 
-    if (step == NULL && merge->sole)
-        step = recall(m, ABSENT);
-    if (step != NULL)
-        return step->erased;
-    if (v.stored.kind == JSON_STRING && is_same(v.original, v.erased) &&
-        event_rewrite_is_subject(
-            merge->subject,
-            (struct text){v.stored.raw.data + 1, v.stored.raw.len - 2}))
-        return v.stored.raw; /* the id stays */
     if (!is_same(v.original, v.erased)) {
-        if (is_copy(merge, v) ||
-            (own && erased_values_is(&merge->shared, v.stored)) ||
-            (m->earlier && is_subjects(merge, v)))
+        if (is_copy(merge, v) || (in_own_part(m) && m->scope.nested &&
+                                  erased_values_is(&merge->shared, v.stored)))
             return v.erased.raw;
         conflict(m);
         return v.stored.raw;
     }
-    out = erased_values_redact_json(&merge->own, v.stored.raw);
-    if (own)
-        out = erased_values_redact_json(&merge->shared, out);
+    if (is_unrelated(m, v.stored))
+        return v.stored.raw;
+    out = redact(m, v.stored);
     /* An earlier run may have redacted the row without its script. */
     if (merge->blind && v.erased.raw.data != NULL &&
         (!text_equal(out, v.stored.raw) ||
@@ -302,13 +328,47 @@ static struct text merge_leaf(struct merging *m, struct member v)
           erased_values_locate(out, TEXT_LITERAL("***"), false) != NULL)))
         return v.erased.raw;
     if (may_derive(merge, v, out)) {
-        if (v.stored.kind == JSON_STRING &&
-            (m->earlier ? is_subjects(merge, v)
-                        : merge->blind && merge->same_code))
+        if (v.stored.kind == JSON_STRING && merge->blind && merge->same_code)
             return v.erased.raw;
         m->result.unsure = true;
     }
-    m->result.unsure |= erased_values_in_json(&merge->shared, out);
+    check_rest(m, out);
+    return out;
+}
+
+/* Whether a step of the folds decides a member of an earlier state. */
+static bool decides(const struct merging *m, const struct erasure_step *step,
+                    struct json_value stored)
+{
+    const struct erasure_merge *merge = m->merge;
+
+    if (step == NULL || step->varies)
+        return false;
+    if (!has_value(&merge->shared, stored, false))
+        return true;
+    /* The folds may lack the event that has really brought a shared value. */
+    if (text_equal(step->erased, stored.raw))
+        return !merge->blind;
+    return merge->sole || in_own_part(m) ||
+           has_value(&merge->own, stored, false);
+}
+
+/* Erases a scalar of an earlier state that no step decides. */
+static struct text merge_earlier_leaf(struct merging *m, struct member v)
+{
+    const struct erasure_step *usual = recall(m, ABSENT);
+    const bool met = recall(m, v.stored) != NULL;
+    struct text out;
+
+    if ((!met || m->merge->blind) && is_unrelated(m, v.stored))
+        return v.stored.raw;
+    out = redact(m, v.stored);
+    if (text_equal(out, REDACTED))
+        return usual != NULL && !usual->varies && m->merge->sole ? usual->erased
+                                                                 : out;
+    if (met || !is_same(v.stored, v.erased))
+        m->result.unsure |= usual != NULL || may_derive(m->merge, v, out);
+    check_rest(m, out);
     return out;
 }
 
@@ -400,11 +460,15 @@ static bool merge_children(struct merging *m, struct member v)
     const bool aligned = is_same(v.original, v.erased) ||
                          (v.original.kind == kind && v.erased.kind == kind &&
                           (kind == JSON_OBJECT || o.count == e.count));
+    const struct erasure_peers outer = m->peers;
 
     if (aligned) {
+        m->peers = erasure_owners_peers(m->merge->subject, v.stored,
+                                        &m->scratch);
         buffer_append_char(&m->out, v.stored.raw.data[0]);
         (kind == JSON_OBJECT ? merge_object : merge_array)(m, &s, &o, &e);
         buffer_append_char(&m->out, text_end(v.stored.raw)[-1]);
+        m->peers = outer;
     }
     map_free(&s.index);
     map_free(&o.index);
@@ -417,17 +481,22 @@ static void merge_member(struct merging *m, struct member v)
 {
     const bool scalar = v.stored.kind != JSON_OBJECT &&
                         v.stored.kind != JSON_ARRAY;
+    const struct erasure_step *step = m->earlier ? recall(m, v.stored) : NULL;
 
-    /* An earlier state may equal the last one only by a namesake's value. */
-    if (!scalar && m->earlier && m->scope.other && !m->scope.subject &&
-        !is_same(v.stored, v.erased) && merge_children(m, v))
-        return;
-    if (scalar && is_others(m, v))
-        buffer_append_text(&m->out, v.stored.raw);
-    else if (is_same(v.stored, v.original) || is_same(v.stored, v.erased))
-        buffer_append_text(&m->out, v.erased.raw);
-    else if (scalar || !merge_children(m, v))
-        buffer_append_text(&m->out, merge_leaf(m, v));
+    if (!m->earlier) {
+        if (is_same(v.stored, v.original) || is_same(v.stored, v.erased))
+            buffer_append_text(&m->out, v.erased.raw);
+        else if (scalar || !merge_children(m, v))
+            buffer_append_text(&m->out, merge_leaf(m, v));
+    } else if (decides(m, step, v.stored)) {
+        buffer_append_text(&m->out, step->erased);
+    } else if (scalar) {
+        buffer_append_text(&m->out, merge_earlier_leaf(m, v));
+    } else {
+        m->result.unsure |= step != NULL;
+        if (!merge_children(m, v))
+            (void)merge_children(m, (struct member){v.stored, ABSENT, ABSENT});
+    }
 }
 
 struct erasure_merged erasure_merge_state(struct erasure_merge *merge,

@@ -14,14 +14,15 @@
 /** What the folds have made of one value of a member. */
 struct erasure_step {
     struct text erased;
-    bool kept; /* the value also occurred unchanged, as another person's */
+    bool varies; /* it also had another result, as another person's value */
 };
 
-/** What the folds of one read model have shown. Set the arenas and `subject`,
- * and zero the rest. */
+/** What the folds of one read model have shown. Set the arenas, `subject` and
+ * `values`, and zero the rest. */
 struct erasure_merge {
     struct arena *arena;
     const struct erasure_subject *subject;
+    const struct erased_values *values;
     struct map people; /* the ids of the others whose events were folded */
     /* The erased values, divided by whether other data of the row has them. */
     struct erased_values own, shared;
@@ -31,7 +32,7 @@ struct erasure_merge {
     bool clean;     /* an earlier run has erased all that it derives */
     bool foreign;   /* nothing shows that the subject's data reached the row */
     bool same_code; /* no other code is known to have written the row */
-    struct map steps; /* path and original value -> index in `became` */
+    struct map steps; /* path, owner and original value -> index in `became` */
     struct erasure_step *became;
     size_t nbecame;
 };
@@ -49,7 +50,8 @@ void erasure_merge_learn(struct erasure_merge *merge, struct text original,
                          struct text erased);
 
 /** Erases a stored state. An `earlier` state is not expected to match the
- * folds, so it has no conflicts: such members take their last erased value. */
+ * folds, so it has no conflicts: a member of unknown origin stays, and sets
+ * `unsure`. */
 struct erasure_merged erasure_merge_state(struct erasure_merge *merge,
                                           struct text stored, bool earlier);
 

@@ -1,9 +1,12 @@
 /*
  * Erasure namesakes -- the other people whose personal members hold an erased
  * value, such as the same city. Their copies of it are not the subject's.
+ * Any other event with the value is a rival: it proves no owner, but a match in
+ * a row that it names may stem from it.
  *
- * Finding them reads every personal event. A transaction therefore only notes
- * that it needs them. It is rolled back, and repeated after they are read.
+ * Finding both reads every personal event and every event of a saga. A
+ * transaction therefore only notes that it needs them. It is rolled back, and
+ * repeated after they are read.
  */
 #ifndef HOST_ERASURE_ERASURE_NAMESAKES_H
 #define HOST_ERASURE_ERASURE_NAMESAKES_H
@@ -15,6 +18,7 @@
 #define NAMESAKE_EVENT  TEXT_LITERAL("\0e")
 #define NAMESAKE_ANY    TEXT_LITERAL("\0a") /* has no id */
 #define NAMESAKE_KEY    TEXT_LITERAL("\0k")
+#define NAMESAKE_RIVAL  TEXT_LITERAL("\0r") /* without an id: any rival */
 
 /** Starts as zero, and outlives the transactions of a run. */
 struct erasure_namesakes {
@@ -24,6 +28,7 @@ struct erasure_namesakes {
     bool **held;    /* by id, then by erased value */
     size_t nvalues; /* the erased values that were searched */
     int64_t through[2];
+    struct typed_entry *typed; /* the cursors, by event type */
     bool needed;
 };
 

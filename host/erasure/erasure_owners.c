@@ -6,7 +6,7 @@
 
 #include <strings.h>
 
-enum { NOBODY, SUBJECT, NAMESAKE, BOTH };
+enum { UNCLEAR, SUBJECT, NAMESAKE };
 
 static bool is_subject(const struct erasure_work *work, struct text value)
 {
@@ -35,7 +35,8 @@ struct erasure_owners erasure_owners_new(struct erasure_work *work)
 {
     return (struct erasure_owners){
         .work = work,
-        .others = arena_alloc_zero(&work->arena, work->values->count + 1)};
+        .others = arena_alloc_zero(&work->arena, work->values->count + 1),
+        .rivals = arena_alloc_zero(&work->arena, work->values->count + 1)};
 }
 
 /* --- keys ----------------------------------------------------------------- */
@@ -107,6 +108,8 @@ enum status erasure_owners_add_key(struct erasure_owners *o,
     (void)erasure_namesakes_find(work->namesakes, NAMESAKE_PERSON, key,
                                  o->others);
     (void)erasure_namesakes_find(work->namesakes, NAMESAKE_KEY, key, o->others);
+    (void)erasure_namesakes_find(work->namesakes, NAMESAKE_RIVAL, key,
+                                 o->rivals);
     return status;
 }
 
@@ -145,12 +148,57 @@ void erasure_owners_ids(const struct erasure_subject *subject, struct text name,
     buffer_free(&id);
 }
 
+static void find_member(void *arg, struct text name, struct json_value part)
+{
+    struct erasure_peers *peers = arg;
+
+    if (part.kind == JSON_STRING &&
+        event_rewrite_is_subject(
+            peers->subject, (struct text){part.raw.data + 1, part.raw.len - 2}))
+        peers->member = arena_copy(peers->arena, name);
+}
+
+static void find_place(void *arg, struct text name, struct json_value part)
+{
+    struct erasure_peers *peers = arg;
+
+    if (name.data == NULL) {
+        json_splice_parts(part, find_member, peers);
+    } else if (event_rewrite_is_subject(peers->subject, name)) {
+        peers->keyed = true;
+        peers->kind = part.kind;
+    }
+}
+
+struct erasure_peers erasure_owners_peers(const struct erasure_subject *subject,
+                                          struct json_value whole,
+                                          struct arena *arena)
+{
+    struct erasure_peers peers = {.subject = subject, .arena = arena};
+
+    json_splice_parts(whole, find_place, &peers);
+    return peers;
+}
+
+bool erasure_owners_is_peer(const struct erasure_peers *peers,
+                            struct json_value part)
+{
+    struct text id;
+
+    if (peers->keyed)
+        return part.kind == peers->kind;
+    return peers->member.data != NULL && part.kind == JSON_OBJECT &&
+           json_find_scalar(part.raw, peers->member, &id);
+}
+
 static void take_id(void *arg, struct text id, bool tagged)
 {
     struct erasure_owners *o = arg;
 
     o->mentions |= is_subject(o->work, id);
-    o->mixed |= tagged && !is_subject(o->work, id);
+    /* A member with the tag's name may also hold the subject's name. */
+    o->mixed |= tagged && !is_subject(o->work, id) &&
+                !erased_values_any(o->work->values, id);
     (void)erasure_namesakes_find(o->work->namesakes, NAMESAKE_PERSON, id,
                                  o->others);
 }
@@ -182,6 +230,7 @@ static bool repeats_value(const struct erased_values *values, struct text text)
 void erasure_owners_add_json(struct erasure_owners *o, struct text text)
 {
     const bool mentioned = o->mentions;
+    struct text id;
 
     if (!is_json(text))
         return;
@@ -192,7 +241,12 @@ void erasure_owners_add_json(struct erasure_owners *o, struct text text)
     o->mentions |= mentioned;
     erasure_owners_ids(o->work->subject, TEXT_NONE, json_first(text), take_id,
                        o);
-    o->own |= erasure_owners_named(o->work, text);
+    if (erasure_owners_named(o->work, text))
+        o->own = true;
+    else
+        o->foreign |= json_find_scalar(text, o->work->subject->tag, &id) &&
+                      !text_equal(id, TEXT_LITERAL("null")) &&
+                      !erased_values_any(o->work->values, id);
 }
 
 /* --- matching ------------------------------------------------------------- */
@@ -203,7 +257,8 @@ struct scope {
     struct erasure_matches *matches;
     struct json_splice *splice;
     unsigned char *whose; /* by erased value */
-    bool divides;         /* its parts may have other owners */
+    bool divides;         /* the row may have other owners */
+    struct erasure_peers peers;
 };
 
 /* Sets the flags for a text, and returns the subject's values. */
@@ -218,8 +273,7 @@ static struct erased_values judge(const struct scope *s, struct text text)
         if (!erased_values_holds(values, i, text))
             continue;
         s->matches->own |= s->whose[i] == SUBJECT;
-        s->matches->shared |= s->whose[i] == BOTH;
-        s->matches->unknown |= s->whose[i] == NOBODY;
+        s->matches->unclear |= s->whose[i] == UNCLEAR;
     }
     return own;
 }
@@ -232,6 +286,8 @@ static void match_value(struct scope *s, struct json_value value)
     struct text redacted;
 
     if (value.kind == JSON_OBJECT || value.kind == JSON_ARRAY) {
+        s->peers = erasure_owners_peers(s->work->subject, value,
+                                        s->splice->arena);
         json_splice_parts(value, match_part, s);
         return;
     }
@@ -249,6 +305,7 @@ static void match_part(void *arg, struct text name, struct json_value part)
     const bool in_name = erased_values_any(values, name);
     struct erasure_owners named = {.work = outer->work};
     struct scope s = *outer;
+    bool peer;
 
     /* An escape can hide a value until its string is decoded. */
     if (!in_name && !erased_values_any(values, part.raw) &&
@@ -256,12 +313,18 @@ static void match_part(void *arg, struct text name, struct json_value part)
         return;
     named.others = arena_alloc_zero(s.splice->arena, values->count);
     s.whose = arena_alloc(s.splice->arena, values->count);
-    if (s.divides)
+    if (s.divides || s.peers.keyed || part.kind == JSON_OBJECT) {
+        s.work->namesakes->needed = true;
         erasure_owners_ids(s.work->subject, name, part, take_id, &named);
+    }
+    peer = erasure_owners_is_peer(&outer->peers, part);
     for (size_t i = 0; i < values->count; i++)
-        s.whose[i] = named.others[i]  ? (named.mentions ? BOTH : NAMESAKE)
-                     : named.mentions ? SUBJECT
-                                      : outer->whose[i];
+        if (named.others[i])
+            s.whose[i] = named.mentions ? UNCLEAR : NAMESAKE;
+        else if (named.mentions && !named.mixed)
+            s.whose[i] = SUBJECT;
+        else
+            s.whose[i] = named.mixed || peer ? UNCLEAR : outer->whose[i];
     if (in_name) {
         struct erased_values own = judge(&s, name);
 
@@ -278,17 +341,29 @@ struct erasure_matches erasure_owners_match(const struct erasure_owners *o,
     struct arena scratch = ARENA_EMPTY;
     struct json_splice splice = {.arena = &scratch};
     struct erasure_matches matches = {.redacted = text};
-    struct scope s = {work, &matches, &splice, NULL, !o->alone || o->mixed};
+    struct scope s = {.work = work,
+                      .matches = &matches,
+                      .splice = &splice,
+                      .divides = !o->alone || o->mixed};
+    bool *rivals;
 
     if (!erased_values_any(work->values, text))
         return matches;
     work->namesakes->needed |= s.divides;
     s.whose = arena_alloc(&scratch, work->values->count);
+    rivals = arena_alloc(&scratch, work->values->count);
+    memcpy(rivals, o->rivals, work->values->count);
+    if (o->mixed) /* its keys do not show where its other people come from */
+        (void)erasure_namesakes_find(work->namesakes, NAMESAKE_RIVAL, TEXT_NONE,
+                                     rivals);
     for (size_t i = 0; i < work->values->count; i++)
         if (s.divides && o->others[i])
-            s.whose[i] = o->own || o->linked || o->mentions ? BOTH : NAMESAKE;
+            s.whose[i] = o->own || o->linked || o->mentions ? UNCLEAR
+                                                            : NAMESAKE;
+        else if (s.divides && (rivals[i] || o->foreign))
+            s.whose[i] = UNCLEAR;
         else
-            s.whose[i] = o->own || o->presumed ? SUBJECT : NOBODY;
+            s.whose[i] = o->own || o->presumed ? SUBJECT : UNCLEAR;
     if (json && is_json(text)) {
         match_value(&s, json_first(text));
         text = json_splice_apply(&splice, text);

@@ -2,8 +2,9 @@
  * Erasure owners -- decides whose data a match is. A value such as a city also
  * occurs in the data of other people, so a match alone allows no redaction.
  *
- * The ids of a row show its owners. A part of its JSON that has a person's id
- * as its name or as a member belongs to that person.
+ * A match belongs to the innermost part of the JSON that names a person, or
+ * else to the row. It is redacted only if the subject is the sole candidate
+ * there, and ignored if a namesake is. Every other match is unclear.
  */
 #ifndef HOST_ERASURE_ERASURE_OWNERS_H
 #define HOST_ERASURE_ERASURE_OWNERS_H
@@ -19,7 +20,9 @@ struct erasure_owners {
     bool presumed; /* a value that no namesake explains is the subject's */
     bool mentions; /* its JSON has the subject's id */
     bool mixed;    /* its JSON appears to describe other people too */
+    bool foreign;  /* its JSON as a whole names another person */
     bool *others;  /* by erased value: a namesake has brought it to the row */
+    bool *rivals;  /* by erased value: another event may have brought it */
 };
 
 /** The erased values in one text. Those of namesakes set no flag. */
@@ -27,8 +30,7 @@ struct erasure_matches {
     struct text redacted; /* without the subject's values */
     bool own;             /* a value is the subject's */
     bool fixed;   /* it stays, as it names a member or is part of a number */
-    bool shared;  /* a value is the subject's or a namesake's */
-    bool unknown; /* nothing shows whose a value is */
+    bool unclear; /* a value may or may not be the subject's */
 };
 
 /** Starts with no knowledge. The result lives in the work's arena. */
@@ -57,6 +59,24 @@ typedef void (*erasure_id_fn)(void *arg, struct text id, bool tagged);
 /** Visits the texts that may name the owner of a part of checked JSON. */
 void erasure_owners_ids(const struct erasure_subject *subject, struct text name,
                         struct json_value part, erasure_id_fn fn, void *arg);
+
+/** Where the subject's id stands among the parts of one object or array. Its
+ * other parts then have other people's ids there, even if no event knows them.
+ */
+struct erasure_peers {
+    const struct erasure_subject *subject;
+    struct arena *arena;
+    bool keyed;          /* the id is the name of a part */
+    enum json_kind kind; /* of that part */
+    struct text member;  /* the member of an item that has the id */
+};
+
+struct erasure_peers erasure_owners_peers(const struct erasure_subject *subject,
+                                          struct json_value whole,
+                                          struct arena *arena);
+/** Whether a part has an id in that place. */
+bool erasure_owners_is_peer(const struct erasure_peers *peers,
+                            struct json_value part);
 
 /** Whether a column has the name of the subject's tag, and holds its id. */
 bool erasure_owners_is(const struct erasure_work *work, const char *column,

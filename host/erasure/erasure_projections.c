@@ -9,6 +9,7 @@
 #include "erasure/erasure_recall.h"
 #include "erasure/erasure_records.h"
 #include "erasure/erasure_sql.h"
+#include "erasure/erasure_states.h"
 #include "model/handler_unit.h"
 #include "topic/topic_mark.h"
 
@@ -159,6 +160,9 @@ static void read_missed(struct erasure_fold *fold,
         const struct erasure_topic *source = erasure_work_topic(fold->work,
                                                                 d->sources[s]);
 
+        /* The rows may keep a copy of an unclear state after its deletion. */
+        fold->clean &= read_model_topic_projection(source->name) == NULL ||
+                       !erasure_states_were_unclear(fold->work);
         for (size_t i = 0; i < source->count; i++)
             fold->clean &= !erasure_work_differs(&source->changes[i]);
     }
@@ -195,6 +199,7 @@ static void report_unsure(struct erasure_fold *fold,
         .reason = "the current code does not reproduce the row, which may "
                   "hold the subject's data; rebuild these keys",
         .count = 1,
+        .unclear = true,
     };
     size_t count = 0;
 
@@ -208,7 +213,6 @@ static void report_unsure(struct erasure_fold *fold,
         if (count++ < ERASURE_RECALL_ROWS)
             keep_values(fold, model->key, model->state);
     }
-    work->partial |= count > 0;
     if (count > 0)
         keep_line(work, UNSURE, row);
     if (count == 0 || !fold->missed)
@@ -434,7 +438,7 @@ static enum status report_lost_events(struct erasure_work *work,
             "it may hold data of captured events that retention has "
             "deleted; correct the subject's rows yourself");
     if (personal && topic_table_source(d->source) != NULL)
-        erasure_work_remaining(
+        erasure_work_unclear(
             work, PLACE, d->table, d->name,
             "it reads another program's table; erase the subject "
             "there, and rebuild the projection");

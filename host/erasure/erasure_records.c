@@ -3,14 +3,18 @@
 #include "erasure/erasure_namesakes.h"
 #include "erasure/erasure_owners.h"
 #include "erasure/erasure_recall.h"
+#include "erasure/erasure_states.h"
+#include "erasure/json_splice.h"
 #include "sql_statements.h"
 
 #include <stdlib.h>
 
 struct key {
-    bool names;          /* a message names the subject under its tag */
-    bool reached;        /* by the subject's events */
+    bool names;   /* a message names the subject under its tag */
+    bool reached; /* by the subject's events */
+    bool reported;
     struct text current; /* the state in a declared projection's table */
+    const struct message *derived; /* its last redacted state with other text */
 };
 
 struct search {
@@ -120,7 +124,8 @@ static void report(struct search *s, const struct message *m, size_t index)
         .name = s->topic->name,
         .reason = "an earlier state holds an erased value, but may be another "
                   "person's; if it is not, delete the messages of these keys",
-        .count = 1};
+        .count = 1,
+        .unclear = true};
 
     erasure_report_add(work->report, &work->report->remaining, &entry,
                        erased_values_redact(work->values, m->key));
@@ -182,6 +187,21 @@ static bool has_erased_metadata(const struct erasure_work *work,
     return false;
 }
 
+static void find_text(void *arg, struct json_value leaf)
+{
+    *(bool *)arg |= leaf.kind == JSON_STRING &&
+                    !text_equal(leaf.raw, TEXT_LITERAL("\"***\""));
+}
+
+/* Any other text may be a transformed value, which the search misses. */
+static bool has_text(struct text state)
+{
+    bool found = false;
+
+    json_splice_leaves(json_first(state), find_text, &found);
+    return found;
+}
+
 static enum status redact_record(struct search *s, size_t index,
                                  struct diag *diag)
 {
@@ -190,7 +210,7 @@ static enum status redact_record(struct search *s, size_t index,
     struct erasure_owners owners = erasure_owners_new(s->work);
     const enum status status = erasure_owners_add_key(&owners, NULL, after->key,
                                                       diag);
-    const struct key *key = &s->facts[map_get(&s->known, after->key)];
+    struct key *key = &s->facts[map_get(&s->known, after->key)];
     const bool caused = has_erased_metadata(s->work, after);
     struct erasure_matches payload = {.redacted = after->payload},
                            metadata = {.redacted = after->metadata};
@@ -211,10 +231,13 @@ static enum status redact_record(struct search *s, size_t index,
         metadata = erasure_owners_match(&owners, after->metadata, true);
     after->payload = payload.redacted;
     after->metadata = metadata.redacted;
-    s->work->partial |= payload.unknown || metadata.unknown;
-    if (payload.unknown || metadata.unknown || payload.shared ||
-        metadata.shared)
+    if (payload.unclear || metadata.unclear || payload.fixed ||
+        metadata.fixed) {
         report(s, after, s->reported++);
+        key->reported = true;
+    } else if (payload.own && has_text(after->payload)) {
+        key->derived = after;
+    }
     if (erasure_work_differs(record))
         erasure_work_add(s->work, s->topic, record);
     return status;
@@ -258,6 +281,9 @@ static enum status redact_topic(struct search *s, struct diag *diag)
         status = read_current(s, diag);
     for (size_t i = 0; status == STATUS_OK && i < s->records.count; i++)
         status = redact_record(s, i, diag);
+    for (size_t i = 0; i < s->nkeys; i++)
+        if (s->facts[i].derived != NULL && !s->facts[i].reported)
+            erasure_states_keep(work, &s->facts[i].derived->id, true);
     map_free(&s->known);
     if (status != STATUS_OK || s->records.count == 0)
         return status;

@@ -30,15 +30,30 @@ void erasure_report_add(struct erasure_report *report,
         list->items[i] = (struct erasure_entry){
             .place = entry->place,
             .advisory = entry->advisory,
+            .unclear = entry->unclear,
+            .permanent = entry->permanent,
             .table = arena_string(arena, text_of(entry->table)),
             .name = arena_string(arena, text_of(entry->name)),
             .reason = arena_string(arena, text_of(entry->reason)),
         };
     }
     own = &list->items[i];
+    own->unclear &= entry->unclear;
     own->count += entry->count;
     if (id.data != NULL && own->nids < ERASURE_IDS_MAX)
         own->ids[own->nids++] = arena_string(arena, id);
+}
+
+bool erasure_report_is_open(const struct erasure_report *report, bool accept)
+{
+    for (size_t i = 0; i < report->remaining.count; i++) {
+        const struct erasure_entry *entry = &report->remaining.items[i];
+
+        if (!entry->advisory && !entry->permanent &&
+            !(entry->unclear && accept))
+            return true;
+    }
+    return report->obstacles.count > 0;
 }
 
 static void write_entries(struct buffer *out, const char *key,
@@ -57,6 +72,7 @@ static void write_entries(struct buffer *out, const char *key,
                              entry->count);
         json_member_string(out, &first, "reason", entry->reason);
         json_member_bool(out, &first, "advisory", entry->advisory);
+        json_member_bool(out, &first, "unclear", entry->unclear);
         buffer_append_string(out, ",\"ids\":[");
         for (size_t n = 0; n < entry->nids; n++) {
             buffer_append_string(out, n > 0 ? "," : "");

@@ -17,6 +17,8 @@ struct erasure_entry {
     const char *reason; /* NULL in the list `erased` */
     int64_t count;      /* rows; 0 if they cannot be counted */
     bool advisory;      /* no erased value was found, but derived data may be */
+    bool unclear;       /* only an operator can tell whether a copy remains */
+    bool permanent;     /* there is no remedy */
     const char *ids[ERASURE_IDS_MAX];
     size_t nids;
 };
@@ -31,7 +33,7 @@ struct erasure_report {
     struct arena *arena;
     bool dry_run;
     bool refused;   /* obstacles prevented every change */
-    bool partial;   /* a later run may reach more */
+    bool partial;   /* the request is not done */
     int64_t events; /* the subject's events that have personal members */
     struct erasure_entries erased, remaining, obstacles;
     struct erasure_entries notified; /* the handlers of subject.Forgotten */
@@ -43,6 +45,10 @@ struct erasure_report {
 void erasure_report_add(struct erasure_report *report,
                         struct erasure_entries *list,
                         const struct erasure_entry *entry, struct text id);
+
+/** Whether an entry keeps the request partial. With `accept`, unclear entries
+ * do not. */
+bool erasure_report_is_open(const struct erasure_report *report, bool accept);
 
 /** Appends the report as a JSON object. */
 void erasure_report_write(const struct erasure_report *report,

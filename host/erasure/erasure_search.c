@@ -1,10 +1,10 @@
 #include "erasure/erasure_search.h"
 
 #include "app/tagging.h"
+#include "app/typed_events.h"
 #include "erasure/erasure_archives.h"
 #include "erasure/erasure_checks.h"
 #include "sql_statements.h"
-#include "topic/event_page.h"
 #include "topic/event_stream.h"
 #include "topic/topic_mark.h"
 
@@ -30,23 +30,22 @@ static void add(struct search *s, const struct message *event)
 }
 
 enum status erasure_search_all(struct erasure_work *work, const char *topic,
+                               const struct event_filter *filter,
                                int64_t *after, erasure_event_fn fn, void *arg,
                                struct diag *diag)
 {
     struct application *app = work->app;
-    const struct event_filter filter = {.types = work->types,
-                                        .ntypes = work->ntypes};
     struct event_page page = {.arena = ARENA_EMPTY};
     struct high_water_mark mark = {.end = 0};
     enum status status = topic_mark_read(&app->topics, app->db, app->catalog,
                                          topic, &mark, diag);
 
-    while (status == STATUS_OK && work->ntypes > 0 && *after < mark.end) {
+    while (status == STATUS_OK && *after < mark.end) {
         const struct event_range range = {*after, mark.end, PAGE_EVENTS,
                                           PAGE_BYTES};
 
         status = event_page_read(topics_find(&app->topics, topic), app->db,
-                                 &filter, &range, &page, diag);
+                                 filter, &range, &page, diag);
         for (size_t i = 0; status == STATUS_OK && i < page.count; i++)
             status = fn(arg, &page.messages[i], diag);
         if (status != STATUS_OK)
@@ -55,6 +54,44 @@ enum status erasure_search_all(struct erasure_work *work, const char *topic,
         status = erasure_work_check_stop(work, diag);
     }
     event_page_free(&page);
+    return status;
+}
+
+enum status erasure_search_typed(struct erasure_work *work,
+                                 const struct event_type *type,
+                                 struct typed_entry *after, erasure_event_fn fn,
+                                 void *arg, struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    const struct typed_env env = typed_events_env(work->app, work->app->script,
+                                                  &arena);
+    struct typed_page page = {.after = *after};
+    bool more = false;
+    enum status status = erasure_work_has_table(
+        work, typed_store_shape(&env, type->layout->tables).name, &more, diag);
+
+    while (status == STATUS_OK && more) {
+        struct typed_event *events;
+
+        arena_reset(&arena);
+        status = typed_store_page(&env, type, CLOCK_MAX, &page, diag);
+        events = arena_alloc(&arena, page.count * sizeof(*events) + 1);
+        for (size_t i = 0; i < page.count; i++)
+            events[i] = (struct typed_event){.type = type,
+                                             .message.id = page.entries[i].id};
+        if (status == STATUS_OK)
+            status = typed_store_load(&env, events, page.count, diag);
+        for (size_t i = 0; status == STATUS_OK && i < page.count; i++)
+            if (events[i].error == NULL)
+                status = fn(arg, &events[i].message, diag);
+        if (status != STATUS_OK)
+            break;
+        *after = (struct typed_entry){.id = page.after.id,
+                                      .stored_at = page.after.stored_at};
+        more = page.count == TYPED_PAGE_MAX;
+        status = erasure_work_check_stop(work, diag);
+    }
+    arena_free(&arena);
     return status;
 }
 
@@ -184,6 +221,8 @@ enum status erasure_search_store(struct erasure_work *work, bool with_archives,
     const struct erasure_subject *subject = work->subject;
     struct tag_index index = tagging_index(work->app, work->app->script);
     struct tag tag = subject->as_tag;
+    const struct event_filter filter = {.types = work->types,
+                                        .ntypes = work->ntypes};
     struct search s = {.work = work};
     const bool tagged = has_tag(work);
     const enum status complete = tagged
@@ -193,8 +232,8 @@ enum status erasure_search_store(struct erasure_work *work, bool with_archives,
 
     /* Until the index compares by value, it misses the other spellings. */
     if (status == STATUS_OK && tag.kind != subject->as_tag.kind)
-        status = erasure_search_all(work, TOPIC_EVENT_STORE, &(int64_t){0},
-                                    take_spelled, &s, diag);
+        status = erasure_search_all(work, TOPIC_EVENT_STORE, &filter,
+                                    &(int64_t){0}, take_spelled, &s, diag);
 
     for (size_t i = 0; status == STATUS_OK && tagged && i < subject->nspellings;
          i++) {

@@ -6,6 +6,8 @@
 #define HOST_ERASURE_ERASURE_SEARCH_H
 
 #include "erasure/erasure_work.h"
+#include "model/typed/typed_store.h"
+#include "topic/event_page.h"
 
 /** Lists distinct events in position order, in the work's arena. REFUSED if the
  * index of tags is incomplete; the list is then still valid. */
@@ -16,10 +18,17 @@ enum status erasure_search_store(struct erasure_work *work, bool with_archives,
 typedef enum status (*erasure_event_fn)(void *arg, const struct message *event,
                                         struct diag *diag);
 
-/** Visits everybody's personal events after a position, and advances it. The
+/** Visits everybody's events after a position, and advances it. The
  * events are borrowed. */
 enum status erasure_search_all(struct erasure_work *work, const char *topic,
+                               const struct event_filter *filter,
                                int64_t *after, erasure_event_fn fn, void *arg,
                                struct diag *diag) MUST_CHECK;
+
+/** The same for a typed event type. It skips events that cannot be read. */
+enum status erasure_search_typed(struct erasure_work *work,
+                                 const struct event_type *type,
+                                 struct typed_entry *after, erasure_event_fn fn,
+                                 void *arg, struct diag *diag) MUST_CHECK;
 
 #endif

@@ -7,6 +7,7 @@
 
 #include "consumer/core/recorded.h"
 #include "erasure/erasure_fold.h"
+#include "erasure/erasure_history.h"
 #include "model/sql/handler_sql.h"
 
 enum side { ERASED, ORIGINAL, SIDES };
@@ -30,8 +31,7 @@ struct folding {
     struct erasure_merge *merges; /* by model */
     bool paired;                  /* every state is encoded */
     bool ahead; /* tries the messages after the checkpoints, without effect */
-    struct map states; /* digest of key and state -> its first record */
-    int64_t *same;     /* by record: the next record with that digest */
+    struct erasure_history history;
     struct arena scratch;
     struct buffer json;
     struct failure failure;

@@ -124,10 +124,8 @@ static enum status check_spelling(struct erasure_work *work,
     erasure_complete_subject(&other, work->app->script, &work->arena);
     status = erasure_request_lock(work->app, &other, &work->arena, &request,
                                   diag);
-    if (status == STATUS_OK && request.state < ERASURE_PARTIAL) {
+    if (status == STATUS_OK && request.state < ERASURE_PARTIAL)
         erasure_report_add(work->report, &work->report->remaining, &entry, id);
-        work->partial = true;
-    }
     return status;
 }
 

@@ -171,14 +171,13 @@ static enum status is_sole(struct erasure_work *work,
 enum status erasure_streams_owns(struct erasure_work *work, struct text key,
                                  bool *own, struct diag *diag)
 {
-    enum { UNCHECKED, OWN, SHARED };
     const struct erasure_topic *topic = erasure_work_topic(work,
                                                            TOPIC_EVENT_STORE);
     const int64_t known = map_get(&work->links, key);
     enum status status = STATUS_OK;
 
-    *own = known == UNCHECKED || known == OWN;
-    if (known != UNCHECKED || text_equal(key, work->subject->value))
+    *own = known == LINK_UNCHECKED || known == LINK_OWN;
+    if (known != LINK_UNCHECKED || text_equal(key, work->subject->value))
         return STATUS_OK;
     for (size_t i = 0; i < topic->count; i++) {
         if (text_equal(topic->changes[i].before.aggregate_id, key)) {
@@ -186,6 +185,6 @@ enum status erasure_streams_owns(struct erasure_work *work, struct text key,
             break;
         }
     }
-    map_set(&work->links, key, *own ? OWN : SHARED);
+    map_set(&work->links, key, *own ? LINK_OWN : LINK_SHARED);
     return status;
 }

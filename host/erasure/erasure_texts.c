@@ -131,14 +131,14 @@ static void report_ids(const struct search *s)
             .name = s->cells[i + 1].as.text.data,
             .reason = "an id holds an erased value, and stays until its row "
                       "expires or is deleted",
-            .count = 1};
+            .count = 1,
+            .unclear = true};
 
         erasure_report_add(work->report, &work->report->remaining, &entry,
                            erased_values_redact(work->values, id));
         if (i / 2 < ERASURE_RECALL_ROWS)
             erasure_recall_keep(work, erasure_recall_words(work, s->table, id),
                                 id);
-        work->partial = true;
     }
 }
 
@@ -158,9 +158,9 @@ static enum status redact_place(struct search *s, struct diag *diag)
                                              : RIGHT_SELECT | RIGHT_UPDATE,
                              &held, diag);
     if (status == STATUS_OK && exists && !held)
-        erasure_work_remaining(work, s->place->word, s->table, NULL,
-                               "the user lacks SELECT or UPDATE on the table; "
-                               "check its texts yourself");
+        erasure_work_unclear(work, s->place->word, s->table, NULL,
+                             "the user lacks SELECT or UPDATE on the table; "
+                             "check its texts yourself");
     if (status == STATUS_OK && held)
         status = read_rows(s, diag);
     if (status == STATUS_OK && s->place->is_id)

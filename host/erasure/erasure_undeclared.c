@@ -1,5 +1,6 @@
 #include "erasure/erasure_undeclared.h"
 
+#include "erasure/erasure_due.h"
 #include "erasure/erasure_recall.h"
 #include "erasure/erasure_streams.h"
 #include "model/typed/typed_store.h"
@@ -36,25 +37,34 @@ static bool holds(const struct erasure_work *work, struct text json)
             erased_values_in_json(work->values, json));
 }
 
+void erasure_undeclared_add(struct erasure_work *work, struct text id,
+                            struct text type)
+{
+    const struct erasure_entry entry = {
+        .place = "events",
+        .name = arena_string(&work->arena, type),
+        .reason = "a member that is not declared as personal holds an erased "
+                  "value; declare it, and forget the subject again",
+        .count = 1,
+        .unclear = true};
+
+    erasure_report_add(work->report, &work->report->remaining, &entry, id);
+    erasure_due_keep(work, id, TEXT_NONE);
+}
+
 static void check(struct search *s, const struct message *event)
 {
     struct erasure_work *work = s->work;
     const struct text id = typed_store_id(&work->arena, &event->id);
     const char *words = erasure_recall_words(work, WORDS, id);
-    struct erasure_entry entry = {
-        .place = "events",
-        .reason = "a member that is not declared as personal holds an erased "
-                  "value; declare it, and forget the subject again",
-        .count = 1};
 
-    if (is_left_out(s, event))
+    if (event->position > 0 && is_left_out(s, event))
         return;
     erasure_recall_find(work, words, event->payload);
     erasure_recall_find(work, words, event->metadata);
     if (!holds(work, event->payload) && !holds(work, event->metadata))
         return;
-    entry.name = arena_string(&work->arena, event->type);
-    erasure_report_add(work->report, &work->report->remaining, &entry, id);
+    erasure_undeclared_add(work, id, event->type);
     if (s->count++ >= ERASURE_RECALL_ROWS)
         return;
     erasure_recall_keep(work, words, event->payload);
@@ -137,6 +147,8 @@ enum status erasure_undeclared_report(struct erasure_work *work,
 
     if (work->values->count == 0 && !recalls)
         return STATUS_OK;
+    for (size_t i = 0; i < work->typed.count; i++)
+        check(&s, &work->typed.changes[i].after);
     status = check_streams(&s, diag);
     s.topic = erasure_work_topic(work, TOPIC_EVENT_CAPTURE);
     if (status != STATUS_OK)

@@ -7,7 +7,12 @@
 
 #include "erasure/erasure_work.h"
 
-/** Reads the subject's streams and keys. Call it after the events' rewrite. */
+/** Reports an event. A later run erases it once its member is declared. */
+void erasure_undeclared_add(struct erasure_work *work, struct text id,
+                            struct text type);
+
+/** Reads the subject's streams, keys and typed events. Call it after the
+ * events' rewrite. */
 enum status erasure_undeclared_report(struct erasure_work *work,
                                       struct diag *diag) MUST_CHECK;
 

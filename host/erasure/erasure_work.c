@@ -168,6 +168,20 @@ void erasure_work_advise(struct erasure_work *work, const char *place,
                        TEXT_NONE);
 }
 
+void erasure_work_unclear(struct erasure_work *work, const char *place,
+                          const char *table, const char *name,
+                          const char *reason)
+{
+    const struct erasure_entry entry = {.place = place,
+                                        .table = table,
+                                        .name = name,
+                                        .reason = reason,
+                                        .unclear = true};
+
+    erasure_report_add(work->report, &work->report->remaining, &entry,
+                       TEXT_NONE);
+}
+
 void erasure_work_erased(struct erasure_work *work, const char *place,
                          const char *table, const char *name, int64_t count)
 {
@@ -195,7 +209,6 @@ void erasure_work_obstacle(struct erasure_work *work, const char *place,
     erasure_report_add(work->report, &work->report->obstacles, &entry,
                        TEXT_NONE);
     buffer_free(&reason);
-    work->partial = true;
 }
 
 void erasure_work_add_name(struct erasure_work *work,
@@ -276,7 +289,6 @@ enum status erasure_work_report_previous(struct erasure_work *work,
             d->name,
             "the previous version is kept for a rollback; drop it "
             "with `moontide rebuild --finish` after the switch");
-        work->partial = true;
         erasure_work_add_name(work, &work->kept, text_of(shadow.table));
         if (shadow.phase == SHADOW_BUILDING)
             erasure_work_add_name(work, &work->kept,

@@ -27,6 +27,9 @@ struct erasure_names {
     size_t count;
 };
 
+/** Whether a link is the subject's alone. */
+enum erasure_link { LINK_UNCHECKED, LINK_OWN, LINK_SHARED };
+
 struct erasure_work {
     struct application *app;
     const struct erasure_order *order;
@@ -34,6 +37,7 @@ struct erasure_work {
     struct erasure_report *report;
     struct erased_values *values;
     struct erasure_namesakes *namesakes;
+    struct erasure_strays *strays;
     struct arena arena;
     struct erasure_request request; /* as stored */
     bool repeats;                   /* an earlier run left nothing to do */
@@ -46,6 +50,7 @@ struct erasure_work {
     struct text *types; /* the stored types that may hold the subject's data */
     size_t ntypes;
     struct erasure_topic *topics;
+    struct erasure_topic typed; /* the typed events, which have no positions */
     struct map links;  /* the ids, keys and streams of the subject's events */
     struct text *keys; /* the subject, and the keys of its events */
     size_t nkeys;
@@ -63,7 +68,6 @@ struct erasure_work {
     int64_t fresh;        /* events that no earlier run covered */
     bool covered;         /* an earlier run has erased some of the events */
     bool changed;         /* a row was written */
-    bool partial;         /* a later run may reach more */
     struct buffer copies; /* the new value of request.copies */
 };
 
@@ -124,6 +128,10 @@ void erasure_work_remaining(struct erasure_work *work, const char *place,
 void erasure_work_advise(struct erasure_work *work, const char *place,
                          const char *table, const char *name,
                          const char *reason);
+/** The same for a table that only an operator can check. */
+void erasure_work_unclear(struct erasure_work *work, const char *place,
+                          const char *table, const char *name,
+                          const char *reason);
 /** Reports rows that were changed. */
 void erasure_work_erased(struct erasure_work *work, const char *place,
                          const char *table, const char *name, int64_t count);

@@ -8,6 +8,14 @@ static const struct op_param params[] = {
     {.name = "force",
      .type = OP_FLAG,
      .doc = "erase everything else, despite obstacles"},
+    {.name = "scan",
+     .type = OP_FLAG,
+     .doc =
+         "search all events for copies that are undeclared or lack a subject"},
+    {.name = "accept",
+     .type = OP_FLAG,
+     .doc =
+         "finish the request despite unclear entries, which you have checked"},
     {.name = "confirm",
      .no_option = true,
      .doc = "the subject again; required over HTTP, except for a dry run"},
@@ -21,6 +29,8 @@ static enum status run_forget(struct op_call *call, struct diag *diag)
         .subject = op_text(call, "subject"),
         .dry_run = op_flag(call, "dry_run"),
         .force = op_flag(call, "force"),
+        .scan = op_flag(call, "scan"),
+        .accept = op_flag(call, "accept"),
         /* A test host, which cannot be stopped, runs no consumer meanwhile. */
         .waits = call->context.stop != NULL,
         .stop = call->context.stop,

@@ -87,7 +87,7 @@ end
 ---@param options? { dry_run: boolean?, force: boolean? }
 ---@return table
 function Host:forget(subject, options)
-  options = check_words(options or {}, { "dry_run", "force" }, "forget")
+  options = check_words(options or {}, { "dry_run", "force", "accept", "scan" }, "forget")
   local report = self:call("subjects.forget", merge({ subject = subject }, options))
   if report.refused and not report.dry_run then
     local first = report.obstacles[1]

@@ -15,6 +15,7 @@ Dump = dict[str, list[dict[str, Any]]]
 Place = tuple[str, ...]
 
 CUSTOMERS = ("C-1", "C-2", "C-3", "C-4")
+VISITORS = ("C-5", "C-6")  # they have only typed events, and are never forgotten
 KEYED = ("people", "people", "shops", "shops", "notes", "mirror")
 ROLES = (*KEYED, "labels")
 CHANGES: tuple[dict[str, Any], ...] = (
@@ -30,9 +31,17 @@ def marker(customer: str) -> str:
     return f"zq{customer[-1]}mark"
 
 
+def traces(customer: str) -> tuple[str, ...]:
+    """The marker, and the forms that handlers give it."""
+    return marker(customer), marker(customer).upper(), marker(customer)[::-1]
+
+
 def append(rng: random.Random, customer: str, number: int) -> Step:
     payload: dict[str, Any] = {
         "customer": customer, "shop": rng.choice(("S-1", "S-2")), "fee": rng.randint(1, 9)}
+    if rng.random() < 0.2:
+        return ["visit", {"customer": rng.choice(VISITORS), "shop": payload["shop"],
+                          "city": "Paris"}]
     if rng.random() < 0.3:
         return ["append", customer, "Paid", payload]
     payload.update(name=f"{marker(customer)}{number}.", city="Paris")
@@ -75,7 +84,7 @@ def leaves(place: Place, value: Any) -> Iterator[tuple[Place, Any]]:
     if isinstance(value, list):
         value = {str(index): item for index, item in enumerate(value)}
     if isinstance(value, dict):
-        place = (*place, value.get("customer", ""))
+        place = (*place, f"C-{value['number']}" if "number" in value else value.get("customer", ""))
         for name, member in value.items():
             yield from leaves((*place, name), member)
     else:
@@ -109,7 +118,13 @@ def holders(dump: Dump, text: str) -> list[str]:
 def depends(place: Place, value: Any, customer: str) -> bool:
     if customer in place and place[-1] in ("city", "length"):
         return True
-    return any(text in str(value).lower() for text in (marker(customer), "***", "(erased)"))
+    return any(text in str(value) for text in (*traces(customer), "***", "(erased)", "(ERASED)"))
+
+
+def loses(value: Any, now: Any, customers: set[str]) -> bool:
+    """Whether a text that mixes several people's values has lost one of these customers."""
+    return any(text in str(value) and text not in str(now)
+               for customer in customers for text in traces(customer))
 
 
 def judge(before: Dump, reports: dict[str, Any], after: Dump) -> Iterator[str]:
@@ -121,14 +136,18 @@ def judge(before: Dump, reports: dict[str, Any], after: Dump) -> Iterator[str]:
     for place, value in values(before).items():
         if (now.get(place) != value and not BOOKKEEPING.match(f"{place[0]}/{place[-1]}")
                 and place[-1] != "failure_reason" and not (value == "Paris" and gone & set(place))
-                and not any(depends(place, value, customer) for customer in erased)):
+                and (not any(depends(place, value, customer) for customer in erased)
+                     or loses(value, now.get(place), set(CUSTOMERS) - gone - set(erased)))):
             yield f"{' '.join(place)} changed from {value!r} to {now.get(place)!r}"
     for request in after.get("moontide_erasures", []):
         customer = request["subject_value"]
         if request["state"] == "done" and (tables := holders(after, marker(customer))):
             yield f"the request of {customer} is done, but {tables} hold its marker"
+        if request["state"] == "done" and customer in erased:
+            yield from (f"the request of {customer} is done, but reports {entry['place']}"
+                        for entry in reports[customer]["remaining"] if not entry["advisory"])
     for customer in erased:
-        for text in (marker(customer), marker(customer).upper()):
+        for text in traces(customer):
             if reports[customer]["complete"] and (tables := holders(after, text)):
                 yield f"the report of {customer} is complete, but {tables} hold {text}"
 

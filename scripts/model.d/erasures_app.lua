@@ -4,12 +4,22 @@ local t = moontide.types
 
 local VERSIONS = moontide.json.decode [[{}]]
 
+--- A city without its owner's id. Only the model understands `number`.
+---@param payload table
+---@return table
+local function anonymous(payload) return { city = payload.city, number = tonumber(payload.customer:sub(3)) } end
+
 local all = {
   moontide.event_type "Named" { personal = { subject = "customer", metadata = { ip = moontide.null },
     erase = { name = "(erased)", city = moontide.null } } },
   moontide.event_type "Called" { store = "typed", fields = { customer = t.text(), name = t.text() },
     personal = { subject = "customer", erase = { name = "(erased)" } } },
   moontide.event_type "Noted" { personal = { subject = "customer", erase = { note = "" } } },
+  moontide.event_type "Visited" { store = "typed", fields = { customer = t.text(), shop = t.text(), city = t.text() },
+    personal = { subject = "customer", erase = { city = "" } } },
+  -- Seen is not personal, so only the typed event shows that a visitor has the city too.
+  moontide.listener "porter" { delivery = "deferred", on = {
+    Visited = function(event, ctx) ctx:emit("Seen", event.payload) end } },
   moontide.publisher "mail" { to = "stdout:" },
   moontide.listener "greeter" { start = "beginning", on_error = "dead_letter_key", retry = { attempts = 1 }, on = {
     Named = function(event, ctx)
@@ -31,10 +41,12 @@ local all = {
       saga:complete()
     end } },
   -- Several customers share each of these sagas.
-  moontide.saga "round" { id = moontide.by "shop", starts = { "Named" },
+  moontide.saga "round" { id = moontide.by "shop", starts = { "Named" }, source = { "event-store", "event-capture" },
     on = { Named = function(saga, event)
       saga.state[event.payload.customer] = { name = event.payload.name, city = event.payload.city }
       saga:deadline("over", "1h")
+    end, Seen = function(saga, event)
+      saga.state[event.payload.customer], saga.state.latest = { city = event.payload.city }, anonymous(event.payload)
     end },
     deadlines = { over = function(saga, _, ctx)
       ctx:publish("mail", "Round", saga.state)
@@ -54,7 +66,9 @@ local function keyed(role, options, copy)
   local version = VERSIONS[role]
   if not version then return end
   local rate, copies = version.rate, version.copies
-  local function charge(state, event) state.fees = (state.fees or 0) + rate * event.payload.fee end
+  local function charge(state, event)
+    state.fees, state.tariff = (state.fees or 0) + rate * event.payload.fee, "tariff " .. rate
+  end
   options.on = options.on or { Paid = charge, Named = version.reads and function(state, event)
     charge(state, event)
     if copies then copy(state, event.payload) end
@@ -67,12 +81,13 @@ end
 
 keyed("people", {}, function(state, payload)
   state.name, state.city, state.greeting = payload.name, payload.city, "Dear " .. payload.name
-  state.label, state.length = payload.name:upper(), #payload.name
+  state.label, state.length, state.code = payload.name:upper(), #payload.name, payload.name:reverse()
 end)
 
 keyed("shops", { key = moontide.by "shop" }, function(state, payload)
   state.customers = state.customers or {}
   state.customers[payload.customer] = { name = payload.name, city = payload.city }
+  state.latest, state.pair = anonymous(payload), ((state.name or "") .. " " .. payload.name):upper()
   state.name, state.visits = payload.name, state.visits or {}
   table.insert(state.visits, { customer = payload.customer, city = payload.city })
 end)

@@ -84,6 +84,7 @@ function steps.append(stream, event_type, payload, metadata)
   host:append("customer", stream, { moontide.event(event_type, payload, { metadata = metadata }) })
 end
 
+function steps.visit(payload) host:emit("Visited", payload) end
 function steps.run() host:run { failures = true } end
 function steps.relay() host:relay { failures = true } end
 function steps.advance(minutes) host:advance(minutes * 60) end
@@ -134,12 +135,20 @@ end
 
 --- Does what an entry of a report asks for, except for waiting.
 ---@param entry table
-local function remedy(entry)
+---@param subject string
+local function remedy(entry, subject)
   local columns = entry.reason:match "drop the undeclared columns: (%w+)"
   if columns then
     pcall(host.query, host, ("UPDATE %s SET %s = NULL"):format(entry.table, columns))
   elseif entry.reason:find "drop the table" then
     pcall(host.query, host, "DELETE FROM " .. entry.table)
+  elseif entry.reason:find "delete the row" then -- the marker's owner is clear, so the product must erase it
+    for _, id in ipairs(entry.ids) do
+      local rows = ("FROM %s WHERE %s = '%s'"):format(entry.table, entry.place == "sagas" and "saga_id" or "id", id)
+      if not json.encode(host:query("SELECT * " .. rows)):find("zq" .. subject:sub(3)) then
+        host:query("DELETE " .. rows)
+      end
+    end
   elseif entry.reason:find "delete the messages" then
     for _, key in ipairs(entry.ids) do
       host:query("DELETE FROM READ_MODEL_CAPTURE_RECORDS WHERE topic = ? AND read_model_key = ?",
@@ -166,10 +175,10 @@ function steps.settle()
       if again then reports[subject] = steps.forget(subject, false)[subject] end
     end
     if next(reports) == nil then return end
-    for _, report in pairs(reports) do
-      for _, entry in ipairs(report.obstacles) do remedy(entry) end
+    for subject, report in pairs(reports) do
+      for _, entry in ipairs(report.obstacles) do remedy(entry, subject) end
       for _, entry in ipairs(report.remaining) do
-        if not entry.advisory then remedy(entry) end
+        if not entry.advisory then remedy(entry, subject) end
       end
     end
   end

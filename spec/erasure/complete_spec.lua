@@ -101,8 +101,51 @@ dialect.each(function(database)
     for _, customer in ipairs { "C-1", "C-2" } do rig:append(customer, "Billed", { to = "Dr Ann" }) end
     rig.host:emit("Billed", { to = "Ann" }, { key = "C-1" })
     for _ = 1, 2 do assert.same({ "events Billed 2" }, summary(rig.host:forget("C-1").remaining)) end
+    assert.equal("partial", state())
     erasure.deploy(rig, BILLED)
+    assert.same({ "events event-capture 1", "events event-store 1" },
+      summary(rig.app:json("forget", "--resume").erased))
+    assert.equal("done", state())
     assert.is_true(rig.host:forget("C-1").complete)
+  end)
+
+  it("reports an undeclared member of a typed event", function()
+    local called = CALLED:gsub("fields = {", "recorded = true, %0 note = t.text(),")
+    rig = erasure.start(database, called)
+    rig.host:emit("Called", { customer = "C-1", name = "Ann", note = "ask for Ann" })
+    for _ = 1, 2 do assert.same({ "events Called 1" }, summary(rig.host:forget("C-1").remaining)) end
+    erasure.deploy(rig, (called:gsub("erase = {", '%0 note = "",')))
+    assert.same({ true, {} }, { rig.app:json("forget", "--resume").complete, holders(rig, "Ann") })
+  end)
+
+  it("reports an event without a subject in any stream, if --scan finds an erased value in it", function()
+    local MOVED = [[add(moontide.event_type "Moved" { %s personal = { subject = "customer", erase = { to = "" } } })]]
+    rig = erasure.start(database, MOVED:format "")
+    name(rig, "C-1", "Ann")
+    rig:append("O-1", "Moved", { buyer = "C-1", to = "Ann Street" })
+    rig:append("O-2", "Moved", { buyer = "C-2", to = "Bob Street" })
+    rig.host:emit("Moved", { buyer = "C-1", to = "Ann Lane" })
+    rig.host:forget("C-1", { scan = true })
+    assert.same({ "events Moved 2" }, summary(rig.app:json("forget", "--resume").remaining))
+    erasure.deploy(rig, MOVED:format "revision = 1, upcast = { [0] = function(p) p.customer = p.buyer; return p end },")
+    assert.same({ true, {} }, { rig.app:json("forget", "--resume").complete, holders(rig, "Ann") })
+  end)
+
+  it("finds copies in the events of any type with --scan", function()
+    local TYPES = [[add(moontide.event_type "Billed" { %s })
+      add(moontide.event_type "Faxed" { store = "typed", recorded = true,
+        fields = { customer = t.text(), to = t.text() }, %s })]]
+    local PERSONAL = 'personal = { subject = "customer", erase = { to = "" } }'
+    rig = erasure.start(database, TYPES:format("", ""))
+    name(rig, "C-1", "Ann")
+    rig:append("O-1", "Billed", { customer = "C-1", to = "Dr Ann" })
+    rig:append("O-2", "Billed", { customer = "C-2", to = "Ann" })
+    for _, kind in ipairs { "Billed", "Faxed" } do rig.host:emit(kind, { customer = "C-1", to = "Dr Ann" }) end
+    assert.not_matches("cannot find", rig.app:ok("forget", "C-1", "--scan"))
+    assert.matches("scan cannot find", rig.app:ok("forget", "C-1", "--scan"))
+    assert.same({ "events Billed 2", "events Faxed 1" }, summary(rig.app:json("forget", "--resume").remaining))
+    erasure.deploy(rig, TYPES:format(PERSONAL, PERSONAL))
+    assert.same({ true, {} }, { rig.app:json("forget", "--resume").complete, holders(rig, "Dr Ann") })
   end)
 
   it("finds a captured event by any spelling of its subject", function()

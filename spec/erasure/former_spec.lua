@@ -76,6 +76,17 @@ dialect.each(function(database)
     assert.same({ {}, {} }, { holders(rig, "Ann"), holders(rig, "5550123") })
   end)
 
+  it("is not complete while a redacted state has other text", function()
+    rig = erasure.start(database, CARDS:format("", (NAMED:gsub("12500", "p.name:reverse()"))))
+    name(rig, "C-1", "Ann")
+    rig:run()
+    write(CARDS:format("", ""))
+    rig.app:ok("rebuild", "cards")
+    rig.app:ok("run", "--until-idle")
+    for _ = 1, 2 do assert.same({ "topics read-model:cards 1" }, summary(rig.app:json("forget", "C-1").remaining)) end
+    assert.equal("done", state())
+  end)
+
   it("redacts the removed fields of a typed event, and a retired type", function()
     local TYPE = [[add(moontide.event_type "%s" { store = "typed", recorded = true,
       fields = { customer = t.text(), %s }, personal = { subject = "customer", erase = { name = "" } } })]]

@@ -58,9 +58,93 @@ dialect.each(function(database)
   it("reports a value of a shared saga that may be either person's, until both are forgotten", function()
     start(saga "state.first = state.first or p.name")
     assert.matches("may be another person's", rig.host:forget("C-2").remaining[1].reason)
-    assert.same({ "done", { first = "Ann" } }, { state(), stored("state_json", "SAGA_INSTANCES") })
+    assert.same({ "partial", { first = "Ann" } }, { state(), stored("state_json", "SAGA_INSTANCES") })
     rig.host:forget "C-1"
     assert.same({}, erasure.holders(rig, '"Ann"'))
+  end)
+
+  it("finishes with --accept if only unclear entries remain", function()
+    start(saga [[state.first = state.first or p.name; ctx:publish("mail", "Hello", p)]])
+    rig.host:forget("C-2", { accept = true })
+    assert.equal("partial", state())
+    rig:relay()
+    assert.matches("%(unclear%).* repeat with %-%-accept", rig.app:ok("forget", "--resume"))
+    local report = rig.app:json("forget", "--resume", "--accept")
+    assert.same({ "done", false, true }, { state(), report.complete, report.remaining[1].unclear })
+    assert.same({ first = "Ann" }, stored("state_json", "SAGA_INSTANCES"))
+  end)
+
+  it("keeps the parts of people who have no stored event", function()
+    start(saga [[if p.customer ~= "C-4" then return end
+      state.map = { ["C-4"] = { name = p.name }, G = { name = "Bob" } }
+      state.visits = { { who = "C-4", name = p.name }, { who = "G", name = "Bob" } }
+      state.guest, state.own = { customer = "G", name = "Bob" }, p.name
+      ctx:publish("mail", "Hello", state.guest)]])
+    rig:relay()
+    assert.same({ "outbox mail 1", "sagas round 1" }, summary(rig.host:forget("C-4").remaining))
+    local row = stored("state_json", "SAGA_INSTANCES")
+    assert.same({ "***", "Bob", "*** Bob", "Bob", "***" },
+      { row.map["C-4"].name, row.map.G.name, names(row), row.guest.name, row.own })
+    assert.same({ "partial", "Bob" }, { state(), stored("payload", "OUTBOX").name })
+  end)
+
+  it("keeps a value that an event without a subject has brought to a saga", function()
+    rig = erasure.start(database, (saga(""):gsub("function%(saga%)",
+      "function(saga, event) saga.state.clerk = event.payload.clerk;")))
+    visit("C-1", "Ann")
+    rig:append("S", "Closed", { shop = "S", clerk = "Ann" })
+    rig:run()
+    assert.is_true(rig.host:forget("C-1").remaining[1].unclear)
+    assert.same({ clerk = "Ann" }, stored("state_json", "SAGA_INSTANCES"))
+  end)
+
+  for recorded, expected in pairs { [true] = "done", [false] = "partial" } do
+    it(("keeps the message of a namesake's %s typed event"):format(recorded and "recorded" or "deleted"), function()
+      rig = erasure.start(database, ([[add(moontide.publisher "mail" { to = "stdout:" })
+        for name, recorded in pairs { Called = true, Faxed = %s } do
+          add(moontide.event_type(name) { store = "typed", recorded = recorded,
+            fields = { customer = t.text(), name = t.text() },
+            personal = { subject = "customer", erase = { name = "" } } })
+          add(moontide.listener(name:lower()) { delivery = "deferred", on = { [name] = function(event, ctx)
+            ctx:publish("mail", name, { [name] = event.payload.name }, { ordering_key = event.key })
+          end } })
+        end]]):format(recorded))
+      rig.host:emit("Called", { customer = "C-1", name = "Ann" }, { key = "S" })
+      rig.host:emit("Faxed", { customer = "C-2", name = "Ann" }, { key = "S" })
+      rig:run()
+      rig:relay()
+      if not recorded then rig.app.db:execute "DELETE FROM typed_faxed" end -- as the cleanup of finished jobs does
+      rig.host:forget "C-1"
+      assert.same({ expected, "***", "Ann" }, { state(),
+        stored("payload", "OUTBOX WHERE event_type = 'Called'").Called,
+        stored("payload", "OUTBOX WHERE event_type = 'Faxed'").Faxed })
+    end)
+  end
+
+  it("reports an earlier state that may be either person's, until it is compacted", function()
+    start(shops "state.name = p.name")
+    visit("C-5", "Annabel")
+    visit("C-6", "Cem")
+    rig.app.db:execute [[DELETE FROM READ_MODEL_CAPTURE_RECORDS WHERE topic_position < 4]]
+    rig.host:forget "C-3"
+    assert.same({ "topics read-model:shops 1" }, summary(rig.app:json("forget", "--resume").remaining))
+    assert.equal(1, rig.app:count "READ_MODEL_CAPTURE_RECORDS WHERE payload LIKE '%Annabel%'")
+    erasure.compact(rig)
+    assert.is_true(rig.app:json("forget", "--resume").complete)
+  end)
+
+  it("keeps a namesake's value from a type that the projection no longer reads", function()
+    local RATED = [[add(moontide.event_type "Rated" { personal = { subject = "customer", erase = { name = "" } } })]]
+    local script = RATED .. shops "state.name = p.name"
+    start((script:gsub("on = {", "%0 Rated = function(state, event) state.critic = event.payload.name end,")))
+    rig:append("C-5", "Rated", { customer = "C-5", name = "Bob", shop = "S" })
+    rig:run()
+    rig:script(erasure.PEOPLE .. script .. " return all")
+    rig.app:ok("rebuild", "shops")
+    rig.app:ok("run", "--until-idle")
+    rig.app:ok("forget", "C-4")
+    assert.equal("Bob", stored("payload", "READ_MODEL_CAPTURE_RECORDS WHERE payload LIKE '%critic%'").critic)
+    assert.equal("partial", state())
   end)
 
   it("does not wait for the unfinished work of a namesake", function()

@@ -31,6 +31,15 @@ function erasure.name(rig, customer, name, options)
   return rig:append(customer, "Named", { customer = customer, name = name }, options)
 end
 
+--- Deletes the superseded states of all topics, as compaction does.
+function erasure.compact(rig)
+  for _, row in ipairs(rig.host:query [[SELECT topic, read_model_key, max(topic_position) AS latest
+    FROM READ_MODEL_CAPTURE_RECORDS GROUP BY topic, read_model_key]]) do
+    rig.host:query("DELETE FROM READ_MODEL_CAPTURE_RECORDS WHERE topic = ? AND read_model_key = ? "
+      .. "AND topic_position < ?", row.topic, row.read_model_key, row.latest)
+  end
+end
+
 --- The rows of all tables as text, by table name in lower case.
 function erasure.dump(rig)
   local dump = {}

@@ -379,7 +379,7 @@ function Host:seek(consumer, position, options) end
 
 --- Erases a subject's personal data and returns the report. Raises an error if obstacles prevent that.
 ---@param subject string TAG=VALUE, or VALUE if all event types use one tag
----@param options? { dry_run?: boolean, force?: boolean }
+---@param options? { dry_run?: boolean, force?: boolean, scan?: boolean, accept?: boolean }
 ---@return table
 function Host:forget(subject, options) end
 
