@@ -154,9 +154,9 @@ local function remedy(entry, subject)
       host:query("DELETE FROM READ_MODEL_CAPTURE_RECORDS WHERE topic = ? AND read_model_key = ?",
         entry.name:sub(12), key)
     end
-  elseif entry.reason:find "side%-by%-side" then -- no host continues it after a change of the scripts
+  elseif entry.reason:find "side%-by%-side" or entry.place == "kept-tables" then -- changed scripts have stalled it
     pcall(host.rebuild, host, entry.name, { side_by_side = true })
-  elseif entry.reason:find "rebuild" and entry.place ~= "kept-tables" then
+  elseif entry.reason:find "rebuild" then
     pcall(host.rebuild, host, entry.name)
   end
 end
