@@ -191,7 +191,7 @@ dialect.each(function(database)
         local rows, failed = compare({ { { name, { k = 1 }, { v = 7, n = 1 } } },
           { { name, { k = 2 }, { v = 7, n = 2 } } } }, "SELECT * FROM " .. name)
         assert.same({ { { k = 1, v = 7, n = 1 } }, 1 }, { rows, failed })
-        assert.matches("unique", batched.host:undelivered()[1].reason)
+        assert.matches("^unique: ", batched.host:undelivered()[1].reason)
       end)
     end
 

@@ -85,18 +85,19 @@ static enum status check_rows(struct run *run, const struct sent *sent,
 
 /* Explains the ~0 + 1 overflow error, which append_conflict in mysql_bulk.c
  * raises when a row violates another unique key. */
-static void explain_upsert(const struct db_queued *item, unsigned code,
-                           struct diag *diag)
+static enum status explain_upsert(const struct db_queued *item, unsigned code,
+                                  enum status status, struct diag *diag)
 {
     if (item->bulk && (item->what == DB_UPSERT || item->what == DB_MERGE) &&
         code == ER_DATA_OUT_OF_RANGE && diag != NULL &&
         (strstr(diag->message, "~0 +") != NULL ||
          strstr(diag->message, "~(0)") != NULL))
-        (void)diag_set(
-            diag, diag->status,
+        return diag_set(
+            diag, STATUS_UNIQUE,
             "an upsert conflicts with another row of table %s that has the "
             "same value in a unique column",
             item->table->name);
+    return status;
 }
 
 static void take_answer(struct run *run, const struct sent *sent)
@@ -111,7 +112,8 @@ static void take_answer(struct run *run, const struct sent *sent)
         if (run->status != STATUS_OK)
             return; /* errors after the first failure are irrelevant */
         status = mysql_fault_handle(run->session, run->diag);
-        explain_upsert(&run->queue[sent->item], code, run->diag);
+        status = explain_upsert(&run->queue[sent->item], code, status,
+                                run->diag);
     } else if (mysql_field_count(handle) > 0) {
         /* The statement's rows can no longer be read. */
         run->session->broken = true;

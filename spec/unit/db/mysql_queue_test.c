@@ -185,7 +185,7 @@ static void an_upsert_never_changes_the_row_of_another_key(void **state)
     make_accounts(f);
     begin(f);
     ok(f, db_queue_bulk(f->db, DB_UPSERT, &accounts, rows, 2, 1, &f->diag));
-    assert_int_equal(db_commit(f->db, NULL, &f->diag), STATUS_PERMANENT);
+    assert_int_equal(db_commit(f->db, NULL, &f->diag), STATUS_UNIQUE);
     assert_says(f, "another row of table account");
     assert_int_equal(raw_number(f, "SELECT count(*) FROM account"), 2);
     assert_int_equal(raw_number(f, "SELECT cents FROM account WHERE id = 'a'"),
