@@ -211,17 +211,28 @@ enum status declared_consumer_load_name(struct declared_consumer *declared,
                                         struct diag *diag)
 {
     const struct consumer *c = &declared->consumer;
+    struct delivery_name *name = declared->delivery_name;
+    struct state_table state;
+    enum status status;
 
     if (declared->listener == NULL && declared->saga == NULL)
         return STATUS_OK;
-    return delivery_name_load(c->env->db, c->env->catalog, &c->name, c->row.id,
-                              declared->delivery_name, diag);
+    name->keyed = declared->declaration->own_key;
+    status = delivery_name_load(c->env->db, c->env->catalog, &c->name,
+                                c->row.id, &name->text, diag);
+    if (status != STATUS_OK || declared->listener == NULL)
+        return status;
+    status = state_table_open(&state, c->env->db, c->env->catalog,
+                              c->env->names, diag);
+    return status == STATUS_OK
+               ? delivery_name_load_keyed(&state, c->row.id, &name->keyed, diag)
+               : status;
 }
 
 void declared_consumer_free(struct declared_consumer *declared)
 {
     if (declared->delivery_name != NULL)
-        buffer_free(declared->delivery_name);
+        buffer_free(&declared->delivery_name->text);
     mem_free(declared->delivery_name);
     consumer_free(&declared->consumer);
     projection_free(declared->projection);

@@ -28,7 +28,7 @@ struct declared_consumer {
     struct caller *caller; /* set only for a listener */
     struct saga *saga;
     struct route *route;
-    struct buffer *delivery_name; /* see consumer/store/delivery_name.h */
+    struct delivery_name *delivery_name;
     struct consumer consumer;
 };
 

@@ -188,6 +188,29 @@ dialect.each(function(database)
       assert.same({ 1, 4, 7, 1, 4, 7 }, filled)
     end)
 
+    for change, keys in pairs { added = { "nil", "both" }, removed = { "both", "nil" } } do
+      it("keeps the ids of failed deliveries when its key function is " .. change, function()
+        local SCRIPT = [[local function both(event) return event.key, "other" end
+          return moontide.listener "one" { start = "beginning", key = %s, retry = { attempts = 9, delay = "10s" },
+            on = { ["spec.Put"] = function(_, ctx) error(("id %%s %%d"):format(ctx.delivery_id, ctx.attempt)) end } }]]
+        local function ids(attempt)
+          rig:run()
+          local found, letters = {}, rig.host:undelivered "one"
+          for _, letter in ipairs(letters) do found[letter.reason:match("id (%S+) " .. attempt)] = letter.key end
+          assert.equal(change == "added" and 1 or 2, #letters)
+          return found
+        end
+        start(SCRIPT:format(keys[1]))
+        rig:append("A", "spec.Put", {})
+        local first = ids(1)
+        assert.is_not_nil(next(first))
+        rig:script(SCRIPT:format(keys[2]))
+        rig:reload()
+        rig.host:advance "1m"
+        assert.same(first, ids(2))
+      end)
+    end
+
     it("gives each delivery a unique id that is stable over retries", function()
       start([[
         local function note(event, ctx)

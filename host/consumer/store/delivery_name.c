@@ -2,6 +2,8 @@
 
 #include "sql_statements.h"
 
+#define KIND "delivery-keyed"
+
 struct reading {
     struct buffer *stored;
     bool taken; /* a renamed consumer still uses the current name */
@@ -44,5 +46,23 @@ enum status delivery_name_load(struct db *db, const struct catalog *catalog,
     if (status == STATUS_OK)
         status = db_commit(db, NULL, diag);
     db_rollback(db);
+    return status;
+}
+
+enum status delivery_name_load_keyed(const struct state_table *state,
+                                     const char *consumer_id, bool *keyed,
+                                     struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    const char *stored;
+    enum status status = state_table_get(state, KIND, consumer_id, "", &arena,
+                                         &stored, diag);
+
+    if (status == STATUS_OK && stored != NULL)
+        *keyed = strcmp(stored, "true") == 0;
+    else if (status == STATUS_OK && state->writable)
+        status = state_table_put(state, KIND, consumer_id, "",
+                                 *keyed ? "true" : "false", diag);
+    arena_free(&arena);
     return status;
 }

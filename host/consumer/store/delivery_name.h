@@ -8,6 +8,14 @@
 #define HOST_CONSUMER_STORE_DELIVERY_NAME_H
 
 #include "consumer/store/registry.h"
+#include "schema/state_table.h"
+
+struct delivery_name {
+    struct buffer text; /* empty until it is loaded */
+    /* The consumer had a key function at its first start. Its ids then include
+     * every key, and otherwise only those that are not the message's own. */
+    bool keyed;
+};
 
 /** Sets `out` to the delivery name of a started consumer, and stores the name
  * if none is stored yet. It runs its own transaction. */
@@ -15,5 +23,10 @@ enum status delivery_name_load(struct db *db, const struct catalog *catalog,
                                const struct consumer_name *name,
                                const char *consumer_id, struct buffer *out,
                                struct diag *diag) MUST_CHECK;
+
+/** Replaces *keyed with the stored value, or stores it if there is none. */
+enum status delivery_name_load_keyed(const struct state_table *state,
+                                     const char *consumer_id, bool *keyed,
+                                     struct diag *diag) MUST_CHECK;
 
 #endif

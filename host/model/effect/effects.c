@@ -4,6 +4,7 @@
 #include "base/memory.h"
 #include "base/refusal.h"
 #include "consumer/store/deadline.h"
+#include "consumer/store/delivery_name.h"
 #include "model/effect/effect_tally.h"
 #include "model/typed/typed_emit.h"
 #include "topic/notify.h"
@@ -61,12 +62,13 @@ int64_t effects_now(const struct effects *effects)
     return clock_now(effects->options.clock);
 }
 
-const char *effects_delivery_name(const struct effects *effects,
-                                  const char *declared)
+const struct delivery_name *effects_delivery_name(const struct effects *effects)
 {
-    const struct buffer *name = effects->options.delivery_name;
+    const struct delivery_name *name = effects->options.delivery_name;
 
-    return name != NULL && name->len > 0 ? name->data : declared;
+    return name != NULL && name->text.len > 0 && effects->scope.depth == 0
+               ? name
+               : NULL;
 }
 
 struct effects_scope *effects_scope(struct effects *effects)

@@ -35,7 +35,7 @@ struct effects_connection {
 struct effects_options {
     /* Name used in delivery ids (consumer/store/delivery_name.h). If it is NULL
      * or empty, the declared name is used. */
-    const struct buffer *delivery_name;
+    const struct delivery_name *delivery_name;
     struct capture *capture;
     struct uuid_source *ids;
     const struct clock *clock;
@@ -63,9 +63,9 @@ struct effects_scope {
 struct effects_scope *effects_scope(struct effects *effects);
 struct http_client *effects_http(const struct effects *effects);
 const struct effects_options *effects_options_of(const struct effects *effects);
-/** Returns the name to use in delivery ids for the handler named `declared`. */
-const char *effects_delivery_name(const struct effects *effects,
-                                  const char *declared);
+/** NULL if the running handler's delivery ids follow its declaration. */
+const struct delivery_name *
+effects_delivery_name(const struct effects *effects);
 
 /** Copies an event whose type has store = "typed". INVALID if the event does
  * not match its declaration. */

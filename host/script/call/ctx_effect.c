@@ -1,6 +1,7 @@
 #include "script/call/ctx_effect.h"
 
 #include "base/hash.h"
+#include "consumer/store/delivery_name.h"
 #include "model/effect/effects.h"
 #include "model/sql/handler_sql.h"
 #include "script/call/ctx_internal.h"
@@ -516,12 +517,21 @@ static struct uuid id_of(struct buffer *name)
     return id;
 }
 
+/* The id of a message without a key serves as its key. */
+static bool has_other_key(const struct handler_call *call, const char *id)
+{
+    const struct text own = call->message->key;
+
+    return !text_equal(call->key, own.data != NULL ? own : text_of(id));
+}
+
 void ctx_effect_push_delivery_id(struct handler_code *code, lua_State *L)
 {
     const struct handler_call *call = code->call;
     const struct declaration *d = call->declaration;
     struct buffer *name = &code->scratch;
     const struct uuid *given;
+    const struct delivery_name *stored;
     const char *consumer;
     char text[UUID_TEXT_LEN + 1];
     struct uuid id;
@@ -530,14 +540,14 @@ void ctx_effect_push_delivery_id(struct handler_code *code, lua_State *L)
         lua_pushnil(L);
         return;
     }
-    consumer = effects_scope(call->effects)->depth > 0
-                   ? d->name
-                   : effects_delivery_name(call->effects, d->name);
+    stored = effects_delivery_name(call->effects);
+    consumer = stored != NULL ? stored->text.data : d->name;
     uuid_format(&call->message->id, text);
     buffer_clear(name);
     buffer_printf(name, "%s %zu %s %d %s ", declaration_consumer_type(d),
                   strlen(consumer), consumer, code->part, text);
-    if (d->own_key)
+    if (stored != NULL ? stored->keyed || has_other_key(call, text)
+                       : d->own_key)
         buffer_append_text(name, call->key);
     given = effects_scope(call->effects)->delivery_id;
     id = given != NULL ? *given : id_of(name);
