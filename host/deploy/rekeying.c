@@ -44,14 +44,16 @@ static enum status try_hold(const struct deployment *deployment,
         db_rollback(app->db);
         return status;
     }
-    /* This version has the owner's key, and code that no host has. */
-    hold->held = hold->before;
-    memcpy(hold->held.version + FINGERPRINT_VERSION_PREFIX, "!", sizeof("!"));
     status = hold->waits ? key_change_check_level(&change, diag)
                          : key_change_check(&change, diag);
-    if (status == STATUS_OK)
+    if (status == STATUS_OK) {
+        /* This version has the owner's key, and code that no host has. */
+        hold->held = hold->before;
+        memcpy(hold->held.version + FINGERPRINT_VERSION_PREFIX, "!",
+               sizeof("!"));
         status = owner_write(app->db, app->catalog, hold->held.consumer_id,
                              hold->held.version, true, diag);
+    }
     if (status == STATUS_OK)
         status = deployment_fence(deployment, &name, true, diag);
     if (status == STATUS_OK)
