@@ -79,7 +79,8 @@ class Log:
         return STATEMENTS / self.path.stem
 
     def run(self, command: Sequence[object], cwd: pathlib.Path = ROOT,
-            env: Mapping[str, str] | None = None, stdin: str = os.devnull) -> tuple[int, str]:
+            env: Mapping[str, str] | None = None, stdin: str = os.devnull,
+            limit: int = TIME_LIMIT) -> tuple[int, str]:
         """Returns the exit status and the output."""
         if self.lane.cancelled:
             raise RuntimeError("interrupted")
@@ -92,9 +93,9 @@ class Log:
                                   start_new_session=True) as process:
                 self.lane.running = process.pid
                 try:
-                    process.wait(TIME_LIMIT)
+                    process.wait(limit)
                 except subprocess.TimeoutExpired:
-                    log.write(f"killed after {TIME_LIMIT} s\n".encode())
+                    log.write(f"killed after {limit} s\n".encode())
                 kill_session(process.pid)
                 self.lane.running = None
         return process.returncode, self.path.read_bytes()[start:].decode("utf-8", "replace")

@@ -28,6 +28,7 @@ MYSQL_OVERRIDES = {
     "spec/storage/compaction_spec.lua": "keeps the latest message",
 }
 FUZZ_SECONDS = 10  # per target
+MUTANTS_SECONDS = 7200
 
 
 def build(preset: str, targets: list[str], log: Log) -> Outcome:
@@ -85,6 +86,10 @@ def rolling_upgrade(log: Log) -> Outcome:
 def script(command: str, log: Log) -> Outcome:
     """Runs a script that prints `pass` and `FAIL` lines, then their counts."""
     return count_summary(*log.run(command.split()))
+
+
+def mutants(log: Log) -> Outcome:
+    return count_summary(*log.run(["scripts/mutants"], limit=MUTANTS_SECONDS))
 
 
 def campaign(words: str, log: Log) -> Outcome:
@@ -154,7 +159,7 @@ def jobs(full: bool) -> Iterator[Job]:
     """Yields the long jobs first, so that the lanes finish together."""
     yield Job("check", "", partial(script, "scripts/check" + " --quick" * (not full)), alone=True)
     yield Job("check-self", "", partial(script, "scripts/check --self-test"))
-    yield Job("mutants", "", partial(script, "scripts/mutants"), alone=True)
+    yield Job("mutants", "", mutants, alone=True)
     yield Job("mutants-apply", "", partial(script, "scripts/mutants --check"))
     for case in FAULT_CASES:
         for dialect in DIALECTS:
