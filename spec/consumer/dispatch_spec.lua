@@ -34,6 +34,8 @@ return {
 }
 ]]
 
+local MARK = "SELECT high_water_mark FROM HIGH_WATER_MARK_STORE WHERE topic_name = 'event-store'"
+
 local function create(database, config)
   local app = application.new { database = database, handlers = { ["all.lua"] = SCRIPT }, config = config }
   app.db:execute "CREATE TABLE results (id BIGINT, outcome VARCHAR(9));"
@@ -73,7 +75,6 @@ dialect.each(function(database)
 end)
 
 dialect.only("postgres", function(database)
-  local MARK = "SELECT high_water_mark FROM high_water_mark_store WHERE topic_name = 'event-store'"
   local app
 
   after_each(function() app:close() end)
@@ -108,9 +109,12 @@ dialect.only("postgres", function(database)
     assert.equal(2, app:count "results")
     assert.equal("3", app.db:value(MARK))
   end)
+end)
 
+dialect.each(function(database)
   it("a saga continues after its own command without waiting for a poll", function()
-    app = create(database)
+    local app = create(database)
+    finally(function() app:close() end)
     app:write("handlers/chain.lua", [[return require("moontide").saga "chain" {
       start = "beginning", starts = { "Counted" },
       id = function(event) return event.key end, on = { Counted = function(_, event, ctx)
@@ -121,10 +125,11 @@ dialect.only("postgres", function(database)
     app:ok("run", "--until-idle")
     app:append { ask "b" }
     -- Nobody else moves the mark.
-    app.db:command [[UPDATE high_water_mark_store SET high_water_mark = 7, lease_owner = 'other',
-      lease_expires_at = now() + interval '59 seconds' WHERE topic_name = 'event-store']]
+    app.db:command(([[UPDATE HIGH_WATER_MARK_STORE SET high_water_mark = 7, lease_owner = 'other',
+      lease_expires_at = '%s' WHERE topic_name = 'event-store']]):format(
+      app.db:moment(os.date("!%Y-%m-%dT%H:%M:%S.000000Z", os.time() + 59))))
     local host = await.running(app, "run", "--workers", "1")
     await.value(host, app.db, MARK, 12)
-    assert.equal(1, app:count "high_water_mark_store WHERE lease_owner = 'other'")
+    assert.equal(1, app:count "HIGH_WATER_MARK_STORE WHERE lease_owner = 'other'")
   end)
 end)

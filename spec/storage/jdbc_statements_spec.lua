@@ -15,6 +15,7 @@ local TYPES = {
 }
 TYPES.read_model_positions = { "text", "integer" }
 TYPES.mark_advance = { "text", "integer", "integer", "text", "integer" }
+TYPES.mark_follow_counter = { "integer" }
 TYPES.checkpoints_verify = TYPES.checkpoints_move
 
 -- Prints the name, the text and PostgreSQL's text of each statement.

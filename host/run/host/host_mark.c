@@ -171,9 +171,10 @@ static bool mark_can_wait(const struct host *host,
 
 enum status host_advance_marks(struct host *host, struct diag *diag)
 {
+    const bool appended = mark_follow_take(&host->env.topics);
     enum status status = STATUS_OK;
 
-    if (mark_follow_take(&host->env.topics))
+    if (appended)
         host_marks_moved(host, 1U << HIGH_WATER_MARK_EVENTS);
     host->marks_wait = false;
     for (size_t i = 0; i < host->ntopics && status == STATUS_OK; i++) {
@@ -210,6 +211,9 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
                            topic->name);
             status = db_lose(host->app->db, diag);
         }
+        if (status == STATUS_OK && appended && topic == host->topics[0])
+            status = mark_follow_counter(host->app->db, host->app->catalog,
+                                         &topic->watch.mark, diag);
     }
     if (!host->options.supervised)
         wal_growth_watch_poll(&host->wal_growth, host->app);

@@ -1,0 +1,5 @@
+-- Moves the event store's mark to the committed counter, whoever has its lease.
+-- not for: postgres
+-- ?1 the counter's value
+UPDATE ${high_water_mark_store_table} SET high_water_mark = ?1
+ WHERE topic_name = 'event-store' AND high_water_mark < ?1
