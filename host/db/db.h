@@ -101,6 +101,7 @@ enum db_can {
     DB_SWAPS_NO_TABLES = 1 << 13,  /* two tables cannot be renamed atomically */
     DB_SORTS_UTF16 = 1 << 14,      /* U+10000 sorts before U+E000 */
     DB_RENAMES_BY_ALTER = 1 << 15, /* ALTER COLUMN a RENAME TO b */
+    DB_DDL_WAITS = 1 << 16, /* for every open transaction, even a reader */
 };
 
 /** Opens a connection. UNAVAILABLE if the database cannot be reached, BUSY if

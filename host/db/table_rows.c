@@ -177,11 +177,12 @@ enum status table_rows_insert(struct db *db, const struct db_shape *shape,
 }
 
 void table_rows_print_create(const struct db *db, const struct db_shape *shape,
-                             struct buffer *out)
+                             bool local, struct buffer *out)
 {
     bool keyed = false;
 
-    buffer_append_string(out, "CREATE TABLE IF NOT EXISTS ");
+    buffer_append_string(out, local ? "DECLARE LOCAL TEMPORARY TABLE "
+                                    : "CREATE TABLE IF NOT EXISTS ");
     db_print_name(db, shape->name, out);
     for (size_t i = 0; i < shape->ncolumns; i++) {
         const char *type = shape->columns[i].declared;
@@ -201,4 +202,6 @@ void table_rows_print_create(const struct db *db, const struct db_shape *shape,
         keyed = true;
     }
     buffer_append_string(out, keyed ? "))" : ")");
+    if (local)
+        buffer_append_string(out, " ON COMMIT PRESERVE ROWS");
 }

@@ -27,8 +27,8 @@ enum status table_rows_insert(struct db *db, const struct db_shape *shape,
                               struct diag *diag) MUST_CHECK;
 
 /** Appends a CREATE TABLE with the types and primary key of a described table.
- */
+ * A `local` table belongs to its session, and needs DB_DDL_WAITS. */
 void table_rows_print_create(const struct db *db, const struct db_shape *shape,
-                             struct buffer *out);
+                             bool local, struct buffer *out);
 
 #endif

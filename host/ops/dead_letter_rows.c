@@ -253,7 +253,7 @@ enum status dead_letter_rows_add(struct dead_letter_rows *s, struct db *db,
         return status;
     s->scan += choice >= ROWS_OWN;
     if (choice == ROWS_NAMED)
-        table_rows_print_create(db, &t.shape, &ddl);
+        table_rows_print_create(db, &t.shape, false, &ddl);
     spec_text_member(s->spec, &t.out, "    { ", "name", db_string(name), "\n");
     spec_text_member(s->spec, &t.out, "      ", "create", db_string(ddl.data),
                      "\n");

@@ -29,6 +29,7 @@ struct scratch_projection {
     struct diag refusal;
     struct db_shape copy;
     struct buffer copied;
+    struct map tried; /* the names that were reported as missing */
 };
 
 static struct text qualified(struct scratch_projection *s, struct text schema,
@@ -249,6 +250,7 @@ void scratch_projection_close(struct scratch_projection *s)
     buffer_free(&s->name);
     buffer_free(&s->copied);
     map_free(&s->outside);
+    map_free(&s->tried);
     arena_free(&s->arena);
     mem_free(s);
 }
@@ -283,13 +285,23 @@ static enum status copy_missing_table(struct scratch_projection *s,
 {
     const char *name = arena_string(arena, text_of(db_missing_table(s->db)));
     struct buffer ddl = BUFFER_EMPTY;
-    enum status status = db_describe_table(s->app->db, name, arena, &s->copy,
-                                           copied, diag);
+    bool exists = false, added;
+    enum status status;
 
+    /* The error may be about a column, or a table of another schema. */
+    if (map_get(&s->tried, text_of(name)) != MAP_ABSENT)
+        return STATUS_OK;
+    map_put(&s->tried, arena_copy(&s->arena, text_of(name)), 0, &added);
+    status = db_describe_table(s->db, name, arena, &s->copy, &exists, diag);
+    if (status == STATUS_OK && !exists)
+        status = db_describe_table(s->app->db, name, arena, &s->copy, copied,
+                                   diag);
     if (status != STATUS_OK || !*copied)
         return status;
     buffer_printf(&s->copied, "%s%s", s->copied.len > 0 ? ", " : "", name);
-    table_rows_print_create(s->db, &s->copy, &ddl);
+    /* An ordinary table could wait forever for the replay's own snapshot. */
+    table_rows_print_create(s->db, &s->copy,
+                            (db_abilities(s->db) & DB_DDL_WAITS) != 0, &ddl);
     status = db_script(s->db, buffer_text(&ddl), DB_HOST, diag);
     buffer_free(&ddl);
     if (status == STATUS_OK)

@@ -233,8 +233,17 @@ dialect.each(function(database)
       assert.equal(1.25, tonumber(app.db:value "SELECT fee FROM rates"))
     end)
 
+    it("fails the messages that read a missing table, although a live one has its name", function()
+      app.db:value "CREATE TABLE rates (rate INTEGER)"
+      for _, name in ipairs { "sums", "rates" } do
+        sql(("ctx:query 'SELECT * FROM absent.%s'"):format(name))
+        assert.same({ 0, 0, 2, 0 }, counts(diff(2)))
+      end
+    end)
+
     it("cannot reach the live tables by a qualified name", function()
       local query = ({ postgres = "SELECT current_schema()", mysql = "SELECT DATABASE()" })[database.name]
+        or database.jdbc and "SELECT CURRENT_SCHEMA"
       for _, method in ipairs { "execute", "update", "query" } do
         sql(([[pcall(ctx.%s, ctx, 'DELETE FROM "%s" . sums')]]):format(method, query and app.db:value(query) or "main"))
         app:expect(query and 3 or 2, "diff", "totals")

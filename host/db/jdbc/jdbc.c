@@ -27,7 +27,7 @@ enum {
 
 static const struct db_dialect DIALECTS[] = {
     {.name = "h2", .can = ABILITIES},
-    {.name = "hsqldb", .can = ABILITIES | DB_RENAMES_BY_ALTER},
+    {.name = "hsqldb", .can = ABILITIES | DB_RENAMES_BY_ALTER | DB_DDL_WAITS},
 };
 
 static const struct db_dialect *dialect_of(const char *url)
