@@ -206,7 +206,6 @@ static enum status prepare_host_tables(struct application *app,
     enum status status = optional_tables_require(
         app, needed_rights_tables(app, script), diag);
 
-    app->typed_version[0] = '\0'; /* a failover may have lost those tables */
     if (status == STATUS_OK)
         status = inboxes_prepare(app, script, diag);
     if (status == STATUS_OK)
