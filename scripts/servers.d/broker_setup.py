@@ -169,6 +169,7 @@ def h2(folder: Path) -> Setup:
 def hsqldb(folder: Path) -> Setup:
     port, = free_ports(1)
     settings = ("hsqldb.tx=mvcc;sql.pad_space=false;hsqldb.write_delay=false;"
+                "hsqldb.cache_size=100000;"
                 "hsqldb.default_table_type=cached;hsqldb.lock_file=false;sql.char_literal=false")
     return Setup([*java_server("hsqldb"), "org.hsqldb.server.Server", "--address", "127.0.0.1",
                   "--port", str(port), "--dbname.0", "app",

@@ -161,7 +161,7 @@ dialect.each(function(database)
     it("that halted a consumer are skipped by `--every-key`, with their rows for other keys", function()
       halting()
       app.db:execute [[UPDATE CONSUMER_UNDELIVERED_MESSAGES SET status = 'WAITING', key_hash = -1,
-        message_position = message_position - 1 WHERE message_position % 10 = 0]]
+        message_position = message_position - 1 WHERE mod(message_position, 10) = 0]]
       local result = app:json("resume", "notes", "--past", "--every-key")
       assert.same({ MANY - MANY / 10, MANY }, { result.skips, result.undelivered_removed })
       assert.equal(MANY - MANY / 10, count "CONSUMER_SKIPPED_MESSAGES WHERE every_key")

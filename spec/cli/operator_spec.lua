@@ -19,8 +19,7 @@ return moontide.sql_projection "notes" { tables = "sql/ledger.sql", %s on = {
 
 -- Takes some milliseconds, so hundreds of them outlast the start of a subcommand. Event 801 ends that.
 local SLOW = [[if #ctx:query "SELECT 1 AS n FROM EVENT_STORE WHERE global_position = 801" == 0 then
-      ctx:query("WITH RECURSIVE c(x) AS (SELECT 1 UNION ALL SELECT x + 1 FROM c WHERE x < 50000) "
-        .. "SELECT max(x) AS m FROM c")
+      ctx:query(%q)
     end]]
 local BAD = 'if event.payload.bad then error("no good:\\n" .. event.key) end'
 
@@ -92,7 +91,7 @@ dialect.each(function(database)
     end
 
     it("pause stops all processing before it returns, and resume continues it", function()
-      world.start(SLOW, nil, "batch = 5")
+      world.start(SLOW:format(database:count_to(50000)), nil, "batch = 5")
       local list = {}
       for i = 1, 800 do list[i] = { "k" .. i % 7 } end
       world.append(list)
@@ -545,7 +544,7 @@ dialect.each(function(database)
       world.app:ok("run", "--until-idle")
       assert.equal("0", world.value(STATUSES))
       assert.equal("150", world.value(APPLIED))
-      assert.equal("150", world.value "SELECT count(DISTINCT position) FROM ledger WHERE position % 4 <> 0")
+      assert.equal("150", world.value "SELECT count(DISTINCT position) FROM ledger WHERE mod(position, 4) <> 0")
     end)
   end)
 end)

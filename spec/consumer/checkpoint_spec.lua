@@ -121,13 +121,13 @@ dialect.each(function(database)
       rig:append_all(events(21))
       rig:run()
       rig:query "DELETE FROM ledger"
-      rig:query "UPDATE CONSUMER_CHECKPOINTS SET position = partition_no % 3 * 5"
-      rig:query "UPDATE CONSUMER_CHECKPOINTS SET position = NULL WHERE partition_no % 3 = 0"
+      rig:query "UPDATE CONSUMER_CHECKPOINTS SET position = mod(partition_no, 3) * 5"
+      rig:query "UPDATE CONSUMER_CHECKPOINTS SET position = NULL WHERE mod(partition_no, 3) = 0"
       rig:reopen { batch = 2 }
       rig:run()
       local wanted = {}
       for i, row in ipairs(rig:query [[SELECT aggregate_id AS id, global_position AS position FROM EVENT_STORE
-          WHERE global_position > partition_key % 3 * 5 ORDER BY aggregate_id, global_position]]) do
+          WHERE global_position > mod(partition_key, 3) * 5 ORDER BY aggregate_id, global_position]]) do
         wanted[i] = ("%s:%d"):format(row.id, row.position)
       end
       local got = {}

@@ -162,6 +162,7 @@ dialect.each(function(database)
       process.wait_until(function()
         host:signal_all "CONT"
         host:signal_all "STOP"
+        if database.jdbc then return pcall(function() app.db:lock_for_writers().release() end) end
         return pcall(value, database.name == "sqlite" and ".timeout 0\nBEGIN IMMEDIATE; ROLLBACK;"
           or "SELECT 1 FROM CONSUMER_CHECKPOINTS FOR UPDATE NOWAIT")
       end, 30, "a stop between transactions")

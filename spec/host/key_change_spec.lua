@@ -91,7 +91,7 @@ dialect.servers(function(database)
       write("new", "e.payload.old", UPCAST)
       start_new()
       app:ok(on("new", "pause", "audit"))
-      app.db:execute "UPDATE CONSUMER_CHECKPOINTS SET position = 0 WHERE partition_no % 2 = 0"
+      app.db:execute "UPDATE CONSUMER_CHECKPOINTS SET position = 0 WHERE mod(partition_no, 2) = 0"
       write("old", "e.payload.old", UPCAST)
       assert.matches("is live", app:ok(on("old", "reload")))
     end)

@@ -54,7 +54,7 @@ dialect.each(function(database)
     local function evidence()
       local parts = {}
       for i, host in ipairs(hosts) do parts[i] = host:err() end
-      return table.concat(parts, "\n")
+      return table.concat(parts, "\n") .. app:moontide("status").out .. app:moontide("read", "totals").out
     end
 
     local function append(count)

@@ -247,8 +247,7 @@ dialect.each(function(database)
   it("fires once, at the new time, after the rules of its zone have changed", function()
     start(with(schedule("s", 'cron = "0 9 * * *", zone = "Europe/Oslo"')))
     for _, stored in ipairs { "2026-01-01T07:00:00.000000Z", "2026-01-02T09:00:00.000000Z" } do
-      rig:query(("UPDATE MOONTIDE_SCHEDULES SET next_at = '%s'"):format(
-        database.name == "mysql" and stored:gsub("Z", "") or stored))
+      rig:query(("UPDATE MOONTIDE_SCHEDULES SET next_at = '%s'"):format(database:moment(stored)))
       after "7h"
       rig:restart()
       after "1h"
