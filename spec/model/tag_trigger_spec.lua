@@ -60,6 +60,11 @@ dialect.only("postgres", function(database)
       assert.equal(1, app:count "event_store WHERE payload::text LIKE '%Ada%'")
     end)
 
+    it("indexes the events that it missed although it has its original mode again", function()
+      app.db:execute(DISABLE .. registered "a" .. "ALTER TABLE event_store ENABLE ALWAYS TRIGGER moontide_tags;")
+      assert.matches("rejected: taken", app:fails(3, register "a"))
+    end)
+
     it("does not index the events again that it is known to have seen", function()
       app:ok("run", "--until-idle")
       app:ok(register "second") -- moves the seal to the mark

@@ -278,15 +278,18 @@ dialect.each(function(database)
 
     it("is seen by the next run of a test host that has cached the source's rows", function()
       fill()
-      local reader = source_reader()
+      local reader = source_reader("", nil, 'poll = { min_interval = "1m", max_interval = "1m" }')
       reader:write("handlers/b.lua", 'local moontide = require "moontide"\nreturn '
         .. TOTAL:gsub('aggregates = %b{}', 'source = "table:things"'))
-      local host = require "moontide.testing".host { app = reader:file ".", databases = { other = app.db.url } }
+      local link = database.one_writer and app.db or proxy.start(app, {})
+      local host = require "moontide.testing".host { app = reader:file ".", databases = { other = link.url } }
       app:on_close(function() host:close() end)
       host:pause "counts"
       host:run()
+      if link.process then link.process:signal "STOP" end -- so that the run begins before a poll ends
       archive(0)
       host:resume "counts"
+      if link.process then os.execute(("(sleep 0.5; kill -CONT %d) &"):format(link.process.pid)) end
       host:run { failures = true }
       assert.equal(4, host:read("total", "all").n)
       assert.is_nil(host:read("counts", "A-1"))
@@ -326,13 +329,18 @@ dialect.each(function(database)
     end
 
     it("halts a reader of the source if it takes rows from the middle of a page", function()
+      local stalling = proxy.start(app, { stall = "LastSeen" })
+      local reader = source_reader("", stalling.url, 'poll = { min_interval = "1m", max_interval = "1m" }')
+      app:append { { aggregate_id = "B" } }
+      run()
+      reader:ok("run", "--until-idle") -- the first page of a source always reads its start
       local open = many(100)
       for _, event in ipairs(open) do event.aggregate_id = "B" end
       open[10].payload = '"LastSeen"'
       app:append(open)
       fill()
-      local stalling = proxy.start(app, { stall = "LastSeen" })
-      local reader = source_reader("", stalling.url, 'poll = { min_interval = "1m", max_interval = "1m" }')
+      app:append { { aggregate_id = "B" } }
+      run()
       local running = reader:start("run", "--until-idle")
       await_stall(stalling)
       archive(0)
