@@ -355,14 +355,18 @@ static enum status work(struct maintenance *maintenance, struct diag *diag)
     return status;
 }
 
-/* Logs the error once per outage and starts the backoff. */
+/* Logs the error once per outage and starts the backoff. Conflicts are normal
+ * until they have lasted for the whole backoff. */
 static void note_error(struct maintenance *maintenance, const struct diag *diag)
 {
-    if (!maintenance->logged && diag->status != STATUS_CONFLICT)
+    const bool is_error = diag->status != STATUS_CONFLICT ||
+                          maintenance->backoff.next_us == RETRY_CAP_US;
+
+    if (!maintenance->logged && is_error)
         log_write(&maintenance->app.log, LOG_ERROR, NULL,
                   "heartbeats and the high-water mark: %s; trying again",
                   diag->message);
-    maintenance->logged |= diag->status != STATUS_CONFLICT;
+    maintenance->logged |= is_error;
     if (diag->status == STATUS_LOST || diag->status == STATUS_UNAVAILABLE)
         maintenance->connected = false;
     maintenance->blocked_at = clock_monotonic() +
