@@ -134,6 +134,9 @@ dialect.each(function(database)
         local derives = vector.derived_id and append == by_the_host
         local refused = vector.calls[#vector.calls].fault and not derives
         it(vector.name .. (refused and " is refused" or " is kept"), function()
+          if database.name == "hsqldb" and vector.name == "a time in the year 0" then
+            return assert.matches("its calendar lacks that day", answers[i][1].fault)
+          end
           if derives then
             assert.matches("^%x+%-%x+%-5", streams[vector.aggregate_type .. "\n" .. vector.aggregate_id][1].id)
             return

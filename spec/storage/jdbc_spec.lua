@@ -142,6 +142,17 @@ dialect.jdbc(function(database)
     assert.equal("b", app.db:value "SELECT id FROM notes")
   end)
 
+  it("runs a statement with other types of values after another session has created a table", function()
+    app.db:execute "CREATE TABLE earlier (id VARCHAR(36))"
+    local session, insert = jdbc_session.open(app.db.url), "INSERT INTO earlier VALUES (?1)"
+    finally(function() session:close() end)
+    session:run(insert, { "text" })
+    app.db:execute "CREATE TABLE later (id INT)"
+    session:run(insert, { "text" })
+    session:run(insert, { "null" })
+    assert.equal(3, app:count "earlier")
+  end)
+
   it("adds a decimal that a script gives as text", function()
     app:write("handlers/notes.lua", (HANDLER:gsub("%(%?%)", "(5 + ?)")))
     append "1.25"

@@ -31,6 +31,7 @@ final class Statements {
     private final Engine.Canceller canceller;
     private final Map<Key, Plan> plans = new LinkedHashMap<>(16, 0.75f, true);
     private volatile Statement running;
+    private long prepared;
 
     Statements(Connection db, Clock clock, Engine.Canceller canceller) {
         this.db = db;
@@ -65,7 +66,8 @@ final class Statements {
     }
 
     private Plan prepare(Sql.Translation translation) throws SQLException {
-        PreparedStatement statement = db.prepareStatement(translation.text());
+        // Each text is unique, because HSQLDB makes one invalid for good if a session prepares it again after DDL.
+        PreparedStatement statement = db.prepareStatement(translation.text() + " /* " + ++prepared + " */");
         int[] targets = new int[translation.order().length];
         ParameterMetaData parameters = statement.getParameterMetaData();
 
@@ -134,7 +136,7 @@ final class Statements {
             } catch (SQLException failure) {
                 if (again || !INVALID.equals(failure.getSQLState()))
                     throw failure;
-                clear(); // the server shares a statement by its text until every handle is closed
+                clear();
             }
         }
     }
