@@ -341,6 +341,7 @@ static void end(void *self)
 struct applier route_applier(struct route *route)
 {
     static const struct applier_ops ops = {
+        .needs_whole_pages = true,
         .keys = keys,
         .begin = begin,
         .apply = apply,

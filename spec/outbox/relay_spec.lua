@@ -235,6 +235,16 @@ dialect.each(function(database)
         assert.same({ { b = "b1 b2", c = "c1" }, 1 }, { sink:accepted(), given_up() })
       end)
 
+      it("sends an event that arrives while another key keeps failing", function()
+        declare(consumer)
+        sink:answer { a1 = 502 }
+        say "a1"
+        app:start("run", "--workers", "0")
+        sink:wait(2)
+        say "b1"
+        process.wait_until(function() return sink:accepted().b == "b1" end, 90, "the other key")
+      end)
+
       for _, status in ipairs { 403, 502 } do
         it(("gets past many messages that always get %d #slow"):format(status), function()
           declare(consumer)

@@ -87,6 +87,9 @@ struct applier_ops {
     /** Handlers may act outside the database, so they must not run before the
      * checkpoints are locked and verified. */
     bool has_effects;
+    /** A page that could not be committed must grow by the newer messages of
+     * all partitions, so none of them may move ahead. */
+    bool needs_whole_pages;
     /** Optional. Checks that the declaration fits the stored data, before the
      * first batch and after each takeover. Runs in a transaction. REFUSED:
      * nothing may be applied. */

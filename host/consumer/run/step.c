@@ -105,10 +105,11 @@ static enum status skip_empty_page(struct consumer *c, const struct poll *poll,
 
 static void narrow(struct consumer *c, struct poll *poll)
 {
-    if (!c->env->live || c->retries.any || c->sources.count > 1 ||
-        c->replay.through != CHECKPOINT_NONE || c->page.through < poll->mark ||
-        c->page.nholes > 0 || poll->npartitions < c->leases.count ||
-        pending_commit_is_of(c) || recovery_is_on(c) ||
+    if (!c->env->live || c->applier.ops->needs_whole_pages || c->retries.any ||
+        c->sources.count > 1 || c->replay.through != CHECKPOINT_NONE ||
+        c->page.through < poll->mark || c->page.nholes > 0 ||
+        poll->npartitions < c->leases.count || pending_commit_is_of(c) ||
+        recovery_is_on(c) ||
         clock_monotonic() - c->live.applied_at >= CONSUMER_BUSY_US)
         return;
     narrow_poll(c, poll);
