@@ -104,7 +104,8 @@ dialect.each(function(database)
     for id in pairs(after) do changed[id] = changed[id] or not before[id] or nil end
     for _, name in ipairs(next(changed) and { subject.table, subject.parts } or {}) do
       app.db:execute(("DELETE FROM %s; INSERT INTO %s %s SELECT * FROM saved_%s;"):format(name, name,
-        (database.name == "postgres" or database.name == "h2") and "OVERRIDING SYSTEM VALUE" or "", name))
+        (database.name == "postgres" or database.jdbc and name == "MOONTIDE_JOB_REQUESTS")
+          and "OVERRIDING SYSTEM VALUE" or "", name))
     end
     return sorted_keys(changed)
   end

@@ -21,6 +21,7 @@ end
 function READ.mysql(db, sql)
   -- MySQL does not count the entries that a pushed-down condition rejects.
   if db.oracle then sql = "SET optimizer_switch = 'index_condition_pushdown=off';" .. sql end
+  sql = ("SET NAMES utf8mb4 COLLATE %s;"):format(db.exact_collation) .. sql -- as the host does; plans depend on it
   local said = db:value("FLUSH STATUS;\n" .. sql .. ";\nSHOW STATUS LIKE 'Handler%';")
   local function count(name) return tonumber(said:match("\nHandler_" .. name .. "|(%d+)")) end
   return math.max(count "read_next", db.oracle and 0 or count "icp_attempts")
