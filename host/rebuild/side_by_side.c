@@ -113,7 +113,7 @@ static enum status subscribe(struct request *r, const char *source,
 }
 
 static enum status name_table(struct shadow *s, const struct declaration *d,
-                              struct diag *diag)
+                              const char **name, struct diag *diag)
 {
     size_t longest = 0;
     char hashed[16];
@@ -121,7 +121,7 @@ static enum status name_table(struct shadow *s, const struct declaration *d,
     if (is_sql(d)) {
         (void)snprintf(hashed, sizeof(hashed), "*_%06x",
                        hash_fnv1a32(text_of(d->name)) & 0xffffff);
-        return shadow_step_table_name(s, hashed, &s->table, diag);
+        return shadow_step_table_name(s, hashed, name, diag);
     }
     for (size_t i = 0; i < d->nfields; i++)
         if (strlen(d->fields[i].name) > longest)
@@ -131,14 +131,15 @@ static enum status name_table(struct shadow *s, const struct declaration *d,
     (void)snprintf(hashed, sizeof(hashed), "mt_%08x",
                    hash_fnv1a32(text_of(d->table)));
     return shadow_step_table_name(
-        s, longest <= TABLE_NAME_MAX ? d->table : hashed, &s->table, diag);
+        s, longest <= TABLE_NAME_MAX ? d->table : hashed, name, diag);
 }
 
-static enum status check_swap(struct shadow *s, const char *incoming,
+static enum status check_swap(struct request *r, const char *incoming,
                               struct diag *diag)
 {
+    struct shadow *s = &r->shadow;
     struct table_swap swap = {s->db, s->catalog, s->live_table, incoming, NULL};
-    enum status status = shadow_step_table_name(s, NULL, &swap.retired, diag);
+    enum status status = name_table(s, r->declaration, &swap.retired, diag);
 
     if (status == STATUS_OK)
         status = table_swap_prepare(&swap, diag);
@@ -171,7 +172,7 @@ static enum status create_table(struct request *r, struct diag *diag)
     enum status status = shadow_step_drop(s, diag);
 
     if (status == STATUS_OK)
-        status = name_table(s, r->declaration, diag);
+        status = name_table(s, r->declaration, &s->table, diag);
     s->phase = SHADOW_DROPPING;
     s->live_table = live_table_of(r->declaration);
     s->since_us = clock_now(&r->app->clock);
@@ -199,7 +200,7 @@ static enum status probe_swap(struct request *r, struct diag *diag)
     if (status == STATUS_OK)
         status = create_as(r, probe, diag);
     if (status == STATUS_OK)
-        status = check_swap(s, probe, diag);
+        status = check_swap(r, probe, diag);
     if (status == STATUS_OK)
         return table_swap_discard(s->db, s->catalog, probe, diag);
     db_rollback(s->db);
@@ -261,7 +262,7 @@ static enum status start(struct request *r, struct diag *diag)
         status = r->order->rollback ? shadow_lock(s, diag)
                                     : create_table(r, diag);
     if (status == STATUS_OK)
-        status = check_swap(s, s->table, diag);
+        status = check_swap(r, s->table, diag);
     s->since_us = clock_now(&r->app->clock);
     for (size_t i = 0;
          status == STATUS_OK && !r->order->rollback && i < d->nsources; i++)

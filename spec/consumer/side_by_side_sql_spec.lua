@@ -97,6 +97,15 @@ dialect.each(function(database)
       assert.same({ A = 40, B = 20, a = 50 }, totals())
     end)
 
+    it("keeps the numbered tables of other projections", function()
+      for n = 1, 3 do execute(("CREATE TABLE other__%d (n INT)"):format(n)) end
+      write { options = AUTO }
+      rig:reload()
+      rig:run()
+      assert.same(AFTER, totals())
+      for n = 1, 3 do assert.is_true(exists("other__" .. n)) end
+    end)
+
     it("switches all tables with their indexes and views, and rolls back", function()
       execute "CREATE INDEX mine ON sums (sums)"
       execute "CREATE VIEW largest AS SELECT max(s.sums) AS value FROM sums AS s JOIN entries AS e ON e.name = s.name"
