@@ -10,8 +10,9 @@ from streams import Check, Reader
 
 
 class ArchiveReaders(Archives):
-    def __init__(self, seed: str) -> None:
+    def __init__(self, seed: str, swaps: bool) -> None:
         super().__init__(seed)
+        self.swaps = swaps  # whether the database has side-by-side rebuilds
         self.remote = Reader(("account", "cart"), ("Added",))
         self.remote_progress = Progress()
         self.accepted = 0  # the remote reader is incomplete up to here
@@ -51,6 +52,8 @@ class ArchiveReaders(Archives):
         return self.run("rebuild_remote")
 
     def side_by_side(self) -> Check:
+        if not self.swaps:
+            return self.run()
         step, result = super().side_by_side()
         if result is True:
             self.follow_source()

@@ -7,9 +7,11 @@ from typing import Any, NamedTuple
 class Failure(Exception):
     """A failed call, with its class from docs/failures.md."""
 
-    def __init__(self, kind: str, *, permanent: bool = False, catchable: bool = False) -> None:
+    def __init__(self, kind: str, *, permanent: bool = False, catchable: bool = False,
+                 also: tuple[str, ...] = ()) -> None:
         super().__init__(kind)
         self.kind = kind
+        self.also = also  # the classes of other broken constraints; databases differ in their order
         self.permanent = permanent
         self.catchable = catchable  # by pcall; ctx:try catches every failure
 

@@ -31,13 +31,14 @@ def notes_ddl(name: str, dialect: str) -> str:
 def write(call: Call, slot: int, amount: int | None, tag: int | None, *, new: bool = False) -> None:
     assert call.table is not None
     rows = call.data.rows
-    if amount is None or call.table.check and amount < 0:
+    repeats = new and slot in rows or call.table.unique and tag is not None and any(
+        other != slot and row[1] == tag for other, row in rows.items())
+    if amount is None:
         raise Failure("sql")
-    if new and slot in rows:
+    if call.table.check and amount < 0:
+        raise Failure("sql", also=("unique",) if repeats else ())
+    if repeats:
         raise Failure("unique")
-    if call.table.unique and tag is not None:
-        if any(other != slot and row[1] == tag for other, row in rows.items()):
-            raise Failure("unique")
     rows[slot] = (amount, tag)
 
 

@@ -30,7 +30,8 @@ def drive(target: product.Target, checks: list[Check], batch: int) -> tuple[list
 
 def check(target: product.Target, seed: int, number: int) -> list[str]:
     """Returns the lines that describe the first difference."""
-    checks = ArchiveReaders(f"{seed}/{number}").history(LENGTH)
+    swaps = not target.server.startswith("jdbc:")
+    checks = ArchiveReaders(f"{seed}/{number}", swaps).history(LENGTH)
     seen, log = drive(target, checks, (1, 3, 5000)[number % 3])
     for index, ((step, expected), result) in enumerate(zip(checks, seen)):
         if result == expected:
