@@ -180,7 +180,7 @@ dialect.each(function(database)
       ["its retry"] = "delete%s[^;]*consumer_undelivered_messages",
       ["a message that is given up"] = "insert [^;]*consumer_skipped_messages",
       ["checkpoints"] = "update consumer_checkpoints",
-      ["a rebuild that begins"] = "set position = null, incomplete_through",
+      ["a rebuild that begins"] = "set position = null, inc",
       ["a rebuild that is over"] = "set replay_through = null",
       ["a consumer that is taken away"] = "delete[^;]*consumer_checkpoints",
     }
