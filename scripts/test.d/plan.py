@@ -167,7 +167,7 @@ def jobs(full: bool) -> Iterator[Job]:
     for dialect in ("postgres", "mysql"):
         yield Job("faults", f"failover {dialect}",
                   partial(campaign, f"--case failover --only {dialect}"))
-    yield Job("faults", "galera mysql", partial(campaign, "--case galera --only mysql"))
+    yield Job("faults", "galera mysql", partial(campaign, "--case galera --only mysql"), alone=True)
     for dialect in DIALECTS:
         yield Job("faults", f"sources {dialect}", partial(faults, "sources", dialect))
         yield Job("model", dialect, partial(model, dialect), any_build=True)
