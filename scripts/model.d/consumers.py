@@ -169,5 +169,4 @@ class Model:
 def class_of(failure: Failure, body: Body) -> OneOf:
     """A handler can fail in another way before its refused statement is sent."""
     later = [kind for operation in flatten(body) for kind in operation.failure_classes()]
-    return OneOf((failure.kind, *failure.also,
-                  *(later if failure.kind in ("sql", "unique") else ())))
+    return OneOf((failure.kind, *(later if failure.kind in ("sql", "unique") else ())))

@@ -29,7 +29,7 @@ class CaseModel:
     def __init__(self, case: Case, dialect: str) -> None:
         self.name = case.name
         self.dialect = dialect
-        self.world = World()
+        self.world = World(dialect)
         self.models = {item.name: item.start(self.world) for item in case.consumers}
         self.actions = list(enumerate(case.actions, 1))
 

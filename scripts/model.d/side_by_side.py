@@ -19,7 +19,7 @@ class Versions(Model):
     def __init__(self, projection: "Projection", world: World) -> None:
         super().__init__(projection, world)
         self.projection = projection
-        self.live = self.second = projection.version_model(World())
+        self.live = self.second = projection.version_model(World(world.dialect))
         self.phase = ""
         self.replay_end = 0
         self.automatic = False  # on_change has started the rebuild
@@ -36,7 +36,8 @@ class Versions(Model):
         self.live.receive(event)
 
     def begin(self) -> None:
-        self.second = self.projection.version_model(World(version=self.world.version))
+        self.second = self.projection.version_model(
+            World(self.world.dialect, version=self.world.version))
         self.second.topic = self.live.topic
         self.phase, self.replay_end = "BUILDING", len(self.live.topic)
 

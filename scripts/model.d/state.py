@@ -7,11 +7,9 @@ from typing import Any, NamedTuple
 class Failure(Exception):
     """A failed call, with its class from docs/failures.md."""
 
-    def __init__(self, kind: str, *, permanent: bool = False, catchable: bool = False,
-                 also: tuple[str, ...] = ()) -> None:
+    def __init__(self, kind: str, *, permanent: bool = False, catchable: bool = False) -> None:
         super().__init__(kind)
         self.kind = kind
-        self.also = also  # the classes of other broken constraints; databases differ in their order
         self.permanent = permanent
         self.catchable = catchable  # by pcall; ctx:try catches every failure
 
@@ -82,6 +80,7 @@ class Data:
 class World:
     """What the consumers of one case share. Times are minutes."""
 
+    dialect: str
     now: int = 0
     version: int = 0
     # The totals that each read model has had since the current run began.

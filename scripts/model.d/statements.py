@@ -36,7 +36,8 @@ def write(call: Call, slot: int, amount: int | None, tag: int | None, *, new: bo
     if amount is None:
         raise Failure("sql")
     if call.table.check and amount < 0:
-        raise Failure("sql", also=("unique",) if repeats else ())
+        # Only HSQLDB checks unique keys before CHECK constraints.
+        raise Failure("unique" if repeats and call.world.dialect == "hsqldb" else "sql")
     if repeats:
         raise Failure("unique")
     rows[slot] = (amount, tag)

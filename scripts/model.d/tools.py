@@ -13,7 +13,7 @@ class Replay:
     """Applies events in memory with the current scripts, each as a first attempt."""
 
     def __init__(self, model: KeyedModel, version: int) -> None:
-        self.model = model.projection.version_model(World(version=version))
+        self.model = model.projection.version_model(World(model.world.dialect, version=version))
         self.states: dict[str, Data] = {}
 
     def apply(self, key: str, event: Event) -> str:
