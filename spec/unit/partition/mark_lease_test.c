@@ -127,7 +127,7 @@ static void one_that_was_stopped_moves_nothing(void **state)
     mark = detect(g, &b);
     /* it has read the newest mark, so only the lease stands in its way */
     params[1] = db_integer(mark);
-    params[2] = db_integer(mark + 100);
+    params[2] = db_integer(draw(g));
     ok(g->f, db_begin(a.db, &g->f->diag));
     ok(g->f, db_execute(a.db, move, params, 5, &affected, &g->f->diag));
     assert_int_equal(affected, 0);
@@ -142,6 +142,46 @@ static void one_that_was_stopped_moves_nothing(void **state)
     db_close(b.db);
 }
 
+static int64_t rows_moved(struct ground *g, const struct mover *m,
+                          const struct db_sql *sql,
+                          const struct db_value *params, size_t count)
+{
+    int64_t affected = -1;
+
+    ok(g->f, db_begin(m->db, &g->f->diag));
+    ok(g->f, db_execute(m->db, sql, params, count, &affected, &g->f->diag));
+    db_rollback(m->db);
+    return affected;
+}
+
+/* A failover between a read and a move leaves the mover with too high an end.
+ * An open append must neither count nor block the move. */
+static void stops_at_the_committed_counter(void **state)
+{
+    struct ground *g = *state;
+    struct mover a = mover_open(g, "a");
+    const struct db_sql *advance = catalog_sql(g->catalog, SQL_MARK_ADVANCE);
+    const struct db_sql *follow = catalog_sql(g->catalog,
+                                              SQL_MARK_FOLLOW_COUNTER);
+    const int64_t end = draw(g);
+
+    if (strcmp(db_dialect(a.db), "sqlite") != 0) {
+        begin(g->f);
+        run(g->f, "UPDATE EVENT_STORE_GLOBAL_POSITION SET val = val + 1");
+    }
+    for (int64_t target = end; target <= end + 1; target++) {
+        const struct db_value params[] = {db_string(TOPIC_EVENT_STORE),
+                                          db_integer(0), db_integer(target),
+                                          db_null(), db_integer(0)};
+
+        assert_int_equal(rows_moved(g, &a, advance, params, 5), target == end);
+        assert_int_equal(rows_moved(g, &a, follow, &params[2], 1),
+                         target == end);
+    }
+    db_rollback(g->f->db);
+    db_close(a.db);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -149,6 +189,8 @@ int main(void)
         EVERYWHERE(another_goes_on_when_the_lease_has_lapsed),
         EVERYWHERE(another_goes_on_at_once_when_the_lease_was_given_back),
         EVERYWHERE(one_that_was_stopped_moves_nothing),
+        ON_SQLITE(stops_at_the_committed_counter),
+        ON_MARIADB(stops_at_the_committed_counter),
     };
 
     return cmocka_run_group_tests_name("mark_lease", tests, NULL, NULL);

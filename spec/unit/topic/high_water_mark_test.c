@@ -92,6 +92,7 @@ static void loses_the_compare_and_set_when_the_mark_has_moved(void **state)
                                 db_integer(1), db_null(), db_integer(0)};
     int64_t affected = -1;
 
+    run_sql(f, "UPDATE EVENT_STORE_GLOBAL_POSITION SET val = 5");
     run_sql(f, "UPDATE HIGH_WATER_MARK_STORE SET high_water_mark = 5"
                " WHERE topic_name = 'event-store'");
     check_ok(f, db_execute(f->db, catalog_sql(f->catalog, SQL_MARK_ADVANCE),
