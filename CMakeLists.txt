@@ -219,8 +219,8 @@ if(MOONTIDE_TESTS)
   endforeach()
 endif()
 
+file(GLOB FUZZ_TARGETS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/spec/fuzz/*_fuzz.c)
 if(MOONTIDE_FUZZ)
-  file(GLOB FUZZ_TARGETS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/spec/fuzz/*_fuzz.c)
   foreach(FUZZ_SOURCE ${FUZZ_TARGETS})
     get_filename_component(FUZZ_NAME ${FUZZ_SOURCE} NAME_WE)
     add_executable(${FUZZ_NAME} ${FUZZ_SOURCE})
@@ -229,6 +229,10 @@ if(MOONTIDE_FUZZ)
   endforeach()
   target_sources(nats_protocol_fuzz PRIVATE
     host/connector/module/nats_protocol.c)
+elseif(MOONTIDE_TESTS)
+  # This lists them for scripts/check, so that CI notices one that no longer compiles.
+  add_library(fuzz_objects OBJECT ${FUZZ_TARGETS})
+  target_link_libraries(fuzz_objects PRIVATE ${BELOW})
 endif()
 
 # An installation works under any prefix, because the program embeds its SQL and Lua. These files

@@ -31,7 +31,8 @@ static const struct declaration_field set = {.name = "",
 static const struct declaration_field list = {
     .name = "a", .type = FIELD_LIST, .inner = &set, .ninner = 1};
 
-static bool convert(struct text json, struct arena *arena, struct text *out)
+static bool convert(struct text json, bool strict, struct arena *arena,
+                    struct text *out)
 {
     struct event_type type = {.name = "e", .fields = &list, .nfields = 1};
     struct typed_rows *rows;
@@ -41,7 +42,8 @@ static bool convert(struct text json, struct arena *arena, struct text *out)
         abort();
     rows = typed_rows_new(type.layout, arena);
     return json_check(json, NULL, &diag) == STATUS_OK &&
-           typed_encode(type.layout, json, arena, rows, &diag) == STATUS_OK &&
+           typed_encode(type.layout, json, strict, arena, rows, &diag) ==
+               STATUS_OK &&
            typed_decode(type.layout, rows, arena, out, &diag) == STATUS_OK;
 }
 
@@ -50,9 +52,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct arena arena = ARENA_EMPTY;
     struct text once, twice;
 
-    if (convert((struct text){(const char *)data, size}, &arena, &once) &&
-        !(convert(once, &arena, &twice) && text_equal(once, twice)))
-        abort();
+    for (int strict = 0; strict <= 1; strict++)
+        if (convert((struct text){(const char *)data, size}, strict, &arena,
+                    &once) &&
+            !(convert(once, strict, &arena, &twice) && text_equal(once, twice)))
+            abort();
     arena_free(&arena);
     return 0;
 }
