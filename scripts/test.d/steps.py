@@ -241,12 +241,14 @@ def demo(log):
             made, env["DATABASE_URL"] = fresh_database(
                 log, dialect, f"demo_{os.getpid()}_{time.time_ns()}")
             outcome += made
+        if dialect == "postgres":
+            env["DATABASE_URL"] = env["DATABASE_URL"].replace("@", ":unprinted@")
         code, output = log.run(["scripts/demo", "3000"], env=env)
         shown[dialect] = re.findall(
             r"^The ten largest.*^Verified.*?(?=^The database is)", output,
             re.MULTILINE | re.DOTALL)
         good = (code == 0 and len(shown[dialect]) == 1
-                and shown[dialect] == shown["sqlite"])
+                and shown[dialect] == shown["sqlite"] and "unprinted" not in output)
         outcome += Outcome(good, not good,
                            [] if good else output.splitlines()[-SHOWN:])
     code, output = log.run(["cmake", "--build", "--preset", "release", "--target", "product"])
