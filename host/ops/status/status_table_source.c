@@ -51,8 +51,9 @@ static void add_warnings(struct application *app, struct arena *arena,
     struct diag ignored;
     int64_t position;
 
-    topic->warnings = arena_alloc(arena, (SOURCE_FINDINGS + SOURCE_DOUBTS) *
-                                             sizeof(*topic->warnings));
+    topic->warnings = arena_alloc(arena,
+                                  ((size_t)SOURCE_FINDINGS + SOURCE_DOUBTS) *
+                                      sizeof(*topic->warnings));
     for (int i = 0; i < SOURCE_FINDINGS; i++)
         if (findings->text[i][0] != '\0')
             topic->warnings[topic->nwarnings++] = joined(
