@@ -1,5 +1,6 @@
 -- A host whose database is unavailable logs a few lines, uses almost no CPU, and resumes by itself.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local ledger = require "spec.support.ledger"
 local process = require "spec.support.process"
@@ -123,5 +124,23 @@ dialect.each(function(database)
       app:ok("run", "--until-idle")
       assert.equal("1", app.db:value "SELECT count(*) FROM ledger")
     end)
+  end)
+end)
+
+dialect.only("postgres", function(database)
+  it("a host logs a lasting conflict at the mark once, and resumes #slow", function()
+    local app = application.new { database = database }
+    finally(function() app:close() end)
+    ledger.add(app)
+    local host = await.running(app, "run", "--workers", "1")
+    app.db:execute [[CREATE FUNCTION conflict() RETURNS trigger LANGUAGE plpgsql
+      AS 'BEGIN RAISE serialization_failure; END';
+      CREATE TRIGGER conflict BEFORE UPDATE ON HIGH_WATER_MARK_STORE FOR EACH ROW EXECUTE FUNCTION conflict();
+      SELECT * FROM moontide_append(NULL::event_store, 'spec.thing', 'A', 'any', ARRAY['thing.Happened'],
+        ARRAY['1']::json[]);]]
+    await.outage(host)
+    app.db:execute "DROP TRIGGER conflict ON HIGH_WATER_MARK_STORE;"
+    await.state(host, "the event", function() return ledger.count(app) == 1 end)
+    assert.equal(1, await.lines(host, "high-water mark: "))
   end)
 end)
