@@ -136,6 +136,12 @@ dialect.each(function(database)
       end)
     end)
 
+    it("replaces a table whose unique long field was added in place, and removes the field" .. slow, function()
+      deploy(models("n = t.bytes { unique = true }", "state.n = event.key"))
+      deploy(models("m = t.text()", "state.m = event.key"), "--side-by-side")
+      assert.same({ "A B", "m tenant" }, { column "m", (indexes():gsub("_%d+_", "")) })
+    end)
+
     it("does not discard the values of a user's column that gets the name of a field" .. slow, function()
       execute "ALTER TABLE models ADD COLUMN day INTEGER; UPDATE models SET day = 7"
       assert.matches("column day of table models holds values", refused(wider()))
@@ -155,6 +161,19 @@ dialect.each(function(database)
       assert.equal("recreated", deploy(wider(), "--force"))
       assert.same({ "1 1", "cost day n tenant" }, { column "n", indexes() })
     end)
+
+    if database.oracle then
+      it("tells a user's index on an expression from that of a unique long field #slow", function()
+        deploy(models("n = t.bytes { unique = true }", "state.n = event.key"))
+        execute "CREATE INDEX idx_models_lower ON models ((lower(tenant)))"
+        execute "CREATE UNIQUE INDEX one_each ON models (tenant)"
+        local in_place = refused(wider())
+        assert.matches("drops: .*index idx_models_lower", in_place)
+        assert.not_matches("idx_models_n", in_place)
+        assert.matches("drop index idx_models_lower on an expression%s*$",
+          rig.app:fails(3, "rebuild", "models", "--side-by-side"))
+      end)
+    end
 
     if database.name == "sqlite" then
       it("changes nothing if the database cannot hold a new field", function()

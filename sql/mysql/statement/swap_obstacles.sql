@@ -21,10 +21,10 @@ SELECT CONCAT('constraint ', @name(constraint_name)) FROM information_schema.tab
 UNION
 SELECT CONCAT('index ', @name(index_name), ' on ',
               coalesce(CONCAT('the removed column ', @name(column_name)), 'an expression'))
-  FROM information_schema.statistics
+  FROM information_schema.statistics AS s
  WHERE table_schema = DATABASE() AND table_name = ?1
-   AND (column_name IS NULL OR @name(column_name) IN (SELECT name FROM removed)
-                               AND NOT @field_index(index_name, column_name))
+   AND (column_name IS NULL OR @name(column_name) IN (SELECT name FROM removed))
+   AND NOT @field_index(s)
 UNION
 SELECT CONCAT('view ', @name(v.table_name), ', which may use the removed column ', r.name)
   FROM information_schema.views AS v, removed AS r

@@ -14,4 +14,4 @@ SELECT CONCAT('ALTER TABLE ', @quoted(?2), ' ADD ',
        SELECT @name(index_name) FROM information_schema.statistics
         WHERE table_schema = DATABASE() AND table_name = ?2)
  GROUP BY index_name
-HAVING count(*) > 1 OR NOT max(@field_index(index_name, column_name))
+HAVING count(*) > 1 OR NOT max(@field_index(s))

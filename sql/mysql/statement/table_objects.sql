@@ -26,6 +26,6 @@ UNION
 SELECT CONCAT('trigger ', @name(trigger_name)), NULL FROM information_schema.triggers
  WHERE event_object_schema = DATABASE() AND event_object_table = ?1
 UNION
-SELECT CONCAT('index ', @name(index_name)), NULL FROM information_schema.statistics
+SELECT CONCAT('index ', @name(index_name)), NULL FROM information_schema.statistics AS s
  WHERE table_schema = DATABASE() AND table_name = ?1 AND index_name <> 'PRIMARY'
-   AND NOT coalesce(@field_index(index_name, column_name), @name(index_name) LIKE 'idx!_%' ESCAPE '!')
+   AND NOT @field_index(s)
