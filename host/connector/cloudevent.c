@@ -402,7 +402,7 @@ static int64_t dotted_stamp(struct text text)
         if (!isdigit((unsigned char)text.data[i]) || parts[part] > limits[part])
             return 0;
     }
-    return part == 1 ? parts[0] << 16 | parts[1] : 0;
+    return part == 1 ? parts[0] * 0x10000 + parts[1] : 0;
 }
 
 enum status cloudevent_decode(const struct wire_message *message,

@@ -9,7 +9,7 @@
 static void inspect(struct plan *plan, const char *name, struct topic *topic,
                     int64_t wait_us)
 {
-    struct source_state state;
+    struct source_state state = {.restored_at = 0};
     struct diag error;
     enum status status = wait_us > 0
                              ? source_poll(source_of(topic), wait_us, &state,

@@ -8,6 +8,7 @@
 #include "erasure/erasure_sides.h"
 #include "rebuild/key_reader.h"
 
+#include <assert.h>
 #include <inttypes.h>
 
 static struct text last_state(const struct folding *f, size_t model)
@@ -382,6 +383,7 @@ static enum status merge_row(struct folding *f, size_t index, struct diag *diag)
                         "and the current code computes it differently; rebuild "
                         "the projection first",
                         merged.conflict);
+    assert(merged.state.data != NULL || merged.state.len == 0);
     model->state = merged.state;
     if (model->state.data != NULL && !text_equal(model->state, model->stored))
         status = take_fields(f, index, diag);

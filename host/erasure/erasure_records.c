@@ -7,6 +7,7 @@
 #include "erasure/json_splice.h"
 #include "sql_statements.h"
 
+#include <assert.h>
 #include <stdlib.h>
 
 struct key {
@@ -49,6 +50,7 @@ static void add_key(struct search *s, struct text key, bool names)
         s->facts[at] = (struct key){.reached = reached};
         (void)map_put(&s->known, s->keys[at], at, &added);
     }
+    assert(s->facts != NULL);
     s->facts[at].names |= names;
 }
 

@@ -1,5 +1,7 @@
 #include "ops/op_subject.h"
 
+#include <assert.h>
+
 #include "base/json.h"
 
 /* --- lists ---------------------------------------------------------------- */
@@ -170,6 +172,7 @@ static void reported_member(struct result *r, const char *key,
                        call == NULL ||
                            (call->reported_type != NULL) != of_rows))
         return;
+    assert(call != NULL);
     buffer_append_char(r->out, '[');
     buffer_append_text(r->out, buffer_text(&call->reported));
     buffer_append_char(r->out, ']');

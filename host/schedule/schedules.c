@@ -356,10 +356,11 @@ static enum status overlaps(struct change *c, bool *unfinished,
     struct schedule_declaration named = *c->schedule;
     struct jobs jobs = {.count = 0};
     struct text ids[2] = {TEXT_NONE, TEXT_NONE};
-    struct db_value list = db_texts(ids, names[1] != NULL ? 2 : 1);
+    const size_t count = names[1] != NULL ? 2 : 1;
+    struct db_value list = db_texts(ids, count);
     enum status status;
 
-    for (size_t i = 0; i < list.as.texts.count; i++) {
+    for (size_t i = 0; i < count; i++) {
         struct uuid id;
 
         named.name = names[i];

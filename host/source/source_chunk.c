@@ -450,12 +450,11 @@ static enum status probe_part(struct source_table *table,
     buffer_printf(&table->sql, "SELECT %s", part->content[SOURCE_POSITION]);
     source_table_ranges(table, part, count);
     for (size_t i = 0; i < count; i++) {
-        const struct event_hole *hole = from + i < request->nholes
-                                            ? &request->holes[from + i]
-                                            : NULL;
+        const bool used = from + i < request->nholes;
 
-        params[2 * i] = db_integer(hole != NULL ? hole->first : 0);
-        params[2 * i + 1] = db_integer(hole != NULL ? hole->last : 0);
+        params[2 * i] = db_integer(used ? request->holes[from + i].first : 0);
+        params[2 * i + 1] = db_integer(used ? request->holes[from + i].last
+                                            : 0);
     }
     return source_table_run(table, params, 2 * count, take_position, chunk,
                             diag);

@@ -51,7 +51,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         return 0;
     (void)rewrite((char *)data, size, &copies[0], &sizes[0]);
     require(rewrite(copies[0], sizes[0], &copies[1], &sizes[1]));
-    require(sizes[0] == sizes[1] &&
+    require(sizes[1] > 0 && sizes[0] == sizes[1] &&
             memcmp(copies[0], copies[1], sizes[0]) == 0);
     copies[1][(size * 31 + data[size - 1]) % sizes[1]] ^= 1;
     require(!rewrite(copies[1], sizes[1], &copies[2], &sizes[2]));

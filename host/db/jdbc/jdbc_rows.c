@@ -54,8 +54,10 @@ static void read_frame(struct jdbc_rows *self)
 
 void jdbc_rows_detach(struct db_session *session)
 {
-    while (session->streaming != NULL)
-        read_frame(session->streaming);
+    struct jdbc_rows *rows = session->streaming;
+
+    while (rows != NULL && rows->session != NULL)
+        read_frame(rows);
 }
 
 static enum status report(const struct jdbc_rows *self, struct diag *diag)

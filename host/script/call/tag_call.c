@@ -158,8 +158,9 @@ static int enter_event(lua_State *L)
         lua_getfield(L, 3, "payload");
         if (r->members == NULL)
             tag_call_add(r->code, L, type, &r->list);
-        for (size_t k = 0; lua_istable(L, -1) && k < r->nmembers; k++)
-            add_path(&w, r->members[k]);
+        else
+            for (size_t k = 0; lua_istable(L, -1) && k < r->nmembers; k++)
+                add_path(&w, r->members[k]);
         lua_settop(L, 2);
     }
     return 0;
