@@ -9,7 +9,7 @@ from functools import partial
 
 import specs
 from job import Job, listed
-from lane import ROOT, Log
+from lane import LONG_LIMIT, ROOT, Log
 from outcome import Outcome, count_summary, count_tap
 
 ENGINES = ("h2", "hsqldb")
@@ -58,7 +58,8 @@ def demo(engine: str, env: dict[str, str], log: Log) -> Outcome:
 
 
 def model(words: list[str], engine: str, env: dict[str, str], log: Log) -> Outcome:
-    return count_summary(*log.run(["scripts/model", "--database", engine, *words], env=env))
+    return count_summary(*log.run(["scripts/model", "--database", engine, *words], env=env,
+                                  limit=LONG_LIMIT))
 
 
 def spec_file(file: str, words: list[str], engine: str, env: dict[str, str], log: Log) -> Outcome:

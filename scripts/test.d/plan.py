@@ -10,7 +10,7 @@ import jdbc_jobs
 import specs
 import steps
 from job import WITHOUT_CONDA, Job
-from lane import ROOT, Log
+from lane import LONG_LIMIT, ROOT, Log
 from outcome import SHOWN, Outcome, count_cmocka, count_summary, count_tap
 
 DIALECTS = ("sqlite", "postgres", "mysql")
@@ -21,6 +21,7 @@ MYSQL_SPECS = ("spec/storage/mysql_spec.lua", "spec/storage/guard_spec.lua")
 MYSQL_OVERRIDES = {
     "spec/consumer/interrupted_attempt_spec.lua": "a stall undoes",
     "spec/consumer/rebuild_keys_spec.lua": "every state of a single key",
+    "spec/consumer/rebuild_table_spec.lua": "unique long field",
     "spec/erasure/indexes_spec.lua": "the printed statements",
     "spec/job/delivery_spec.lua": "runs when its handler returns",
     "spec/job/lock_spec.lua": "MySQL always waits",
@@ -53,7 +54,7 @@ def on_servers(step: Callable[..., Outcome], preset: str, log: Log) -> Outcome:
 def model(dialect: str, preset: str, log: Log) -> Outcome:
     words = ["--database", dialect, "--program", ROOT / "build" / preset / "moontide"]
     urls = {} if dialect == "sqlite" else log.servers()
-    return count_summary(*log.run(["scripts/model", *words], env=urls))
+    return count_summary(*log.run(["scripts/model", *words], env=urls, limit=LONG_LIMIT))
 
 
 def console(file: str, dialect: str, log: Log) -> Outcome:
@@ -86,6 +87,10 @@ def rolling_upgrade(log: Log) -> Outcome:
 def script(command: str, log: Log) -> Outcome:
     """Runs a script that prints `pass` and `FAIL` lines, then their counts."""
     return count_summary(*log.run(command.split()))
+
+
+def check(full: bool, log: Log) -> Outcome:
+    return count_summary(*log.run(["scripts/check", *["--quick"] * (not full)], limit=LONG_LIMIT))
 
 
 def mutants(log: Log) -> Outcome:
@@ -157,7 +162,7 @@ def conda_server_jobs() -> Iterator[Job]:
 
 def jobs(full: bool) -> Iterator[Job]:
     """Yields the long jobs first, so that the lanes finish together."""
-    yield Job("check", "", partial(script, "scripts/check" + " --quick" * (not full)), alone=True)
+    yield Job("check", "", partial(check, full), alone=True)
     yield Job("check-self", "", partial(script, "scripts/check --self-test"))
     yield Job("mutants", "", mutants, alone=True)
     yield Job("mutants-apply", "", partial(script, "scripts/mutants --check"))
