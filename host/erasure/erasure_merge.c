@@ -3,11 +3,11 @@
 #include "erasure/erasure_owners.h"
 #include "erasure/json_splice.h"
 
-#include <assert.h>
 #include <strings.h>
 
-#define ABSENT   ((struct json_value){JSON_NULL, TEXT_NONE})
 #define REDACTED TEXT_LITERAL("\"***\"")
+
+static const struct json_value ABSENT = {.kind = JSON_NULL};
 
 /* One member in the stored state and in both folds. */
 struct member {
@@ -192,7 +192,6 @@ static void learn_leaf(struct merging *m, struct json_value original,
         merge->became[at] = (struct erasure_step){
             .erased = arena_copy(merge->arena, erased.raw)};
     }
-    assert(erased.raw.data != NULL || erased.raw.len == 0);
     merge->became[at].varies |= !text_equal(merge->became[at].erased,
                                             erased.raw);
     cut(&m->path, len);
