@@ -34,7 +34,7 @@ dialect.servers(function(database)
     end
     local function applies_each_once()
       append()
-      await.value(old, app.db, "SELECT min(position) FROM CONSUMER_CHECKPOINTS", appended)
+      await.position(old, app.db, appended)
       assert.same({ appended, appended },
         { app:count "seen", tonumber(app.db:value "SELECT count(DISTINCT id) FROM seen") })
     end

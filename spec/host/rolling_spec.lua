@@ -292,7 +292,7 @@ dialect.each(function(database)
         app:ok(on("one", "reload"))
         app:ok(on("one", "resume", "c"))
         append "Paid"
-        wait(function() return number "SELECT min(position) FROM CONSUMER_CHECKPOINTS" == 40 end)
+        await.position(hosts.one, app.db, 40)
         assert.equal(40, app:count "seen")
       end)
 
@@ -307,7 +307,7 @@ dialect.each(function(database)
         app:ok(on("one", "reload"))
         app:ok(on("one", "resume", "c"))
         append "Paid"
-        wait(function() return number "SELECT min(position) FROM CONSUMER_CHECKPOINTS" == 40 end)
+        await.position(hosts.one, app.db, 40)
         assert.equal(40, app:count "seen")
       end)
 

@@ -1,5 +1,6 @@
 -- ctx:query reads rows one by one, so limits.memory stops a large result.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 
@@ -23,9 +24,7 @@ dialect.each(function(database)
       app:append { { type = "Read", payload = "0" }, { type = "Read", payload = "50000" },
         { type = "Read", payload = "3" } }
       local host = app:start("run", "--workers", "1")
-      process.wait_until(function()
-        return app.db:value "SELECT min(position) FROM CONSUMER_CHECKPOINTS" == "3"
-      end, 120, function() return host:err() end)
+      await.position(host, app.db, 3)
       local peak = process.read_file(("/proc/%d/status"):format(host:worker())):match "VmHWM:%s*(%d+)"
       assert.is_true(tonumber(peak) < 450 * 1024, peak .. " KiB")
       local dead = app:json("dead-letters").messages

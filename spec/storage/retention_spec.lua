@@ -149,7 +149,7 @@ dialect.each(function(database)
       emit(100)
       wait("they are deleted", function() return kept()[2] == 109 end)
       wait("it is saved", function()
-        return tonumber(app.db:value "SELECT min(position) FROM CONSUMER_CHECKPOINTS") >= 108
+        return tonumber(app.db:value "SELECT min(coalesce(position, 0)) FROM CONSUMER_CHECKPOINTS") >= 108
       end)
       emit(1)
       wait("the next look", function() return kept()[2] == 110 end)

@@ -35,6 +35,12 @@ function await.value(host, db, sql, wanted)
   await.state(host, ("%s to be %s"):format(sql, wanted), function() return db:value(sql) == tostring(wanted) end)
 end
 
+--- position(host, db, position): until the slowest checkpoint is at this position. A checkpoint is NULL before its
+--- first batch, and min() alone would ignore it.
+function await.position(host, db, position)
+  await.value(host, db, "SELECT min(coalesce(position, 0)) FROM CONSUMER_CHECKPOINTS", position)
+end
+
 -- A socket for a host's messages to its service manager. The kernel chooses an unused abstract name.
 local function notify_socket()
   local address = ffi.new("struct moontide_spec_address", AF_UNIX)
