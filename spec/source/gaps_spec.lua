@@ -1,4 +1,5 @@
 -- A consumer keeps its open gaps, whatever an operator does to it.
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local source = require "spec.support.source"
 
@@ -58,5 +59,31 @@ dialect.each(function(database)
       app:ok("rebuild", "seen", "--finish")
       assert.equal(1, app:count "MOONTIDE_SOURCE_GAPS")
     end)
+  end)
+
+  -- The rate keeps the old host from its next batch, which would notice the deployment.
+  it("an old host leaves a late row of a new event type to the deployed scripts", function()
+    local LISTENER = [[moontide.listener "mails" { source = "table:shop", start = "beginning", rate = "1/h",
+      on = { Added = function() end, %s } }]]
+    local app = source.new(database, { host = database, rule = 'settle = "50ms"', others = LISTENER:format "",
+      config = 'lease = { rebalance = "100ms" }' })
+    finally(function() app:close() end)
+    local function start() return await.running(app, "run", "--workers", "0") end
+    local function stop(host)
+      host:signal "TERM"
+      assert.equal(0, host:wait(60).code, host:err())
+    end
+    app:add { { "A", 1, type = "'Other'" }, { "A", 3, at = 3 } }
+    local old = start()
+    await.position(old, app.db, 3)
+    app:declare(app.fields .. app.rule, LISTENER:format "Removed = function() end")
+    stop(start())
+    app:add { { "A", 2, at = 2, type = "'Removed'" } }
+    await.state(old, "the search for late rows", function()
+      return await.lines(old, "from a later deployment") > 0 or app:count "MOONTIDE_SOURCE_GAPS" == 0
+    end)
+    stop(old)
+    app:moontide("run", "--until-idle")
+    assert.matches("^2 late", app:letters()[1] or "no dead letter")
   end)
 end)

@@ -4,6 +4,7 @@
 #include "consumer/batch/page_units.h"
 #include "consumer/batch/pending_commit.h"
 #include "consumer/batch/transaction.h"
+#include "consumer/run/step.h"
 #include "consumer/store/hole.h"
 #include "source/source.h"
 
@@ -170,7 +171,8 @@ static enum status settle(struct consumer *c, struct arena *arena,
         .rows = arena_alloc(arena, count * sizeof(*r.rows) + 1),
         .count = count,
     };
-    enum status status = STATUS_OK;
+    /* Only the deployed declaration may decide that a row is not wanted. */
+    enum status status = step_check(c, diag);
 
     failure_set(&r.failure, true, "late",
                 "the row appeared after its position had been passed; retry it "
