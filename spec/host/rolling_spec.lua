@@ -112,6 +112,17 @@ dialect.each(function(database)
       end)
     end
 
+    -- The old host passes these events without a transaction, so only its next poll of the leases stops it.
+    it("lets no old host save its progress past the new event type at the handover", function()
+      write("new", listener("Paid", "Refunded"))
+      app:configure((CONFIG:gsub('rebalance = "200ms"', 'rebalance = "48s"'))) -- the first pause is 3 seconds
+      start("old", listener "Paid")
+      start "new"
+      append "Refunded"
+      await.position(hosts.new, app.db, 20)
+      assert.equal(20, app:count "seen")
+    end)
+
     it("applies reload --accept of one host to all hosts", function()
       start("old", projection(FIELDS, "Paid"))
       start("new", projection(FIELDS, "Paid"))

@@ -202,10 +202,29 @@ void node_spawn_worker(struct node *node, int index)
     worker->process = task_new_process(node->nworkers > 0 ? "worker" : "host",
                                        true);
     worker->process->starting = true;
+    worker->process->worker = worker;
     worker->task = task_spawn(worker->process, run_worker, worker);
     if (node->nworkers > 0)
         instance_new_id(&(struct uuid_source){.left = 0}, worker->instance);
     node->workers[index] = worker;
+}
+
+const char *node_declared_version(const struct node_worker *worker,
+                                  const char *consumer)
+{
+    const struct declaration *list;
+    size_t count;
+
+    /* A reload fences only other hosts. It is live once all workers follow. */
+    if (worker == NULL || worker->host == NULL ||
+        (worker->node->nworkers > 0 &&
+         worker->release != worker->node->release))
+        return NULL;
+    list = script_declarations(worker->host->app->script, &count);
+    for (size_t i = 0; i < count; i++)
+        if (strcmp(list[i].name, consumer) == 0)
+            return list[i].version;
+    return NULL;
 }
 
 /* --- the service manager -------------------------------------------------- */

@@ -46,6 +46,11 @@ bool node_is_ready(const struct node *node);
 /** Asks the host to stop. The service manager then starts it again. */
 void node_restart(struct node *node);
 
+/** The version of a consumer in the scripts that the worker runs. NULL if they
+ * lack the consumer, or while the worker starts or awaits a reload. */
+const char *node_declared_version(const struct node_worker *worker,
+                                  const char *consumer);
+
 /** Starts a process in workers[index]. */
 void node_spawn_worker(struct node *node, int index);
 

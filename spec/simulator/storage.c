@@ -2,6 +2,7 @@
 
 #include "chance.h"
 #include "fault.h"
+#include "node.h"
 #include "task.h"
 
 #include <malloc.h>
@@ -32,6 +33,16 @@ static void current_instance(sqlite3_context *context, int count,
     sqlite3_result_text(context, task_process()->instance, -1, NULL);
 }
 
+static void declared_version(sqlite3_context *context, int count,
+                             sqlite3_value **args)
+{
+    const char *version = node_declared_version(
+        task_process()->worker, (const char *)sqlite3_value_text(args[0]));
+
+    (void)count;
+    sqlite3_result_text(context, version, -1, NULL);
+}
+
 static void lease_taken(sqlite3_context *context, int count,
                         sqlite3_value **args)
 {
@@ -45,7 +56,9 @@ static int add_functions(sqlite3 *db, char **error,
 {
     (void)error, (void)api;
     if (sqlite3_create_function(db, "lease_taken", 1, SQLITE_UTF8, NULL,
-                                lease_taken, NULL, NULL) != SQLITE_OK)
+                                lease_taken, NULL, NULL) != SQLITE_OK ||
+        sqlite3_create_function(db, "declared_version", 1, SQLITE_UTF8, NULL,
+                                declared_version, NULL, NULL) != SQLITE_OK)
         return SQLITE_ERROR;
     return sqlite3_create_function(db, "current_instance", 0, SQLITE_UTF8, NULL,
                                    current_instance, NULL, NULL);

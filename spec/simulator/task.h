@@ -20,6 +20,7 @@ struct process {
     bool killed;
     int tasks; /* those that have not ended */
     int64_t frozen_until;
+    const struct node_worker *worker; /* NULL unless it runs consumers */
 };
 
 struct task;

@@ -231,7 +231,9 @@ enum status checkpoint_cache_save(struct consumer *c, struct diag *diag)
         return checkpoint_cache_reload(c, diag);
     if (status != STATUS_OK)
         return status;
-    if (!has_unsaved(c) || !consumer_runs(c))
+    /* Progress is valid only under the leases that it was made with. A
+     * deployment may have changed them, and may handle the passed messages. */
+    if (c->leases.changed || !has_unsaved(c) || !consumer_runs(c))
         return STATUS_OK;
     status = transaction_begin(c, &run, &lock, diag);
     if (status == STATUS_FENCED) /* another instance owns the partitions now */

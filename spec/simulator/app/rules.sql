@@ -97,6 +97,18 @@ END;
 CREATE TEMP VIEW "always: only the owner of a lease advances its checkpoint" AS
 SELECT * FROM unleased_moves;
 
+-- Replaced scripts may pass messages that the deployed ones handle. A stored version can be a prefix, or `*` for any.
+CREATE TABLE outdated_moves (consumer TEXT, partition_no INTEGER, position INTEGER, mover TEXT);
+CREATE TRIGGER check_version AFTER UPDATE OF position ON consumer_checkpoints
+WHEN new.position > ifnull(old.position, 0) BEGIN
+  INSERT INTO outdated_moves SELECT consumer_name, new.partition_no, new.position, current_instance()
+  FROM consumers JOIN script_versions AS v USING (id)
+  WHERE id = new.consumer_id AND declared_version(consumer_name) NOT GLOB v.version || '*';
+END;
+
+CREATE TEMP VIEW "always: only the scripts that were deployed last advance a checkpoint" AS
+SELECT * FROM outdated_moves;
+
 CREATE TEMP VIEW "always: a confirmed write is stored" AS
 SELECT n FROM confirmed EXCEPT SELECT n FROM events;
 
