@@ -64,9 +64,12 @@ static enum status switch_scripts(struct life *life, int release, bool checked,
     enum status status = application_script(
         &life->app, bundle_of(node->plan, release), &script, diag);
 
-    for (int i = 0; i < node->nworkers; i++)
-        if (node->workers[i] != NULL)
-            instances[terms.ninstances++] = text_of(node->workers[i]->instance);
+    for (int i = 0; !checked && i < node->nworkers; i++) {
+        if (node->workers[i] == NULL)
+            continue;
+        instances[terms.ninstances++] = text_of(node->workers[i]->instance);
+        attempt_slot_set_reloading(&node->workers[i]->slot, true);
+    }
     if (status != STATUS_OK)
         return status;
     status = host_switch(life->worker->host, script, &terms, diag);
@@ -102,6 +105,8 @@ static enum status reload(void *arg, struct host *host, struct diag *diag)
     trace_count("reload");
     trace_log("reloaded release %d", release);
     worker->release = release;
+    if (release == node->release)
+        attempt_slot_set_reloading(&worker->slot, false);
     if (first)
         node->deployed = release;
     return STATUS_OK;
@@ -215,10 +220,7 @@ const char *node_declared_version(const struct node_worker *worker,
     const struct declaration *list;
     size_t count;
 
-    /* A reload fences only other hosts. It is live once all workers follow. */
-    if (worker == NULL || worker->host == NULL ||
-        (worker->node->nworkers > 0 &&
-         worker->release != worker->node->release))
+    if (worker == NULL || worker->host == NULL)
         return NULL;
     list = script_declarations(worker->host->app->script, &count);
     for (size_t i = 0; i < count; i++)

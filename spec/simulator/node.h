@@ -47,7 +47,7 @@ bool node_is_ready(const struct node *node);
 void node_restart(struct node *node);
 
 /** The version of a consumer in the scripts that the worker runs. NULL if they
- * lack the consumer, or while the worker starts or awaits a reload. */
+ * lack the consumer, or while the worker starts or stops. */
 const char *node_declared_version(const struct node_worker *worker,
                                   const char *consumer);
 

@@ -43,6 +43,16 @@ static void declared_version(sqlite3_context *context, int count,
     sqlite3_result_text(context, version, -1, NULL);
 }
 
+static void is_reloading(sqlite3_context *context, int count,
+                         sqlite3_value **args)
+{
+    const struct node_worker *worker = task_process()->worker;
+
+    (void)count, (void)args;
+    sqlite3_result_int(context, worker != NULL &&
+                                    attempt_slot_is_reloading(&worker->slot));
+}
+
 static void lease_taken(sqlite3_context *context, int count,
                         sqlite3_value **args)
 {
@@ -57,6 +67,8 @@ static int add_functions(sqlite3 *db, char **error,
     (void)error, (void)api;
     if (sqlite3_create_function(db, "lease_taken", 1, SQLITE_UTF8, NULL,
                                 lease_taken, NULL, NULL) != SQLITE_OK ||
+        sqlite3_create_function(db, "is_reloading", 0, SQLITE_UTF8, NULL,
+                                is_reloading, NULL, NULL) != SQLITE_OK ||
         sqlite3_create_function(db, "declared_version", 1, SQLITE_UTF8, NULL,
                                 declared_version, NULL, NULL) != SQLITE_OK)
         return SQLITE_ERROR;

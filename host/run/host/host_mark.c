@@ -1,5 +1,7 @@
 #include "base/memory.h"
+#include "consumer/core/attempt_slot.h"
 #include "consumer/run/fire_schedule.h"
+#include "consumer/store/owner.h"
 #include "run/host/host_parts.h"
 #include "topic/mark_follow.h"
 
@@ -169,6 +171,33 @@ static bool mark_can_wait(const struct host *host,
     return host->worked && some && (each ? fresh : age < MARK_PAUSE_US);
 }
 
+/* A reload does not fence the host's own workers, and one that has switched may
+ * emit events that only the new scripts handle. So a worker keeps its previous
+ * mark unless its scripts still own the topic's consumers. */
+static enum status hold_for_reload(struct host *host, struct host_topic *topic,
+                                   int64_t previous, struct diag *diag)
+{
+    if (topic->watch.mark.mark <= previous ||
+        !attempt_slot_is_reloading(host->options.slot))
+        return STATUS_OK;
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        const struct consumer *c = &host->consumers[i].declared.consumer;
+        struct owner owner;
+        enum status status;
+
+        if (host->consumers[i].topic != topic || c->leases.count == 0)
+            continue;
+        status = owner_read(host->app->db, host->app->catalog, &c->name, &owner,
+                            diag);
+        if (status == STATUS_OK && owner_allows(&owner, c->declaration.version))
+            continue;
+        topic->watch.mark.mark = previous;
+        topic->announced = true;
+        return status;
+    }
+    return STATUS_OK;
+}
+
 enum status host_advance_marks(struct host *host, struct diag *diag)
 {
     const bool appended = mark_follow_take(&host->env.topics);
@@ -214,6 +243,8 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
         if (status == STATUS_OK && appended && topic == host->topics[0])
             status = mark_follow_counter(host->app->db, host->app->catalog,
                                          &topic->watch.mark, diag);
+        if (status == STATUS_OK)
+            status = hold_for_reload(host, topic, previous, diag);
     }
     if (!host->options.supervised)
         wal_growth_watch_poll(&host->wal_growth, host->app);

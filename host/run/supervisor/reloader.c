@@ -1,6 +1,7 @@
 #include "run/supervisor/reloader.h"
 
 #include "config/config_change.h"
+#include "consumer/core/attempt_slot.h"
 #include "run/supervisor/reload_trigger.h"
 #include "run/supervisor/script_child.h"
 #include "run/supervisor/supervisor_parts.h"
@@ -65,6 +66,13 @@ static struct log_about about_save(struct reloader *reloader)
 
 static void begin_round(struct reloader *reloader);
 
+/* A worker that starts later needs no flag: the deployment fences it. */
+static void set_reloading(const struct supervisor *supervisor, bool reloading)
+{
+    for (int i = 0; i < supervisor->nworkers; i++)
+        attempt_slot_set_reloading(supervisor->workers[i].memory.at, reloading);
+}
+
 static void answer(struct reloader *reloader, struct reload_request *request,
                    enum status status, bool changed, const char *changes,
                    const char *message)
@@ -114,6 +122,7 @@ void reloader_record_start(struct reloader *reloader)
 
 static void end_round(struct reloader *reloader)
 {
+    set_reloading(reloader->supervisor, false);
     reloader->phase = RELOADER_IDLE;
     reloader->first = NULL;
     script_version_free(&reloader->next);
@@ -254,6 +263,7 @@ static void order_first(struct reloader *reloader)
         if (worker->phase != WORKER_RUNNING)
             continue;
         reloader->first = worker;
+        set_reloading(supervisor, true);
         order(supervisor, worker, ordered_place(reloader), how);
         return;
     }

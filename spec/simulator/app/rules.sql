@@ -97,13 +97,21 @@ END;
 CREATE TEMP VIEW "always: only the owner of a lease advances its checkpoint" AS
 SELECT * FROM unleased_moves;
 
+CREATE TABLE deployed_ends (consumer_id TEXT, position INTEGER);
+CREATE TRIGGER note_deployment AFTER UPDATE OF version ON script_versions BEGIN
+  INSERT INTO deployed_ends SELECT new.id, ifnull(max(global_position), 0) FROM event_store;
+END;
+
 -- Replaced scripts may pass messages that the deployed ones handle. A stored version can be a prefix, or `*` for any.
+-- The workers of a host that reloads may finish the events from before the deployment.
 CREATE TABLE outdated_moves (consumer TEXT, partition_no INTEGER, position INTEGER, mover TEXT);
 CREATE TRIGGER check_version AFTER UPDATE OF position ON consumer_checkpoints
 WHEN new.position > ifnull(old.position, 0) BEGIN
   INSERT INTO outdated_moves SELECT consumer_name, new.partition_no, new.position, current_instance()
   FROM consumers JOIN script_versions AS v USING (id)
-  WHERE id = new.consumer_id AND declared_version(consumer_name) NOT GLOB v.version || '*';
+  WHERE id = new.consumer_id AND declared_version(consumer_name) NOT GLOB v.version || '*'
+    AND (NOT is_reloading() OR new.source_name = 'event-store'
+      AND new.position > (SELECT max(position) FROM deployed_ends WHERE consumer_id = new.consumer_id));
 END;
 
 CREATE TEMP VIEW "always: only the scripts that were deployed last advance a checkpoint" AS
