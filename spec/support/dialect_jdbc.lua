@@ -84,7 +84,12 @@ end
 
 function Jdbc:hold(sql) return hold(self, true, sql) end
 function Jdbc:lock_for_writers() return hold(self, true, "") end
-function Jdbc:hold_snapshot() return hold(self, false, "SELECT count(*) FROM EVENT_STORE") end
+
+-- Earlier specs may have nearly filled HSQLDB's log. Its checkpoint would wait for this reader, and block all others.
+function Jdbc:hold_snapshot()
+  if self.name == "hsqldb" then self:execute "CHECKPOINT" end
+  return hold(self, false, "SELECT count(*) FROM EVENT_STORE")
+end
 
 function Jdbc.moment(_, time)
   return (time:gsub("T", " "):gsub("Z$", ""))
