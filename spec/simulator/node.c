@@ -217,15 +217,15 @@ void node_spawn_worker(struct node *node, int index)
 const char *node_declared_version(const struct node_worker *worker,
                                   const char *consumer)
 {
-    const struct declaration *list;
-    size_t count;
-
     if (worker == NULL || worker->host == NULL)
         return NULL;
-    list = script_declarations(worker->host->app->script, &count);
-    for (size_t i = 0; i < count; i++)
-        if (strcmp(list[i].name, consumer) == 0)
-            return list[i].version;
+    /* Until a side-by-side switch, a projection runs on earlier scripts. */
+    for (size_t i = 0; i < worker->host->nconsumers; i++) {
+        const struct host_consumer *hosted = &worker->host->consumers[i];
+
+        if (strcmp(hosted->declared.declaration->name, consumer) == 0)
+            return hosted->declared.declaration->version;
+    }
     return NULL;
 }
 

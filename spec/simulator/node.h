@@ -46,8 +46,8 @@ bool node_is_ready(const struct node *node);
 /** Asks the host to stop. The service manager then starts it again. */
 void node_restart(struct node *node);
 
-/** The version of a consumer in the scripts that the worker runs. NULL if they
- * lack the consumer, or while the worker starts or stops. */
+/** The version of the declaration that the worker runs for a consumer. NULL if
+ * it runs none, or while the worker starts or stops. */
 const char *node_declared_version(const struct node_worker *worker,
                                   const char *consumer);
 
