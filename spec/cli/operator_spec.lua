@@ -209,7 +209,7 @@ dialect.each(function(database)
       -- unsaved progress past messages for other consumers
       world.app:append { { type = "spec.Other" } }
       world.until_value("SELECT state FROM others", '{"n":1}', host)
-      host:signal "STOP"
+      await.frozen(host, world.app.db)
       world.app:ok("unsubscribe", "notes", "--force")
       host:signal "TERM"
       host:signal "CONT"

@@ -158,14 +158,7 @@ dialect.each(function(database)
       append(5)
       local host = app:start("run")
       process.wait_until(function() return value "SELECT count(*) FROM ledger" == "5" end, 20, said(host))
-      -- A host that is stopped inside a transaction would keep its locks.
-      process.wait_until(function()
-        host:signal_all "CONT"
-        host:signal_all "STOP"
-        if database.jdbc then return pcall(function() app.db:lock_for_writers().release() end) end
-        return pcall(value, database.name == "sqlite" and ".timeout 0\nBEGIN IMMEDIATE; ROLLBACK;"
-          or "SELECT 1 FROM CONSUMER_CHECKPOINTS FOR UPDATE NOWAIT")
-      end, 30, "a stop between transactions")
+      await.frozen(host, app.db)
       append(5)
       local lock = app.db:hold(app.db.lock_checkpoints)
       host:signal_all "CONT"

@@ -84,7 +84,7 @@ dialect.each(function(database)
       applied(50)
       -- the dead host's rows are an hour ahead; the live one rewrites its own
       local later = LATER[database.name] or "%s + INTERVAL '1' HOUR"
-      first:signal "STOP"
+      await.frozen(first, app.db)
       app.db:execute(("UPDATE PARTITION_INSTANCES SET last_heartbeat = %s, expires_at = %s"):format(
         later:format "last_heartbeat", later:format "expires_at"))
       -- Not taken from PARTITION_INSTANCES, which is empty if both hosts were too slow to renew their rows.

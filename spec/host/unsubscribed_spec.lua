@@ -2,6 +2,7 @@
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
+local states = require "spec.support.await"
 
 -- No lease may expire while a process is paused.
 local CONFIG = 'partitions = 12, lease = { duration = "60s", heartbeat = "200ms", rebalance = "200ms" }'
@@ -33,7 +34,7 @@ dialect.servers(function(database)
       -- once the second event is applied, the other consumer has unsaved progress past the first
       append(1)
       append(2)
-      host:signal "STOP"
+      states.frozen(host, app.db)
       assert.equal("0", app.db:value [[SELECT count(*) FROM CONSUMER_CHECKPOINTS k
         JOIN CONSUMERS c ON c.id = k.consumer_id WHERE c.consumer_name = 'notes' AND k.position > 0]])
       app.db:execute [[INSERT INTO PARTITION_INSTANCES (instance_id, started_at, last_heartbeat, expires_at)

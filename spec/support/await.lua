@@ -116,6 +116,25 @@ function await.replace_worker(host, db, signal)
   end)
 end
 
+-- Fails if another connection has a lock on the tables that every host writes.
+local function probe_locks(db)
+  if db.name == "sqlite" then return db:value ".timeout 0\nBEGIN IMMEDIATE; ROLLBACK;" end
+  if db.name == "h2" or db.name == "hsqldb" then return db:lock_for_writers().release() end
+  local names = "CONSUMERS CONSUMER_CHECKPOINTS HIGH_WATER_MARK_STORE PARTITION_INSTANCES PARTITION_MEMBERS \z
+    PARTITION_OWNERSHIP" .. (db.name == "mysql" and " EVENT_STORE_GLOBAL_POSITION" or "")
+  return db:value((names:gsub("%S+", "SELECT 1 FROM %0 FOR UPDATE NOWAIT;")))
+end
+
+--- frozen(host, db): stops the host and its workers between transactions. After a plain SIGSTOP, they may hold locks
+--- that the spec's next write needs.
+function await.frozen(host, db)
+  await.state(host, "a stop between transactions", function()
+    host:signal_all "STOP"
+    if pcall(probe_locks, db) then return true end
+    host:signal_all "CONT"
+  end)
+end
+
 -- The inodes of the sockets that the host and its workers have open.
 local function sockets(host)
   local open = {}
