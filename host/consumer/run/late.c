@@ -4,6 +4,7 @@
 #include "consumer/batch/page_units.h"
 #include "consumer/batch/pending_commit.h"
 #include "consumer/batch/transaction.h"
+#include "consumer/core/attempt_slot.h"
 #include "consumer/run/step.h"
 #include "consumer/store/hole.h"
 #include "source/source.h"
@@ -257,7 +258,9 @@ static enum status end_search(struct consumer *c, struct late_watch *w,
 
     if (probe != SOURCE_PROBE_RUNS)
         w->began = 0;
-    if (probe != SOURCE_PROBE_DONE)
+    /* During a reload, these scripts may ignore rows that the new ones handle.
+     * The next search finds them again. */
+    if (probe != SOURCE_PROBE_DONE || attempt_slot_is_reloading(c->env->slot))
         return STATUS_OK;
     more = count > ROWS_PER_BATCH;
     if (count > 0 || w->expired > 0)

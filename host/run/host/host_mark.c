@@ -174,8 +174,8 @@ static bool mark_can_wait(const struct host *host,
 /* A reload does not fence the host's own workers, and one that has switched may
  * emit events that only the new scripts handle. So a worker keeps its previous
  * mark unless its scripts still own the topic's consumers. */
-static enum status hold_for_reload(struct host *host, struct host_topic *topic,
-                                   int64_t previous, struct diag *diag)
+enum status host_hold_mark(struct host *host, struct host_topic *topic,
+                           int64_t previous, struct diag *diag)
 {
     if (topic->watch.mark.mark <= previous ||
         !attempt_slot_is_reloading(host->options.slot))
@@ -244,7 +244,7 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
             status = mark_follow_counter(host->app->db, host->app->catalog,
                                          &topic->watch.mark, diag);
         if (status == STATUS_OK)
-            status = hold_for_reload(host, topic, previous, diag);
+            status = host_hold_mark(host, topic, previous, diag);
     }
     if (!host->options.supervised)
         wal_growth_watch_poll(&host->wal_growth, host->app);

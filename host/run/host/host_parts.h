@@ -243,6 +243,10 @@ void host_fill_forget(struct host *host);
 
 /** Polls the marks that are due, and logs transactions that block them. */
 enum status host_advance_marks(struct host *host, struct diag *diag) MUST_CHECK;
+/** Puts a mark back to `previous` if a reload is replacing a consumer of the
+ * topic. Call it after the mark is read. */
+enum status host_hold_mark(struct host *host, struct host_topic *topic,
+                           int64_t previous, struct diag *diag) MUST_CHECK;
 /** Whether a mark was behind its topic's end at the last poll. */
 bool host_marks_are_behind(const struct host *host);
 /** Whether a mark is behind its topic's end and another host is responsible for

@@ -188,6 +188,7 @@ enum status host_table_refresh(struct host *host, struct host_topic *topic,
                                struct diag *diag)
 {
     struct host_table *t = topic->table;
+    const int64_t previous = topic->watch.mark.mark;
     const bool failed = t->news.status != STATUS_OK;
     enum status status = host_wakeup_open(host, diag);
 
@@ -209,11 +210,12 @@ enum status host_table_refresh(struct host *host, struct host_topic *topic,
         status = save(host, topic, diag);
     if (status == STATUS_OK)
         status = save_notes(host, topic, diag);
-    if (status == STATUS_OK)
-        publish(host, topic);
-    else
+    if (status != STATUS_OK) {
         t->news.polled_at = 0;
-    return status;
+        return status;
+    }
+    publish(host, topic);
+    return host_hold_mark(host, topic, previous, diag);
 }
 
 /* --- consumers ------------------------------------------------------------ */
