@@ -2,6 +2,7 @@
 local application = require "spec.support.application"
 local http = require "spec.support.http"
 local process = require "spec.support.process"
+local socket = require "socket"
 
 local TOKENS = [[admin = { token = "s3cret-all", tokens = {
   no_read = { token = "s3cret-no-read", scopes = { "write", "operate" } },
@@ -15,6 +16,17 @@ describe("the HTTP server", function()
   local function serve(config)
     app:configure(config or "")
     api = http.serve(app)
+  end
+
+  -- Fills two places with a stream and a wait, and returns them with the response to a further wait. The server may
+  -- read connections in any order, so either of the waits can be the refused one.
+  local function fill()
+    local stream, path = api:stream "", "/v1/read-models/totals/A?wait=9&timeout=60s"
+    local waiter, refused = api:send("GET", path), api:send("GET", path)
+    if socket.select({ waiter.tcp, refused.tcp }, nil, 120)[waiter.tcp] then waiter, refused = refused, waiter end
+    local response = refused:response()
+    assert.equal("urn:moontide:problem:overloaded", (response.json or {}).type, api.host:err())
+    return stream, waiter, response
   end
 
   before_each(function() app, api = application.new { handlers = { ["spec.lua"] = http.HANDLERS } }, nil end)
@@ -159,17 +171,15 @@ describe("the HTTP server", function()
   it("ends the waits and streams of clients that have left", function()
     serve "admin = { max_requests = 2 }"
     for round = 1, 2 do
-      local stream = api:stream ""
-      local waiter = api:send("GET", "/v1/read-models/totals/A?wait=9&timeout=60s")
-      local function another() return api:get("/v1/read-models/totals/A?wait=9&timeout=1ms").code end
-      process.wait_until(function() return another() == 503 end, 30, "a full server")
+      local stream, waiter, refused = fill()
+      assert.equal(503, refused.code)
       stream.tcp:close()
       waiter.tcp:close()
       process.wait_until(function()
         local body = api:get("/metrics").body
         return body:find('{route="GET /v1/events",[^}]*} ' .. round) and body:find('"408"} ' .. round .. "\n")
       end, 30, function() return api:get("/metrics").body end)
-      assert.equal(504, another())
+      assert.equal(504, api:get("/v1/read-models/totals/A?wait=9&timeout=1ms").code)
     end
   end)
 
@@ -193,10 +203,8 @@ describe("the HTTP server", function()
 
   it("answers 503 when it is full, and ends streams and waits when it stops", function()
     serve "admin = { max_requests = 2 }"
-    local stream = api:stream ""
-    local waiter = api:send("GET", "/v1/read-models/totals/A?wait=9&timeout=60s")
+    local stream, waiter, refused = fill()
     assert.equal(200, api:get("/livez").code)
-    local refused = api:get "/v1/read-models/totals/A?wait=9"
     assert.same({ 503, "1" }, { refused.code, refused.headers["retry-after"] })
     for _, path in ipairs { "/v1/status", "/metrics", "/readyz", "/v1/read-models/totals" } do
       assert.equal(200, api:get(path).code, path)
