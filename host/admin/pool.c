@@ -182,7 +182,7 @@ static bool is_write(const struct admin_task *task)
 static bool found_lock(const struct admin_task *task, enum status failure)
 {
     return task->lane == ADMIN_LANE_READ
-               ? failure == STATUS_CONFLICT
+               ? failure == STATUS_CONFLICT || failure == STATUS_BUSY
                : failure == STATUS_BUSY && is_write(task);
 }
 
@@ -191,7 +191,9 @@ static bool found_lock(const struct admin_task *task, enum status failure)
  * too many requests wait for locks. */
 static void retry_locked(struct admin_pool *pool, struct admin_request *request)
 {
-    if (clock_monotonic() - request->began_at > LOCKED_FOR_US ||
+    int64_t since = request->ran_at != 0 ? request->ran_at : request->began_at;
+
+    if (clock_monotonic() - since > LOCKED_FOR_US ||
         (!request->locked &&
          pool->locked >= request->settings->admin.max_requests))
         return;
@@ -237,6 +239,8 @@ static void run_batch(struct thread *thread, struct admin_request **batch,
 
         if (found_lock(task, request->failure))
             retry_locked(thread->pool, request);
+        else if (request->waits)
+            request->ran_at = clock_monotonic();
         if (request->failure != STATUS_LOST &&
             request->failure != STATUS_UNAVAILABLE)
             continue;

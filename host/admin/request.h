@@ -93,7 +93,8 @@ struct admin_request {
     _Atomic int64_t *unsent; /* bytes of the server's large responses */
     int64_t held;            /* this request's part of *unsent */
     bool retried;
-    bool locked; /* runs in a lane for requests that found a lock */
+    bool locked;    /* runs in a lane for requests that found a lock */
+    int64_t ran_at; /* when a wait last ran without finding a lock */
     atomic_bool abandoned;
 };
 
