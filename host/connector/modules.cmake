@@ -12,7 +12,7 @@ target_link_libraries(moontide_connector PUBLIC PkgConfig::CURL
 function(connector_module NAME)
   pkg_check_modules(MODULE_${NAME} IMPORTED_TARGET ${ARGN})
   if(NOT MODULE_${NAME}_FOUND)
-    message(WARNING "The ${NAME} connector is not built; it needs ${ARGN}")
+    message(STATUS "The ${NAME} connector is not built; it needs ${ARGN}")
     return()
   endif()
   file(GLOB SOURCES CONFIGURE_DEPENDS host/connector/module/${NAME}*.c

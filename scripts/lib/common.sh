@@ -9,16 +9,17 @@ die() {
     exit 1
 }
 
-# build PRESET [TARGET...]: configures once, compiles what has changed. Quiet;
-# the log is shown when it fails.
+# build PRESET [TARGET...]: compiles what has changed. Quiet; the log is shown when it fails.
 build() {
     local preset=$1 log="$root/build/log/build-$1.log"
     shift
     mkdir -p "$root/build/log"
     (
         cd "$root"
-        if [ ! -f "build/$preset/build.ninja" ]; then
-            cmake --preset "$preset"
+        # An optional library or a JDK may have been installed since the last configuration.
+        if [ ! -f "build/$preset/build.ninja" ] ||
+            grep -qE '^MODULE_.*_FOUND:INTERNAL=$|JAVAC-NOTFOUND' "build/$preset/CMakeCache.txt"; then
+            cmake --preset "$preset" || exit
         fi
         cmake --build --preset "$preset" ${1:+--target "$@"}
     ) >"$log" 2>&1 || {

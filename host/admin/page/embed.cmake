@@ -1,5 +1,5 @@
 # Compiles the web console into the program.
-find_file(CHART_JS chart.min.js PATHS /usr/share/javascript/chart.js REQUIRED
+find_file(CHART_JS chart.min.js PATHS ENV CHART_JS_DIR /usr/share/javascript/chart.js REQUIRED
   DOC "Chart.js 3, from the package libjs-chart.js")
 set(PAGE ${CMAKE_CURRENT_LIST_DIR})
 file(GLOB PAGE_FILES CONFIGURE_DEPENDS

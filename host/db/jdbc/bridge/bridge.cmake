@@ -1,8 +1,14 @@
-# Builds the JDBC bridge, if a JDK is installed. The jar lies with the connectors.
+# Builds the JDBC bridge, if JDK 17 or later is installed. The jar lies with the connectors.
 find_program(JAVAC javac)
 find_program(JAR jar)
-if(NOT JAVAC OR NOT JAR)
-  message(STATUS "The JDBC bridge is not built; it needs a JDK")
+# This also fails for an older JDK, and for one that was removed.
+execute_process(COMMAND ${JAVAC} --release 17 --version
+  RESULT_VARIABLE JAVAC_STATUS OUTPUT_QUIET ERROR_QUIET)
+if(NOT JAVAC_STATUS EQUAL 0 OR NOT JAR)
+  message(STATUS "The JDBC bridge is not built; it needs JDK 17 or later")
+  # The next configuration searches again.
+  set(JAVAC JAVAC-NOTFOUND CACHE FILEPATH "" FORCE)
+  unset(JAR CACHE)
   return()
 endif()
 file(GLOB BRIDGE_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/moontide/jdbc/*.java)
