@@ -18,7 +18,7 @@ option(MOONTIDE_FUZZ "Build the libFuzzer targets (clang)" OFF)
 option(MOONTIDE_WERROR "Treat warnings as errors" $ENV{CI})
 set(MOONTIDE_AUTO_INIT "" CACHE STRING
   "Initial value of local variables: zero, pattern or uninitialized; empty selects by build type")
-option(MOONTIDE_TESTS "Build the C unit tests (cmocka)" ON)
+option(MOONTIDE_TESTS "Build the simulator and, with cmocka, the C unit tests" ON)
 
 include(GNUInstallDirs)
 find_package(PkgConfig REQUIRED)
@@ -206,7 +206,13 @@ endif()
 if(MOONTIDE_TESTS)
   enable_testing()
   include(spec/simulator/simulator.cmake)
-  pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)
+  add_library(fixed_clock MODULE spec/support/fixed_clock.c)
+  # It is also loaded into programs without sanitizers or coverage.
+  set_target_properties(fixed_clock PROPERTIES COMPILE_OPTIONS "-Wall;-Wextra" LINK_OPTIONS "")
+  target_link_libraries(fixed_clock PRIVATE ${CMAKE_DL_LIBS})
+  pkg_check_modules(CMOCKA IMPORTED_TARGET cmocka)
+endif()
+if(MOONTIDE_TESTS AND CMOCKA_FOUND)
   file(GLOB_RECURSE UNIT_TESTS CONFIGURE_DEPENDS
     ${CMAKE_SOURCE_DIR}/spec/unit/*_test.c)
   foreach(TEST_SOURCE ${UNIT_TESTS})

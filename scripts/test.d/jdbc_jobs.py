@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 from functools import partial
 
 import specs
-from job import Job, listed
+from job import Job, Tier, listed
 from lane import LONG_LIMIT, ROOT, Log
 from outcome import Outcome, count_summary, count_tap
 
@@ -109,9 +109,10 @@ def jobs() -> Iterator[Job]:
     long: list[Step] = [partial(spec_file, OWN_SPECS[1], ["--tags=slow"]), partial(model, [])]
     yield Job("jdbc-refused", "h2", partial(on_server, [refusal], "h2", "h2-refused"))
     for engine in ENGINES:
-        yield Job("jdbc", engine, partial(on_server, short, engine, ""))
+        yield Job("jdbc", engine, partial(on_server, short, engine, ""), tier=Tier.WIDE)
         yield Job("jdbc-newest", engine, partial(on_server, short, engine, engine))
-        yield Job("jdbc-demo", engine, partial(on_server, [demo], engine, ""), alone=True)
+        yield Job("jdbc-demo", engine, partial(on_server, [demo], engine, ""), alone=True,
+                  tier=Tier.WIDE)
         yield Job("jdbc-long", engine, partial(on_server, long, engine, ""))
         yield Job("jdbc-bench", engine, partial(bench, engine))
         yield Job("faults", f"jdbc {engine}", partial(campaign, engine))

@@ -2,9 +2,9 @@
 
 import dataclasses
 import enum
-import fnmatch
 import functools
 import os
+import re
 import shutil
 from collections.abc import Callable
 
@@ -12,6 +12,9 @@ from lane import ROOT, Log
 from outcome import Outcome
 
 WITHOUT_CONDA = not shutil.which("micromamba") and not os.environ.get("CI")
+# CONTRIBUTING.md explains them.
+TAGS = {"#wide", "#asan", "#full-postgres", "#full-mysql", "#cheap-sqlite", "#cheap-postgres",
+        "#cheap-mysql"}
 
 
 class Tier(enum.IntEnum):
@@ -26,12 +29,14 @@ def listed(name: str) -> list[str]:
     return [line for line in lines if line and not line.startswith("#")]
 
 
-def tier_of(job_name: str) -> Tier:
-    for line in reversed(listed("tiers.txt")):
-        tier, pattern = line.split(maxsplit=1)
-        if fnmatch.fnmatchcase(job_name, pattern):
-            return Tier[tier.upper()]
-    return Tier.FULL
+@functools.cache
+def tags_of(file: str) -> frozenset[str]:
+    """The tags in the line `Tags: #a #b` of a test file's comment."""
+    line = re.search(r"^(?:--|/\*| \*) Tags:(.*?)(?:\*/)?$", (ROOT / file).read_text(), re.M)
+    tags = frozenset(line[1].split() if line else ())
+    if not tags <= TAGS:
+        raise SystemExit(f"{file}: unknown tag {min(tags - TAGS)}; use {' '.join(sorted(TAGS))}")
+    return tags
 
 
 @dataclasses.dataclass
@@ -44,9 +49,18 @@ class Job:
     alone: bool = False  # uses every core, so it runs before the parallel jobs
     server_set: str = ""  # see scripts/servers
     any_build: bool = False
+    tier: Tier = Tier.FULL
+    fixed_clock: bool = False  # see spec/support/fixed_clock.c
+    tools: tuple[str, ...] = ()  # groups of scripts/setup, in place of the tier's own
 
     def run(self, log: Log) -> Outcome:
+        if self.fixed_clock:
+            log.fix_clock(self.preset)
         return self.function(self.preset, log) if self.any_build else self.function(log)
+
+    @property
+    def needs_conda(self) -> bool:
+        return self.server_set in ("mysql", "newest")
 
     @property
     def is_campaign(self) -> bool:
@@ -55,7 +69,3 @@ class Job:
     @property
     def name(self) -> str:
         return f"{self.step} {self.subject}".strip()
-
-    @property
-    def tier(self) -> Tier:
-        return tier_of(self.name)

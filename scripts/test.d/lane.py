@@ -6,8 +6,12 @@ import os
 import pathlib
 import re
 import shlex
+import shutil
 import signal
+import struct
 import subprocess
+import tempfile
+import zlib
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -16,8 +20,8 @@ from outcome import SHOWN, Outcome
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 LOGS = ROOT / "build/log"
 STATEMENTS = ROOT / "build/coverage/statements"
-TIME_LIMIT = 1200  # seconds per command
-LONG_LIMIT = 3600  # for the static analyzer and the model on a slow database
+TIME_LIMIT = 1800  # seconds per command; it only ends one that hangs
+LONG_LIMIT = 3600  # for builds, the static analyzer and the model on a slow database
 NOT_INHERITED = ("DATABASE_URL", "MOONTIDE", "LUA_PATH", "LUA_CPATH", "POSTGRES_URL",
                  "MARIADB_URL", "MOONTIDE_DIALECTS", "SERVER_SET", "SPEC_REUSES_SCHEMA",
                  "MOONTIDE_H2_JAR", "MOONTIDE_HSQLDB_JAR", "MOONTIDE_JDBC_OWNER")
@@ -64,6 +68,18 @@ class Log:
         self.lane = lane
         self.path = LOGS / (re.sub(r"[^\w.]+", "-", name) + ".log")
         self.path.write_bytes(b"")
+        self.env: dict[str, str] = {}
+
+    def fix_clock(self, preset: str) -> None:
+        """Gives the job's commands a clock and random numbers of their own."""
+        folder = pathlib.Path(tempfile.mkdtemp(prefix="clock"))
+        # The checkout's path may have a space, which LD_PRELOAD does not allow.
+        library = shutil.copy(ROOT / "build" / preset / "libfixed_clock.so", folder)
+        state = folder / "state"
+        state.write_bytes(struct.pack("qQ", 0, zlib.crc32(self.path.name.encode()) << 32))
+        for path, mode in ((folder, 0o755), (library, 0o755), (state, 0o666)):
+            os.chmod(path, mode)  # some specs change their user
+        self.env.update(LD_PRELOAD=str(library), SPEC_CLOCK=str(state))
 
     def servers(self) -> dict[str, str]:
         """Starts the lane's servers if necessary, and returns their URL variables."""
@@ -90,7 +106,7 @@ class Log:
             log.write(f"$ {shlex.join(words)}\n".encode())
             start = log.tell()
             with subprocess.Popen(words, cwd=cwd, stdin=given, stdout=log, stderr=log,
-                                  env={**self.lane.env, **(env or {})},
+                                  env={**self.lane.env, **self.env, **(env or {})},
                                   start_new_session=True) as process:
                 self.lane.running = process.pid
                 try:

@@ -7,6 +7,7 @@ import dataclasses
 import os
 import queue
 import signal
+import subprocess
 import sys
 import tempfile
 import time
@@ -20,6 +21,7 @@ import specs
 from job import WITHOUT_CONDA, Job, Tier
 from lane import LOGS, ROOT, Lane, Log
 from outcome import SHOWN, Outcome
+from record import Record
 
 MEMORY_FOLDER = "/dev/shm"
 MEMORY_PER_LANE = 1 << 30  # bytes
@@ -35,7 +37,9 @@ def parse() -> argparse.Namespace:
                         help="a file runs on SQLite, or in the steps that are named with it")
     tiers = parser.add_mutually_exclusive_group()
     tiers.add_argument("--wide", action="store_true", help="the tests that .ci/run adds")
-    tiers.add_argument("--full", action="store_true", help="every test in every configuration")
+    tiers.add_argument("--full", action="store_true",
+                       help="every test in every configuration, except the jobs that have passed"
+                            " for this commit; delete build/passed to repeat them")
     parser.add_argument("--coverage", action="store_true",
                         help="report the lines and SQL statements that the specs, C tests and"
                              " examples of .ci/run, or the selected ones, do not reach")
@@ -52,7 +56,7 @@ def parse() -> argparse.Namespace:
 
 
 def is_selected(job: Job, options: argparse.Namespace) -> bool:
-    if job.server_set and WITHOUT_CONDA:
+    if job.needs_conda and WITHOUT_CONDA:
         return False
     if options.subjects and job.subject not in options.subjects:
         return False
@@ -81,11 +85,19 @@ def builds_for(jobs: list[Job], named: set[str]) -> list[Job]:
     builds = []
     for preset in PRESETS:
         targets = {target for job in jobs if job.preset == preset for target in job.targets}
+        if targets and preset != "fuzz":
+            targets.add("fixed_clock")
         if f"build-{preset}" in named:
             targets.add("all")
         if targets:
             builds.append(Job(f"build-{preset}", "", partial(plan.build, preset, sorted(targets))))
     return builds
+
+
+def install_tools(jobs: list[Job]) -> None:
+    groups = {group for job in jobs for group in job.tools or (job.tier.name.lower(),)}
+    if groups - {"quick"} and subprocess.call([ROOT / "scripts/setup", *sorted(groups)]) != 0:
+        sys.exit(1)
 
 
 def scratch_parent(lanes: int) -> str | None:
@@ -195,16 +207,22 @@ def main() -> None:
     if options.coverage:
         jobs = for_coverage(jobs)
         reach.reset()
-    builds = builds_for(jobs, options.steps)
-    if not builds:
+    if not builds_for(jobs, options.steps):
         sys.exit("scripts/test: these names select no test; see --help")
+    record = Record(ROOT, enabled=options.full and not options.coverage)
+    earlier = [(job, record.passed[job.name]) for job in jobs if job.name in record.passed]
+    if earlier:
+        print(f"{len(earlier)} jobs passed for this commit; delete build/passed to repeat them")
+    jobs = [record.recording(job) for job in jobs if job.name not in record.passed]
+    builds = builds_for(jobs, options.steps)
+    install_tools(jobs)
     count = max(1, min(options.lanes, len(jobs)))
     LOGS.mkdir(parents=True, exist_ok=True)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the servers are stopped
     with tempfile.TemporaryDirectory(prefix="mt", dir=scratch_parent(count)) as scratch:
         os.chmod(scratch, 0o1777)  # servers run as other users
         os.environ["TMPDIR"] = tempfile.tempdir = scratch
-        results = run_all(builds, jobs, [Lane(number) for number in range(count)])
+        results = earlier + run_all(builds, jobs, [Lane(number) for number in range(count)])
     if options.coverage:
         reach.report()
     total = summarize(results)

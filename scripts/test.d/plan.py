@@ -1,4 +1,4 @@
-"""Lists the jobs of scripts/test. tiers.txt says when each of them runs."""
+"""Lists the jobs of scripts/test. A job without a tier runs only under --full."""
 
 import os
 import re
@@ -9,13 +9,14 @@ from functools import partial
 import jdbc_jobs
 import specs
 import steps
-from job import WITHOUT_CONDA, Job
+from job import WITHOUT_CONDA, Job, Tier, tags_of
 from lane import LONG_LIMIT, ROOT, Log
 from outcome import SHOWN, Outcome, count_cmocka, count_summary, count_tap
 
 DIALECTS = ("sqlite", "postgres", "mysql")
 FAULT_CASES = ("flow", "delivery", "hosts", "sagas", "compaction", "outage", "messaging", "jobs",
                "shadow", "changes", "decisions", "forget")
+WIDE_FAULTS = ("hosts postgres", "jobs sqlite", "changes sqlite")
 MYSQL_SPECS = ("spec/storage/mysql_spec.lua", "spec/storage/guard_spec.lua")
 # The specs, by file, that run the other statements and rules that differ on MySQL 8.
 MYSQL_OVERRIDES = {
@@ -31,14 +32,16 @@ MYSQL_OVERRIDES = {
 FUZZ_SECONDS = 10  # per target
 MUTANTS_SECONDS = 7200
 
+quick, wide = partial(Job, tier=Tier.QUICK), partial(Job, tier=Tier.WIDE)
+
 
 def build(preset: str, targets: list[str], log: Log) -> Outcome:
     """Fails on a warning. Adding -Werror would compile again what scripts/demo has built."""
-    if not (ROOT / "build" / preset / "build.ninja").exists():
-        configured = log.succeeds("cmake", "--preset", preset)
-        if configured.failed:
-            return configured
-    built = log.succeeds("cmake", "--build", "--preset", preset, "--target", *targets)
+    configured = log.succeeds("cmake", "--preset", preset)  # finds newly installed libraries
+    if configured.failed:
+        return configured
+    built = log.succeeds("cmake", "--build", "--preset", preset, "--target", *targets,
+                         limit=LONG_LIMIT)
     warnings = re.findall(r"^\S+:\d+:\d+: warning: .*", log.path.read_text(), re.MULTILINE)
     return Outcome(0, 1, warnings[:SHOWN]) if warnings and not built.failed else built
 
@@ -47,8 +50,8 @@ def example(name: str, preset: str, log: Log) -> Outcome:
     return count_tap(*specs.busted(log, preset, f"examples/{name}", ["-o", "TAP", "spec"]))
 
 
-def on_servers(step: Callable[..., Outcome], preset: str, log: Log) -> Outcome:
-    return step(log, preset=preset)
+def on_server(step: Callable[..., Outcome], dialect: str, preset: str, log: Log) -> Outcome:
+    return step(log, [dialect], preset)
 
 
 def model(dialect: str, preset: str, log: Log) -> Outcome:
@@ -68,15 +71,20 @@ def console(file: str, dialect: str, log: Log) -> Outcome:
 
 def c_test(name: str, preset: str, log: Log) -> Outcome:
     words = [*specs.VALGRIND * (preset == "valgrind"), ROOT / "build" / preset / name]
-    env = log.servers()
+    source = next(ROOT.glob(f"spec/unit/*/{name}.c"))
+    env = log.servers() if "#wide" in tags_of(str(source)) else {}
     # A test that walks the whole catalog only prepares the statements, so it records none.
-    if "SQL_COUNT" in next(ROOT.glob(f"spec/unit/*/{name}.c")).read_text():
+    if "SQL_COUNT" in source.read_text():
         env["SPEC_STATEMENTS"] = os.devnull
     return count_cmocka(*log.run(words, env=env))
 
 
 def succeeds(command: str, log: Log) -> Outcome:
     return log.succeeds(command)
+
+
+def own_tests(log: Log) -> Outcome:
+    return log.succeeds("python3", "-B", "-m", "unittest", "discover", "spec/scripts", "*_test.py")
 
 
 def rolling_upgrade(log: Log) -> Outcome:
@@ -95,6 +103,10 @@ def check(full: bool, log: Log) -> Outcome:
 
 def mutants(log: Log) -> Outcome:
     return count_summary(*log.run(["scripts/mutants"], limit=MUTANTS_SECONDS))
+
+
+def platform(name: str, log: Log) -> Outcome:
+    return log.succeeds("scripts/platforms", name, limit=LONG_LIMIT)
 
 
 def campaign(words: str, log: Log) -> Outcome:
@@ -149,7 +161,7 @@ def examples_on_servers(log: Log) -> Outcome:
 
 def conda_server_jobs() -> Iterator[Job]:
     mysql8, newest = partial(Job, server_set="mysql"), partial(Job, server_set="newest")
-    yield mysql8("driver-mysql8", "", mysql_driver, any_build=True)
+    yield mysql8("driver-mysql8", "", mysql_driver, any_build=True, tier=Tier.WIDE)
     yield newest("driver-mysql9", "", mysql_driver, any_build=True)
     yield mysql8("examples-mysql8", "", examples_on_servers)
     yield newest("examples-newest", "", examples_on_servers)
@@ -162,24 +174,29 @@ def conda_server_jobs() -> Iterator[Job]:
 
 def jobs(full: bool) -> Iterator[Job]:
     """Yields the long jobs first, so that the lanes finish together."""
-    yield Job("check", "", partial(check, full), alone=True)
+    yield wide("check", "", partial(check, full), alone=True, tools=("lint",))
     yield Job("check-self", "", partial(script, "scripts/check --self-test"))
     yield Job("mutants", "", mutants, alone=True)
-    yield Job("mutants-apply", "", partial(script, "scripts/mutants --check"))
+    yield quick("mutants-apply", "", partial(script, "scripts/mutants --check"))
     for case in FAULT_CASES:
         for dialect in DIALECTS:
-            yield Job("faults", f"{case} {dialect}", partial(faults, case, dialect))
+            yield Job("faults", f"{case} {dialect}", partial(faults, case, dialect),
+                      tier=Tier.WIDE if f"{case} {dialect}" in WIDE_FAULTS else Tier.FULL)
     for dialect in ("postgres", "mysql"):
         yield Job("faults", f"failover {dialect}",
                   partial(campaign, f"--case failover --only {dialect}"))
-    yield Job("faults", "galera mysql", partial(campaign, "--case galera --only mysql"), alone=True)
+    yield wide("faults", "galera mysql", partial(campaign, "--case galera --only mysql"),
+               alone=True)
     for dialect in DIALECTS:
         yield Job("faults", f"sources {dialect}", partial(faults, "sources", dialect))
-        yield Job("model", dialect, partial(model, dialect), any_build=True)
-    yield Job("simulate", "", partial(script, "scripts/simulate"),
-              targets=("product", "simulator"))
-    yield Job("every-file", "", specs.every_file_runs)
+        yield Job("model", dialect, partial(model, dialect), any_build=True,
+                  tier=Tier.QUICK if dialect == "sqlite" else Tier.FULL)
+    yield quick("simulate", "", partial(script, "scripts/simulate"),
+                targets=("product", "simulator"))
+    yield wide("every-file", "", specs.every_file_runs)
     yield Job("package", "", partial(script, "scripts/package --check"))
+    for name in ("debian13", "arm64"):
+        yield Job("platforms", name, partial(platform, name), alone=True, tools=("roots",))
     if not WITHOUT_CONDA:
         yield Job("compilers", "", partial(succeeds, "scripts/compilers"), alone=True)
     yield from conda_server_jobs()
@@ -190,25 +207,30 @@ def jobs(full: bool) -> Iterator[Job]:
     yield Job("bench", "", steps.bench)
     yield Job("servers", "", steps.servers)
     for path in sorted(ROOT.glob("spec/console/*.test.js")):
-        yield Job("console", path.name, partial(console, path.name, "sqlite"))
+        yield wide("console", path.name, partial(console, path.name, "sqlite"), tools=("browser",))
         yield Job("console-postgres", path.name, partial(console, path.name, "postgres"))
-    yield Job("bank-dialects", "", partial(on_servers, steps.bank_dialects), any_build=True)
-    yield Job("orders-dialects", "", partial(on_servers, steps.orders_dialects), any_build=True)
+    for dialect, job in (("postgres", partial(quick, server_set="postgres")), ("mysql", wide)):
+        for name, step in (("bank", steps.bank_dialects), ("orders", steps.orders_dialects)):
+            yield job(f"{name}-dialects", dialect, partial(on_server, step, dialect),
+                      any_build=True)
+        yield job("demo", dialect, partial(steps.demo, dialects=[dialect]))
     yield Job("rolling-upgrade", "", rolling_upgrade)
-    yield Job("tour", "", steps.tour)
-    yield Job("demo", "", steps.demo)
-    yield Job("demo", "orders", partial(script, "scripts/demo orders 80"))
+    yield wide("tour", "", steps.tour)
+    yield wide("demo", "orders", partial(script, "scripts/demo orders 80"))
     yield Job("demo", "adopt", partial(script, "scripts/demo adopt 200"))
     yield from specs.candidates(reuse=not full)
     for preset in ("asan", "release", "valgrind"):
         for path in sorted(ROOT.glob("spec/unit/*/*_test.c")):
+            first = preset == "release" and "#wide" not in tags_of(str(path))
             yield Job(f"ctest-{preset}", path.stem, partial(c_test, path.stem), preset,
-                      targets=(path.stem,), any_build=True)
+                      targets=(path.stem,), any_build=True, fixed_clock=first,
+                      tier=Tier.QUICK if first else Tier.WIDE if preset == "asan" else Tier.FULL)
     for path in sorted(ROOT.glob("spec/fuzz/*_fuzz.c")):
         yield Job("fuzz", path.stem, partial(fuzz, path.stem), "fuzz", targets=(path.stem,))
     for path in sorted(ROOT.glob("examples/*/spec")):
         name = path.parent.name
-        for preset in ("release", "asan"):
-            yield Job(f"{name}-{preset}", "", partial(example, name), preset, any_build=True)
-    yield Job("writers", "", steps.writers)
-    yield Job("install", "", steps.install)
+        yield quick(f"{name}-release", "", partial(example, name), any_build=True, fixed_clock=True)
+        yield wide(f"{name}-asan", "", partial(example, name), "asan", any_build=True)
+    yield wide("writers", "", steps.writers)
+    yield quick("install", "", steps.install)
+    yield quick("scripts", "", own_tests)

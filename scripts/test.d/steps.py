@@ -63,11 +63,11 @@ def bank_dialects(log, dialects=SERVER_DIALECTS, preset="release"):
     return outcome
 
 
-def orders_dialects(log, preset="release"):
+def orders_dialects(log, dialects=SERVER_DIALECTS, preset="release"):
     """The specs of the orders example on each server."""
     moontide = ROOT / "build" / preset / "moontide"
     outcome = Outcome()
-    for dialect in SERVER_DIALECTS:
+    for dialect in dialects:
         made, url = fresh_database(log, dialect,
                                    f"orders_{os.getpid()}_{time.time_ns()}")
         outcome += made
@@ -231,11 +231,11 @@ def bench(log):
                         env={"QUIET_LIMIT": "0", **log.servers()})
 
 
-def demo(log):
+def demo(log, dialects=SERVER_DIALECTS):
     """The demo runs, verifies, and shows the same on every database; what is
     built already is not built again."""
     outcome, shown = Outcome(), {}
-    for dialect in ("sqlite", "postgres", "mysql"):
+    for dialect in ("sqlite", *dialects):
         env = {}
         if dialect != "sqlite":
             made, env["DATABASE_URL"] = fresh_database(

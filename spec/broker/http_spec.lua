@@ -1,3 +1,4 @@
+-- Tags: #wide
 local application = require "spec.support.application"
 local folder = require "spec.support.folder"
 local process = require "spec.support.process"

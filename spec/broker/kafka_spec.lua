@@ -1,3 +1,4 @@
+-- Tags: #wide
 local contract = require "spec.broker.contract"
 
 describe("Kafka", function()

@@ -1,3 +1,4 @@
+-- Tags: #wide
 local await = require "spec.support.await"
 local broker = require "spec.support.broker"
 local process = require "spec.support.process"

@@ -1,3 +1,4 @@
+-- Tags: #wide
 local await = require "spec.support.await"
 local contract = require "spec.broker.contract"
 local folder = require "spec.support.folder"

@@ -1,3 +1,4 @@
+-- Tags: #wide
 local broker = require "spec.support.broker"
 local contract = require "spec.broker.contract"
 local process = require "spec.support.process"

@@ -1,3 +1,4 @@
+-- Tags: #wide
 local folder = require "spec.support.folder"
 local sender = require "spec.broker.sender"
 

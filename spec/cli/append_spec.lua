@@ -1,3 +1,4 @@
+-- Tags: #full-postgres #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 
@@ -315,7 +316,7 @@ dialect.each(function(database)
   end)
 
   describe("a signal", function()
-    it("stops append after its batch, and the report matches what is stored", function()
+    it("stops append after its batch, and the report matches what is stored #wide", function()
       local lines = {}
       for i = 1, 40000 do lines[i] = { payload = '"' .. i .. '"', aggregate_id = "K-" .. i % 13 } end
       local append = app:start("append", "--batch", "10", { stdin = application.ndjson(lines) })

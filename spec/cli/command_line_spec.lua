@@ -1,3 +1,4 @@
+-- Tags: #full-postgres #full-mysql
 local dialect = require "spec.support.dialect"
 local moontide = require "moontide"
 local program = require "spec.support.program"

@@ -86,7 +86,7 @@ dialect.each(function(database)
       assert.is_not_string(letter().stack_trace)
     end)
 
-    it("can be retried while a debugger waits, and the wait exceeds no time limit #slow", function()
+    it("can be retried while a debugger waits, and the wait exceeds no time limit #slow #wide", function()
       start 'limits = { time = "500ms" }'
       run()
       assert.equal(0, os.execute("mkfifo " .. process.quote(app:file "input")))

@@ -118,7 +118,7 @@ dialect.each(function(database)
       assert.same({ 3, 2 }, { report.messages, rows.unchanged })
     end)
 
-    it("finds no difference beside a host that is writing" .. slow, function()
+    it("finds no difference beside a host that is writing #wide" .. slow, function()
       keyed()
       apply "a=1"
       local host = app:start "run"

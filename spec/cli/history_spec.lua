@@ -107,7 +107,7 @@ dialect.each(function(database)
       assert.same({ "1 failed", "2 failed", "3 created total >4" }, brief(history "A"))
     end)
 
-    it("compares a state with many members in linear time" .. slow, function()
+    it("compares a state with many members in linear time #wide" .. slow, function()
       rig = kit.start(database, [[return moontide.projection "sums" { on = { ["spec.Put"] = function(state, event)
         for i = event.payload.from, event.payload.to do state["t" .. i] = 1 end
       end } }]])

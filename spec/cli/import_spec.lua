@@ -190,7 +190,7 @@ dialect.only("sqlite", function(database)
       assert.equal("1969-12-31T23:59:59.500000Z", events[4].occurred_at)
     end)
 
-    it("reports a faulty map", function()
+    it("reports a faulty map #wide", function()
       app:configure 'limits = { time = "300ms" }'
       for source, expected in pairs {
         ["return {}"] = { 78, "must return a function" },

@@ -1,6 +1,7 @@
 -- Subcommands that change many rows use transactions of a thousand. After a
 -- failure or a signal, the committed ones remain, and repeating the subcommand
 -- does the rest.
+-- Tags: #full-postgres #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -223,7 +224,7 @@ dialect.each(function(database)
       local signal, left, prepare, said = unpack(case, 1, 4)
       local verb = { unpack(case, 5) }
 
-      it(("are reported by `%s` on SIG%s, and finished by the next run"):format(table.concat(verb, " "), signal),
+      it(("are reported by `%s` on SIG%s, and finished by the next run #wide"):format(table.concat(verb, " "), signal),
         function()
           local rest, result = stopped(signal, left, prepare, "--json", unpack(verb))
           assert.equal(1, result.code)
@@ -238,7 +239,7 @@ dialect.each(function(database)
         end)
     end
 
-    it("stay as they are when a signal comes before the first of them", function()
+    it("stay as they are when a signal comes before the first of them #wide", function()
       parked()
       local held = app.db:hold "BEGIN; UPDATE OUTBOX SET attempts = 6;"
       local verb = app:start("outbox", "retry", "--all")

@@ -90,7 +90,7 @@ dialect.each(function(database)
       assert.equal(0, host:wait().code)
     end
 
-    it("pause stops all processing before it returns, and resume continues it", function()
+    it("pause stops all processing before it returns, and resume continues it #wide", function()
       world.start(SLOW:format(database:count_to(50000)), nil, "batch = 5")
       local list = {}
       for i = 1, 800 do list[i] = { "k" .. i % 7 } end
@@ -116,7 +116,7 @@ dialect.each(function(database)
       stop_host()
     end)
 
-    it("resume and resume --past let a halted consumer continue without a restart", function()
+    it("resume and resume --past let a halted consumer continue without a restart #wide", function()
       world.start(BAD)
       world.append { { "A" }, { "B", '{"bad":true}' }, { "B" } }
       host = world.app:start "run"
@@ -134,7 +134,7 @@ dialect.each(function(database)
       assert.is_true(await.lines(host, "could not apply") >= 2, host:err()) -- it was retried
     end)
 
-    it("dead-letters retry and delete are noticed by an idle host", function()
+    it("dead-letters retry and delete are noticed by an idle host #wide", function()
       world.start('if event.payload.bad and ctx.attempt < 3 then error "not yet" end',
         'on_error = "dead_letter_key", retry = { attempts = 2, delay = "10ms", jitter = 0 },')
       world.append { { "A", '{"bad":true}' }, { "A" }, { "B", '{"bad":true}' }, { "B" }, { "C" } }
@@ -157,7 +157,7 @@ dialect.each(function(database)
       assert.is_true(await.lines(host, "could not apply") >= 6, host:err()) -- it had two more attempts
     end)
 
-    it("unsubscribe is refused while the host runs the consumer, and --force stops only that one", function()
+    it("unsubscribe is refused while the host runs the consumer, and --force stops only that one #wide", function()
       world.start()
       world.app:write("handlers/others.lua", [[local moontide = require "moontide"
         return moontide.projection "others" { on = {
@@ -199,7 +199,7 @@ dialect.each(function(database)
       end)
     end
 
-    it("unsubscribe just before a stop still lets the host stop cleanly", function()
+    it("unsubscribe just before a stop still lets the host stop cleanly #wide", function()
       world.start()
       world.app:write("handlers/others.lua", [[local moontide = require "moontide"
         return moontide.projection "others" { on = {
@@ -407,7 +407,7 @@ dialect.each(function(database)
 
     after_each(function() world.stop() end)
 
-    it("says that no host runs the projection, and ends when one has replayed", function()
+    it("says that no host runs the projection, and ends when one has replayed #wide", function()
       world.start("", 'reset = function(ctx) ctx:execute "DELETE FROM ledger" end,')
       world.append { { "A" }, { "B" } }
       world.app:ok("run", "--until-idle")
@@ -432,7 +432,7 @@ dialect.each(function(database)
       assert.same({ "A:1" }, world.ledger())
     end)
 
-    it("creates it beside a running host, whichever of the two resets first", function()
+    it("creates it beside a running host, whichever of the two resets first #wide", function()
       world.start("", 'reset = function(ctx) ctx:execute "DELETE FROM ledger" end,')
       world.append { { "A" } }
       world.app:ok("run", "--until-idle")
@@ -481,7 +481,7 @@ dialect.each(function(database)
         (SELECT count(*) FROM CONSUMER_SKIPPED_MESSAGES WHERE %s)]]):format(range, range))
     end
 
-    it("has done all or nothing, and can be done again", function()
+    it("has done all or nothing, and can be done again #wide", function()
       world.start('if event.payload.bad then error(event.payload.bad) end',
         'on_error = "dead_letter", retry = { attempts = 1 },')
       local list = {}
@@ -516,7 +516,7 @@ dialect.each(function(database)
 
     after_each(function() world.stop() end)
 
-    it("beside a host are serialized, so each message is applied once or skipped", function()
+    it("beside a host are serialized, so each message is applied once or skipped #wide", function()
       world.start('if event.payload.bad then error "no" end', 'on_error = "dead_letter", retry = { attempts = 1 },')
       local host = world.app:start "run"
       local list = {}

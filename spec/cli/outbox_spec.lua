@@ -1,5 +1,6 @@
 -- `moontide outbox`, and what `check` and `status` report about publishers and
 -- their staged messages.
+-- Tags: #asan
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 

@@ -1,3 +1,4 @@
+-- Tags: #full-postgres #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 
@@ -207,7 +208,7 @@ return {
         .. "moontide.event_type declares; did you mean booking.CheckedIn?" }, app:json("check").warnings)
     end)
 
-    it("blames the script, not a handler, when loading a file exceeds a limit", function()
+    it("blames the script, not a handler, when loading a file exceeds a limit #wide", function()
       app:configure 'limits = { time = "200ms", memory = "8MiB" }'
       app:write("handlers/loop.lua", "while true do end")
       assert.matches("handlers/loop.lua:1: script ran longer than limits.time = 200ms", app:fails(78, "check"), 1, true)
@@ -338,7 +339,7 @@ return moontide.projection "p" { fields = { a = moontide.types.txt() }, on = { t
       assert.is_nil(out:find("\27", 1, true))
     end)
 
-    it("--follow shows new events, and exits with 0 on a signal", function()
+    it("--follow shows new events, and exits with 0 on a signal #wide", function()
       app:append { { payload = "1" } }
       local follow = app:start("events", "--json", "--follow", "--after", "1")
       app:append { { payload = "2" } }
@@ -353,7 +354,7 @@ return moontide.projection "p" { fields = { a = moontide.types.txt() }, on = { t
       assert.equal(3, application.lines(result.out)[2].payload)
     end)
 
-    it("--follow with --limit exits after that many events", function()
+    it("--follow with --limit exits after that many events #wide", function()
       app:append { {} }
       local follow = app:start("events", "--json", "--follow", "--limit", "2")
       app:append { {}, {} }

@@ -1,3 +1,4 @@
+-- Tags: #wide #full-postgres #full-mysql
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

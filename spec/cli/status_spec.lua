@@ -156,7 +156,7 @@ dialect.each(function(database)
       assert.same({}, app:json("status").notes)
     end)
 
-    it("estimates the remaining time of a running replay", function()
+    it("estimates the remaining time of a running replay #wide", function()
       start(nil, "batch = 1, log = { level = 'error' }")
       local list = {}
       for i = 1, 3000 do list[i] = { "k" .. i % 7 } end
@@ -260,7 +260,7 @@ dialect.each(function(database)
         return found
       end
 
-      it("polls at the given interval, reports the rate, and exits with 0 on SIGINT", function()
+      it("polls at the given interval, reports the rate, and exits with 0 on SIGINT #wide", function()
         start()
         put { { "A" } }
         app:ok("run", "--until-idle")
@@ -281,7 +281,7 @@ dialect.each(function(database)
         assert.equal(0, watching:wait(10).code)
       end)
 
-      it("reports a stalled consumer after several polls", function()
+      it("reports a stalled consumer after several polls #wide", function()
         start()
         put { { "A" } }
         app:ok("run", "--until-idle")
@@ -295,7 +295,7 @@ dialect.each(function(database)
         assert.equal(0, watching:wait(10).code)
       end)
 
-      it("reports a consumer that makes progress but falls behind", function()
+      it("reports a consumer that makes progress but falls behind #wide", function()
         start()
         put { { "A" } }
         app:ok("run", "--until-idle")
@@ -318,7 +318,7 @@ dialect.each(function(database)
         watching:wait(10)
       end)
 
-      it("redraws on a terminal, but not in a file", function()
+      it("redraws on a terminal, but not in a file #wide", function()
         start()
         app:ok("run", "--until-idle")
         local function seen(watching)

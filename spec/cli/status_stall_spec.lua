@@ -1,4 +1,5 @@
 -- A single `moontide status` reports messages that nobody applies.
+-- Tags: #wide #full-postgres #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

@@ -173,7 +173,7 @@ dialect.each(function(database)
       assert.equal("read-model:sums", app:json("topics")[1].topic)
     end)
 
-    it("off is safe beside a running host", function()
+    it("off is safe beside a running host #wide", function()
       start(BOTH)
       append("spec.Add", { "A" })
       app:ok("run", "--until-idle")

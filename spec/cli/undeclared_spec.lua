@@ -76,7 +76,7 @@ dialect.each(function(database)
       assert.equal(2, select(2, err:gsub("no script of this host", "")))
     end)
 
-    it("is logged by a host with workers at startup, and when a reload removes the declaration", function()
+    it("is logged by a host with workers at startup, and when a reload removes the declaration #wide", function()
       app:configure("partitions = 4, workers = " .. (database.one_writer and 1 or 2))
       local host = await.running(app, "run")
       local function said(times)

@@ -309,7 +309,7 @@ describe("the command line", function()
       for _, folder in ipairs(settings["workspace.library"]) do assert.is_nil(folder:find("meta", 1, true)) end
     end)
 
-    it("passes its own check for accidental globals and dead code", function()
+    it("passes its own check for accidental globals and dead code #wide", function()
       app:ok("new", "shop")
       local result = app:exec("luacheck", "--no-color", ".", { cwd = app:file "shop" })
       assert.equal(0, result.code, result.out .. result.err)

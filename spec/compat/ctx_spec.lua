@@ -1,4 +1,5 @@
 -- Every member of ctx works and fails as it did in the releases. The application is in ctx/.
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"

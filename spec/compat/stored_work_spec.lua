@@ -1,4 +1,5 @@
 -- The jobs, messages and kept table that version 2 left behind continue. See README.md.
+-- Tags: #wide
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"
 local scenario = require "spec.compat.scenario"

@@ -1,4 +1,5 @@
 -- Batches: at most the configured size, and smaller when messages are slow.
+-- Tags: #full-postgres #full-mysql
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -60,7 +61,7 @@ dialect.each(function(database)
       assert.equal(3, #rig:ledger())
     end)
 
-    it("shrinks when its messages are slow and grows again when they are not", function()
+    it("shrinks when its messages are slow and grows again when they are not #wide", function()
       start({ batch = 400 }, ([[
         return moontide.sql_projection "notes" { on = {
           ["spec.Slow"] = function(event, ctx) ctx:query "%s" end,
@@ -81,7 +82,7 @@ dialect.each(function(database)
       assert.is_true(largest <= 400)
     end)
 
-    it("ends within a second when handlers hit their time limit, on the first attempt and on a retry", function()
+    it("ends within a second when handlers hit their time limit, on the first attempt and on a retry #wide", function()
       start({ limits = { time = "300ms" } }, [[
         return moontide.projection "notes" {
           retry = { attempts = 3, delay = "1m", jitter = 0 },
@@ -110,7 +111,7 @@ dialect.each(function(database)
       assert.same({ 2, 2, 2, 2, 2, 2, 2 }, attempts())
     end)
 
-    it("ends after a slow message, and later messages with unknown keys are read again", function()
+    it("ends after a slow message, and later messages with unknown keys are read again #wide", function()
       start({ limits = { time = "2s" } }, [[
         return moontide.projection "notes" {
           retry = { attempts = 1 }, on_error = "dead_letter",

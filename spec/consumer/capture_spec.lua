@@ -1,4 +1,5 @@
 -- Consumers whose source is the capture topic.
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

@@ -1,5 +1,6 @@
 -- The effect of a changed declaration on its consumer, and of a restart without a change. Every start is a separate
 -- process.
+-- Tags: #full-postgres #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -247,7 +248,7 @@ dialect.each(function(database)
       assert.same({}, status().changed)
     end)
 
-    it("that changed cannot be resumed unless it is accepted", function()
+    it("that changed cannot be resumed unless it is accepted #wide", function()
       append "one"
       run()
       declare(PARTS[2])
@@ -363,7 +364,7 @@ dialect.each(function(database)
       assert.equal(before, stored())
     end)
 
-    it("makes the older host report that a newer one has halted its consumer", function()
+    it("makes the older host report that a newer one has halted its consumer #wide", function()
       append "one"
       local older = app:start("run", "--workers", "0") -- which does not reload scripts
       process.wait_until(function() return status().position == 1 end, 20, "the first message")
@@ -429,7 +430,7 @@ dialect.each(function(database)
         assert.matches('"days": on_change = "rebuild" needs reset', app:fails(78, "check"), 1, true)
       end)
 
-      it("leaves the consumer to the newer host, and stalls it on the older one", function()
+      it("leaves the consumer to the newer host, and stalls it on the older one #wide", function()
         declare(ON_CHANGE)
         append "one"
         local older = app:start("run", "--workers", "0") -- which does not reload scripts
@@ -547,7 +548,7 @@ dialect.each(function(database)
       end)
     end)
 
-    it("that a rebuild has replaced is no longer applied by an older host", function()
+    it("that a rebuild has replaced is no longer applied by an older host #wide", function()
       append "one"
       local older = app:start("run", "--workers", "0")
       process.wait_until(function() return status().position == 1 end, 20, "the first message")

@@ -3,6 +3,7 @@
 --
 -- The seed is printed; MOONTIDE_SPEC_SEED repeats a run, MOONTIDE_SPEC_ROUNDS
 -- makes it longer.
+-- Tags: #full-postgres #full-mysql #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -248,7 +249,7 @@ dialect.each(function(database)
       function() rig.host:rebuild "list" world:rebuild() return "rebuild" end,
     }
 
-    local base = tonumber(os.getenv "MOONTIDE_SPEC_SEED") or os.time()
+    local base = require("spec.support.seeded").seed
     for round = 1, ROUNDS do
       local seed = base + round - 1
       it(("leaves the rows and states that the rules predict (seed %d)"):format(seed), function()

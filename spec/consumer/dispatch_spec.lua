@@ -1,4 +1,5 @@
 -- The shortcuts of ctx:dispatch change no result.
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

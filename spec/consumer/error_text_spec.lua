@@ -1,5 +1,6 @@
 -- A handler may raise any text or value. It is recorded as text that every database, JSON and terminal accepts, and
 -- the host continues.
+-- Tags: #full-postgres #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
@@ -104,7 +105,7 @@ local function check(case, reason)
 end
 
 dialect.each(function(database)
-  describe("a value that a handler raises", function()
+  describe("a value that a handler raises #wide", function()
     local rig
 
     local function start(options)
@@ -203,7 +204,7 @@ dialect.each(function(database)
       { "nil", "nil" }, { "1 MB of text", "('é'):rep(5e5)" }, { "lines and quotes", "'a\\n\"b\"\\27[2J\\255'" },
       { "an object whose text never ends", "setmetatable({}, { __tostring = function() while true do end end })" },
     } do
-      it("is one log line and a halt when it comes from an error policy: " .. case[1], function()
+      it("is one log line and a halt when it comes from an error policy: " .. case[1] .. " #wide", function()
         rig = kit.new { database = database, files = { ["sql/ledger.sql"] = kit.LEDGER_SQL },
           retry = { attempts = 1 }, limits = { time = "300ms" }, handlers = kit.LEDGER .. ([[
           return moontide.sql_projection "notes" { tables = "sql/ledger.sql",

@@ -1,4 +1,5 @@
 -- Messages that cannot be applied: their records, and the work that continues.
+-- Tags: #asan
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
@@ -267,9 +268,9 @@ dialect.each(function(database)
       { "ctx:execute('INSERT INTO ledger VALUES (?)')", "^%l+: handlers/spec.lua:%d+: " },
       { "ctx:execute('COMMIT')", "^%l+: handlers/spec.lua:%d+: " },
     } do
-      it("is recorded when the handler does " .. case[1], function()
-        -- only an endless handler should hit the limit, even on a busy machine
-        local ends = not (case[1]:find "while true" or case[2]:find "^%^timeout")
+      -- only an endless handler should hit the limit, even on a busy machine
+      local ends = not (case[1]:find "while true" or case[2]:find "^%^timeout")
+      it("is recorded when the handler does " .. case[1] .. (ends and "" or " #wide"), function()
         start(case[1], { limits = { time = ends and "1m" or "150ms", memory = "24MiB" } })
         rig:append_all(STREAM)
         rig:run()

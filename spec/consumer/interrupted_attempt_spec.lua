@@ -38,7 +38,7 @@ dialect.each(function(database)
       assert.emitted(rig.host, "Done", { payload = { attempt = 2 }, count = 3 })
     end)
 
-    it("a dead worker costs an attempt only of the " .. name .. " that killed it", function()
+    it("a dead worker costs an attempt only of the " .. name .. " that killed it #wide", function()
       start 'if saga.id == "B" then os.exit(9) end ctx:emit("Done", {})'
       rig:query(("UPDATE %s SET next_retry_at = '2020-01-01%s'"):format(kind.table,
         database.name == "sqlite" and "T00:00:00.000000Z" or ""))

@@ -1,5 +1,6 @@
 -- Operator actions: their effect on a consumer's rows and on later processing. spec/cli/operator_spec tests them next
 -- to running hosts.
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"
 local kit = require "spec.support.kit"

@@ -1,4 +1,5 @@
 -- The handling of a failed message: attempts and their times, the values of on_error, and waiting messages.
+-- Tags: #full-postgres #full-mysql #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -247,7 +248,7 @@ dialect.each(function(database)
       ["raises"] = "error 'oh'", ["gives no word"] = "return 'dead'", ["gives nothing"] = "",
       ["loops"] = "while true do end", ["gives a table"] = "return {}",
     } do
-      it("halts, and says so, when the function " .. what, function()
+      it("halts, and says so, when the function " .. what .. " #wide", function()
         rig = kit.new { database = database, files = FILES, limits = { time = "200ms" },
           handlers = handlers(ONCE .. (", on_error = function() %s end"):format(body)) }
         rig:append_all(STREAM)

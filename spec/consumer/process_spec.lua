@@ -1,5 +1,6 @@
 -- `moontide run` as a process: its output and state when messages fail, when it is stopped, when the database is
 -- locked, and when two run by mistake.
+-- Tags: #full-mysql
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
@@ -103,7 +104,7 @@ dialect.each(function(database)
       assert.is_true(looks >= 1 and looks <= PAGES / 2, ("%d looks beside %d pages"):format(looks, PAGES))
     end)
 
-    it("continues with other consumers when one is halted", function()
+    it("continues with other consumers when one is halted #wide", function()
       start 'error "always"'
       app:write("handlers/others.lua", HEAD .. [[
         return moontide.projection "others" { on = {
@@ -119,7 +120,7 @@ dialect.each(function(database)
       assert.equal(0, host:wait().code)
     end)
 
-    it("exits with 0 on SIGTERM after the current batch, and saves progress past unhandled events", function()
+    it("exits with 0 on SIGTERM after the current batch, and saves progress past unhandled events #wide", function()
       start()
       append(5)
       -- in one process, a single round moves the mark and reads up to it
@@ -135,7 +136,7 @@ dialect.each(function(database)
       complete(5)
     end)
 
-    it("finishes the current batch on SIGTERM and starts no other", function()
+    it("finishes the current batch on SIGTERM and starts no other #wide", function()
       -- slow batches: each message takes some time by SQL
       start(SLOW, "batch = 10")
       append(500)
@@ -153,7 +154,7 @@ dialect.each(function(database)
       complete(500)
     end)
 
-    it("applies nothing while another program locks its checkpoints past the timeout, then continues", function()
+    it("applies nothing while another program locks its checkpoints past the timeout, then continues #wide", function()
       start(nil, "batch = 4")
       append(5)
       local host = app:start("run")
@@ -175,7 +176,7 @@ dialect.each(function(database)
       assert.equal(0, host:wait().code)
     end)
 
-    it("shares the partitions with another one, and neither applies anything twice", function()
+    it("shares the partitions with another one, and neither applies anything twice #wide", function()
       -- a long lease, so that a pause on a busy machine is not taken for death
       start(nil, 'batch = 5, lease = { duration = "20s", heartbeat = "200ms", rebalance = "200ms" }')
       local first, second = await.start(app, "run", "--workers", "1"), await.start(app, "run", "--workers", "1")
@@ -201,7 +202,7 @@ dialect.each(function(database)
         (SELECT count(*) FROM PARTITION_MEMBERS), (SELECT count(instance_id) FROM PARTITION_OWNERSHIP)]])
     end)
 
-    it("needs no more memory for many large payloads than for a few, regardless of `batch`", function()
+    it("needs no more memory for many large payloads than for a few, regardless of `batch` #wide", function()
       start(nil, 'batch = 1000, limits = { payload = "4MiB" }')
       local payload = '{"text":"' .. ("x"):rep(2 * 1024 * 1024) .. '"}'
       -- the peak memory in KiB of a host that starts with this backlog

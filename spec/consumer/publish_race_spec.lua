@@ -1,5 +1,6 @@
 -- Two writers stage a message with the same explicit id at once. The second adds nothing, or fails if its content
 -- differs.
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

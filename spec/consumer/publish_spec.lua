@@ -1,4 +1,5 @@
 -- ctx:publish: messages for declared publishers, staged in the outbox in the handler's transaction.
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

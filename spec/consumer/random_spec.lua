@@ -3,6 +3,7 @@
 --
 -- The seed is printed; MOONTIDE_SPEC_SEED repeats a run, MOONTIDE_SPEC_ROUNDS
 -- makes it longer.
+-- Tags: #full-postgres #full-mysql #asan
 local bit = require "bit"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
@@ -264,7 +265,7 @@ dialect.each(function(database)
       rescript, rescript,
     }
 
-    local base = tonumber(os.getenv "MOONTIDE_SPEC_SEED") or os.time()
+    local base = require("spec.support.seeded").seed
     for round = 1, ROUNDS do
       local seed = base + round - 1
       it(("applies each message once per key and in order (seed %d)"):format(seed), function()

@@ -1,5 +1,6 @@
 -- A chain of projections that read each other's read models, with random operator actions, failures and compaction.
 -- Each must end equal to its source, and each key's newest message must match.
+-- Tags: #full-postgres #full-mysql #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -143,7 +144,7 @@ dialect.each(function(database)
       assert.same(rows, newest, name)
     end
 
-    local base = tonumber(os.getenv "MOONTIDE_SPEC_SEED") or os.time()
+    local base = require("spec.support.seeded").seed
     for round = 1, ROUNDS do
       local seed = base + round - 1
       it(("ends equal to the first projection (seed %d)"):format(seed), function()

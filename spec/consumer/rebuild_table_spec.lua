@@ -386,8 +386,8 @@ dialect.each(function(database)
       rig:script((handlers():gsub("reset = [^\n]*", "")))
       assert.matches("table models still holds rows", rig.app:fails(78, "run", "--until-idle"))
       execute "DELETE FROM models"
-      rig.app:ok("run", "--until-idle")
-      rig.app:ok("run", "--until-idle")
+      rig:run_program()
+      rig:run_program()
       assert.equal("1 1", column "n")
     end)
 

@@ -84,7 +84,7 @@ dialect.each(function(database)
       end, 30, count .. " messages in the topic")
     end
 
-    it("gives the former key the state that it saw, also after compaction", function()
+    it("gives the former key the state that it saw, also after compaction #wide", function()
       start(workload())
       set("1", "x", 1)
       set("1", "x", 2)
@@ -123,7 +123,7 @@ dialect.each(function(database)
       end)
     end
 
-    it("keeps the states that undelivered messages retract, and exports them" .. slow, function()
+    it("keeps the states that undelivered messages retract, and exports them #wide" .. slow, function()
       start(workload "sign < 0 and event.payload.n == 1")
       set("1", "x", 1)
       set("2", "x", 10)

@@ -227,7 +227,7 @@ dialect.each(function(database)
       assert.is_false(exists(shadow))
     end)
 
-    it("does not report a cancel as a failure of a busy host", function()
+    it("does not report a cancel as a failure of a busy host #wide", function()
       local events = {}
       for i = 1, 1000 do events[i] = { "k" .. i, "spec.Put", { n = 1 } } end
       rig:append_all(events)

@@ -1,4 +1,5 @@
 -- Listeners and sagas run only after their checkpoints are locked and verified.
+-- Tags: #full-postgres #full-mysql
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -27,7 +28,7 @@ dialect.each(function(database)
 
       after_each(function() rig:close() end)
 
-      it("is called once per event when a slow call ends the batch early", function()
+      it("is called once per event when a slow call ends the batch early #wide", function()
         rig:append_all { { "B", "Put", { n = 2, slow = true } }, { "C", "Put", { n = 3 } } }
         rig:run()
         assert.equal(3, calls())

@@ -1,4 +1,5 @@
 -- A busy keyed projection predicts its rows from its own earlier writes.
+-- Tags: #cheap-sqlite
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
@@ -168,7 +169,7 @@ dialect.each(function(database)
       app:close()
     end)
 
-    it("applies each event once across a reload", function()
+    it("applies each event once across a reload #wide", function()
       while_busy(function()
         app:write("handlers/sums.lua", "return " .. SUMS:format "state.name = 'new'")
         host:signal "HUP"

@@ -1,4 +1,5 @@
 -- The data that reaches handlers and tables in a batch, with any values, concurrent writers and errors.
+-- Tags: #asan
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
@@ -94,7 +95,7 @@ dialect.each(function(database)
   end)
 
   describe("a sum that several writers add to", function()
-    it("has what each of them added", function()
+    it("has what each of them added #wide", function()
       local app = application.new { database = database, config = "partitions = 4, batch = 20", handlers = {
         ["sums.lua"] = [[
           local moontide = require "moontide"

@@ -54,7 +54,7 @@ dialect.each(function(database)
     assert.same({ true, 0 }, { app:json("forget", "--resume").complete, app:count "labels" })
   end)
 
-  it("waits for a running host", function()
+  it("waits for a running host #wide", function()
     start "event-store"
     app:ok("run", "--until-idle")
     local host = app:start "run"

@@ -1,3 +1,4 @@
+-- Tags: #cheap-sqlite #cheap-postgres #cheap-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 

@@ -1,3 +1,4 @@
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local erasure = require "spec.support.erasure"

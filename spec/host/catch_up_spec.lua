@@ -1,4 +1,5 @@
 -- A host that is killed during a long catch-up: no checkpoint may ever pass an unprocessed message.
+-- Tags: #wide #full-postgres #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local ledger = require "spec.support.ledger"

@@ -1,4 +1,5 @@
 -- Signals, pipes and limits, as a container runtime or a service manager applies them.
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"

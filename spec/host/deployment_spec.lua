@@ -1,4 +1,5 @@
 -- Deployments that switch links or change files under a running host.
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

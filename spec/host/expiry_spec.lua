@@ -1,4 +1,5 @@
 -- Rows with a retention period are deleted automatically by any running host.
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

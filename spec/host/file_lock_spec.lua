@@ -1,5 +1,6 @@
 -- A database file used by several processes. Closing any descriptor of a file drops all of the process's locks on it,
 -- so a process must not open the file a second time.
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

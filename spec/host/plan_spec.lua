@@ -292,7 +292,7 @@ dialect.each(function(database)
         assert.equal(found.start == "rebuild" and not case.keeps_epochs, app:count "CONSUMERS WHERE epoch > 0" > 0)
       end)
 
-      it("follows the plan at a reload: " .. name, function()
+      it("follows the plan at a reload: " .. name .. " #wide", function()
         prepare(case)
         if case[1] == "unsubscribed" then write(PLAIN) end
         local host = await.running(app, "run", "--workers", "1")
@@ -349,7 +349,7 @@ dialect.each(function(database)
       assert.matches('"x"', app:ok("run", "--until-idle"))
     end)
 
-    it("can pause a projection before on_change has begun its rebuild", function()
+    it("can pause a projection before on_change has begun its rebuild #wide", function()
       prepare(CASES[1])
       write('totals("c", { on_change = "rebuild", ' .. WIDER .. " })")
       local host = require "moontide.testing".host { app = app:file ".", database = app.db.url }
@@ -365,7 +365,7 @@ dialect.each(function(database)
       end, 10)
     end)
 
-    it("refuses to accept a projection's new key while its partitions differ", function()
+    it("refuses to accept a projection's new key while its partitions differ #wide", function()
       local function by(key) return ('totals("c", { key = function() return %q end })'):format(key) end
       prepare { "key", by "a" }
       app.db:execute "UPDATE CONSUMER_CHECKPOINTS SET position = 0 WHERE partition_no = 0"
@@ -392,7 +392,7 @@ dialect.each(function(database)
       assert.equal(2, tonumber(app.db:value "SELECT sum(n) FROM c"))
     end)
 
-    it("renames nothing if only a trial refuses a rebuild", function()
+    it("renames nothing if only a trial refuses a rebuild #wide", function()
       local sql = [[m.sql_projection "s" { on_change = "side-by-side", revision = %d, reset = function() end,
         tables = "s.sql", on = { Paid = function() end } }]]
       prepare { "renamed", PLAIN }

@@ -1,4 +1,5 @@
 -- A deployment that fails after its plan leaves nothing that could break the running scripts.
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

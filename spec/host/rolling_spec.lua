@@ -1,4 +1,5 @@
 -- Rolling deployments: the most recently deployed scripts own a consumer, and other hosts release it.
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

@@ -1,5 +1,6 @@
 -- Hosts with different scripts, as in a rolling deployment: a host that takes over sagas must know their current
 -- steps.
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

@@ -1,4 +1,5 @@
 -- The history of loaded scripts.
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

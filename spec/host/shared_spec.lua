@@ -1,4 +1,5 @@
 -- Projections that have caught up share one read of the topic and one transaction.
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

@@ -1,4 +1,5 @@
 -- The host's notifications to its service manager, and the systemd unit that enables them.
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

@@ -1,4 +1,5 @@
 -- Narrow scopes, stream tickets and CORS.
+-- Tags: #wide
 local application = require "spec.support.application"
 local http = require "spec.support.http"
 local process = require "spec.support.process"

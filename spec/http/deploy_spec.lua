@@ -1,4 +1,5 @@
 -- The examples in examples/deploy, on loopback ports.
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

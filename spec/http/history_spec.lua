@@ -1,4 +1,5 @@
 -- What a host records for the charts and the flow map of the console.
+-- Tags: #wide
 local application = require "spec.support.application"
 local http = require "spec.support.http"
 local process = require "spec.support.process"

@@ -1,4 +1,5 @@
 -- POST /inbox/NAME.
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"

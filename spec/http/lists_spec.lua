@@ -1,4 +1,5 @@
 -- The operator lists: cursors, and searches by text and time.
+-- Tags: #wide
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"
 local process = require "spec.support.process"

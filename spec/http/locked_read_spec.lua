@@ -1,4 +1,5 @@
 -- Reads and waits are retried when they find a lock.
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

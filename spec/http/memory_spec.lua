@@ -1,4 +1,5 @@
 -- Large requests and slow readers cannot take the HTTP server down.
+-- Tags: #wide
 local application = require "spec.support.application"
 local http = require "spec.support.http"
 local process = require "spec.support.process"

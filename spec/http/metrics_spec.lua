@@ -1,4 +1,5 @@
 -- /metrics, the alert rules and the dashboard.
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"

@@ -1,4 +1,5 @@
 -- The OpenAPI document. scripts/client-check tries it with real client generators.
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"

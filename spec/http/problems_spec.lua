@@ -1,4 +1,5 @@
 -- The types of problem documents, and the requests that the application routes refuse or wait for.
+-- Tags: #wide #full-postgres #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"

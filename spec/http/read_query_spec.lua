@@ -1,4 +1,5 @@
 -- The questions of a web page: lists, prefixes, keys, counts, and waits through several projections.
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"

@@ -1,4 +1,5 @@
 -- Clients and scopes that use the former name of a projection.
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"

@@ -1,4 +1,5 @@
 -- The routes that replay the events of some keys.
+-- Tags: #wide
 local application = require "spec.support.application"
 local http = require "spec.support.http"
 local moontide = require "moontide"

@@ -1,4 +1,5 @@
 -- The HTTP server: access, limits and supervision.
+-- Tags: #wide
 local application = require "spec.support.application"
 local http = require "spec.support.http"
 local process = require "spec.support.process"

@@ -1,4 +1,5 @@
 -- The rules of an inbox that do not depend on its broker.
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"
 local kit = require "spec.support.kit"
@@ -158,7 +159,7 @@ dialect.each(function(database)
       assert.is_true(body == rig.host:call("inbox.show", { id = letters()[1].id }).body)
     end)
 
-    it("lets map change or ignore a message, and survives its failures", function()
+    it("lets map change or ignore a message, and survives its failures #wide", function()
       open(inbox [[map = function(m)
         if m.type == "Same" then m.key = 7 return m end
         while m.type == "Endless" do end

@@ -1,4 +1,5 @@
 -- ctx:http against the testing kit's mocks.
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"
 

@@ -1,4 +1,5 @@
 -- Delayed jobs and messages, and unique jobs.
+-- Tags: #cheap-sqlite
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"
 

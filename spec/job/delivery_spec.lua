@@ -1,4 +1,5 @@
 -- Synchronous and deferred listeners, and the operations on jobs.
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"
 

@@ -1,4 +1,5 @@
 -- Compares what a service did with what the database recorded, under failures and concurrent changes.
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

@@ -225,7 +225,7 @@ dialect.each(function(database)
     assert.equal("s", rig.noted "a")
   end)
 
-  it("takes a removed schedule back with a reload of unchanged scripts", function()
+  it("takes a removed schedule back with a reload of unchanged scripts #wide", function()
     start(with(schedule("s", 'every = "5m"')))
     local host = rig.app:start("run", "--workers", "1")
     finally(function() host:signal "TERM"; host:wait() end)

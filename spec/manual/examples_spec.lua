@@ -50,7 +50,7 @@ dialect.each(function(database)
   for _, name in ipairs(sorted_keys(cases)) do
     local run = cases[name][database.sql_dialect:match "%a+"]
     if run then
-      it("runs the example " .. name, function()
+      it("runs the example " .. name .. " #wide", function()
         local case = manual.case(database)
         finally(function() case:close() end)
         run(case, manual.code(name))

@@ -1,4 +1,5 @@
 -- Aggregates: invalid decisions of commands, their error messages, and concurrent commands.
+-- Tags: #full-postgres #full-mysql
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local moontide = require "moontide"
@@ -170,7 +171,7 @@ dialect.each(function(database)
         .. "revision 0, position 2", refused "state")
     end)
 
-    it("does not fail when a concurrent command stores a snapshot", function()
+    it("does not fail when a concurrent command stores a snapshot #wide", function()
       start "snapshot = { every = 1 }"
       rig.host:append("spec.purse", "A", { moontide.event("purse.Filled", { by = 1 }) })
       rig.host:close()

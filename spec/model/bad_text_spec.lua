@@ -2,6 +2,7 @@
 -- surrogates, control characters and long keys of multibyte characters.
 -- Wherever a handler passes text, it is accepted or refused at once, equally on
 -- every database. Accepted text reads back unchanged.
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 

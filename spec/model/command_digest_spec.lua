@@ -39,7 +39,7 @@ dialect.each(function(database)
 
     local function digests() return tonumber(app.db:value "SELECT count(*) FROM MOONTIDE_COMMAND_DIGESTS") end
 
-    it("is refused with other arguments, and repeats with equal values", function()
+    it("is refused with other arguments, and repeats with equal values #wide", function()
       local api = http.serve(app)
       finally(function() api:stop() end)
       local uuid = id_of(1)
@@ -82,7 +82,7 @@ dialect.each(function(database)
       assert.equal("repeated", command(2, '{"who":"c"}'))
     end)
 
-    it("has a digest that does not link equal arguments, and that expires with its result", function()
+    it("has a digest that does not link equal arguments, and that expires with its result #wide", function()
       command(1, '{"who":"a"}')
       command(2, '{"who":"a"}')
       assert.equal(2, tonumber(app.db:value "SELECT count(DISTINCT digest) FROM MOONTIDE_COMMAND_DIGESTS"))

@@ -79,7 +79,7 @@ dialect.each(function(database)
     assert.not_matches(WARNING, start(changed .. ", revision = 1, upcast = { [0] = function() end }"))
   end)
 
-  it("warns of incompatible fields on reload" .. (database.name == "sqlite" and "" or " #slow"), function()
+  it("warns of incompatible fields on reload" .. (database.name == "sqlite" and "" or " #slow") .. " #wide", function()
     app:write("moontide.conf.lua", "return { reload = { watch = false }, workers = 1 }")
     declare(app, 'moontide.event_type "E" { fields = { n = t.integer() } }')
     local host = await.running(app, "run")

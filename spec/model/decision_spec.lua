@@ -1,4 +1,5 @@
 -- Decisions: commands that read events by their tags.
+-- Tags: #wide #cheap-sqlite
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local moontide = require "moontide"

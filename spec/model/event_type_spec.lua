@@ -1,5 +1,6 @@
 -- Event types: what handlers see of events that were stored with an older or a
 -- newer revision, and what is refused at append.
+-- Tags: #full-postgres #full-mysql #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -184,7 +185,7 @@ dialect.each(function(database)
       end
     end)
 
-    it("stops a step that runs for ever, like a handler", function()
+    it("stops a step that runs for ever, like a handler #wide", function()
       start(named "revision = 1, upcast = { [0] = function() while true do end end }",
         { retry = { attempts = 1 }, on_error = "dead_letter", limits = { time = "1s" } })
       rig:append("A", "spec.Named", {}, { revision = 0 })
@@ -348,7 +349,7 @@ dialect.each(function(database)
         assert.matches("payload.numbers[2] duplicates item 1;", problem, 1, true)
       end)
 
-      it("checks a large set in linear time", function()
+      it("checks a large set in linear time #wide", function()
         start(FIELDS, { limits = { time = "20s" } }) -- comparing all pairs would take far longer
         local colours = require("moontide").array()
         for i = 1, 200000 do colours[i] = "c" .. i end

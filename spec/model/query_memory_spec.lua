@@ -1,4 +1,5 @@
 -- ctx:query reads rows one by one, so limits.memory stops a large result.
+-- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"

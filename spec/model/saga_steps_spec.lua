@@ -1,5 +1,6 @@
 -- Orchestrated sagas: the host sends each step's command, handles the replies,
 -- and compensates the completed steps when one fails.
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local process = require "spec.support.process"
@@ -283,7 +284,7 @@ dialect.each(function(database)
       assert.same({ "moontide:step" }, deadlines())
     end)
 
-    it("keeps its deadline when an order turns out to be about another step", function()
+    it("keeps its deadline when an order turns out to be about another step #wide", function()
       start()
       tell "order.Placed"
       rig.app:ok("sagas", "retry", "order", "O-1")
@@ -315,7 +316,7 @@ dialect.each(function(database)
       assert.same({ "moontide:step" }, deadlines())
     end)
 
-    it("gets its deadline back from an operator's order after the row was deleted", function()
+    it("gets its deadline back from an operator's order after the row was deleted #wide", function()
       start()
       tell "order.Placed"
       rig:query "DELETE FROM SAGA_DEADLINES"
@@ -358,7 +359,7 @@ dialect.each(function(database)
         rig:query("SELECT metadata_json AS metadata FROM SAGA_DEADLINES")[1].metadata)
     end)
 
-    it("resends a parked message, automatically and on an operator's order", function()
+    it("resends a parked message, automatically and on an operator's order #wide", function()
       start()
       tell("order.Placed", "payment.Authorized", "stock.Unavailable")
       local function park()
@@ -484,7 +485,7 @@ dialect.each(function(database)
       assert.same({ 2, "stuck", 5 }, { #second.sagas, second.sagas[1].id, second.total })
     end)
 
-    it("shows operators its steps, and follows their orders about the awaited one", function()
+    it("shows operators its steps, and follows their orders about the awaited one #wide", function()
       start()
       tell("order.Placed", "payment.Authorized", "stock.Unavailable")
       local shown = rig.app:json("sagas", "show", "order", "O-1").steps
@@ -524,7 +525,7 @@ dialect.each(function(database)
       assert.matches("steps payment, stock, shipment %(pivot%), confirm\n", rig.app:ok "check")
     end)
 
-    it("is not compensated by an operator's retry, and continues when a command is confirmed", function()
+    it("is not compensated by an operator's retry, and continues when a command is confirmed #wide", function()
       start()
       tell "order.Placed"
       rig.app:ok("sagas", "retry", "order", "O-1")

@@ -82,7 +82,7 @@ dialect.each(function(database)
       for _, sql in ipairs { "SELECT * FROM own", "DELETE FROM own", "DELETE FROM other", "DELETE FROM SAGA_STEPS" } do
         rig:append("W", "Sql", { sql = sql })
       end
-      rig.app:moontide("run", "--until-idle")
+      rig:run_program()
       assert.same({ 3, 3, 3 }, { #rig.app:json("dead-letters").messages, count "own", count "other" })
     end)
 

@@ -1,4 +1,5 @@
 -- testing.saga: a saga driven step by step, and the assertions about it.
+-- Tags: #full-postgres #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local moontide = require "moontide"
@@ -240,7 +241,7 @@ dialect.each(function(database)
       end)
     end)
 
-    it("lets the clock of a borrowed host run again when it is closed", function()
+    it("lets the clock of a borrowed host run again when it is closed #wide", function()
       open()
       local host = saga.host
       local second = testing.saga(saga.declaration, { host = host })

@@ -1,4 +1,5 @@
 -- ctx:upsert: a batch merges upserts where it can, without changing the result.
+-- Tags: #asan
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local moontide = require "moontide"
@@ -243,7 +244,7 @@ return moontide.sql_projection "sums" { tables = "sql/sums.sql", on = {
       return lines
     end
 
-    local base = tonumber(os.getenv "MOONTIDE_SPEC_SEED") or os.time()
+    local base = require("spec.support.seeded").seed
     for seed = base, base + ROUNDS - 1 do
       it(("gives the same result as the calls run one by one (seed %d)"):format(seed), function()
         local list = sequence(seed)

@@ -67,7 +67,7 @@ dialect.only("sqlite", function(database)
       end
     end)
 
-    it("masks secrets in check, logs and failure reasons", function()
+    it("masks secrets in check, logs and failure reasons #wide", function()
       app:write("pem", "hunter2-first\nhunter2-second\n")
       app:configure 'app = { api_key = "hunter2-literal", pem = "x" .. file "pem", zone = "Europe/Berlin" }'
       handler [[local text = moontide.json.encode(moontide.config)

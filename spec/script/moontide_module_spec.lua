@@ -1,4 +1,5 @@
 -- The module "moontide" as specs and editors see it, outside the host.
+-- Tags: #asan
 local moontide = require "moontide"
 
 local LATER = { listener = true }

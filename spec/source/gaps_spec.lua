@@ -1,4 +1,5 @@
 -- A consumer keeps its open gaps, whatever an operator does to it.
+-- Tags: #wide
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local source = require "spec.support.source"

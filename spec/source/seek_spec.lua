@@ -38,7 +38,7 @@ dialect.each(function(database)
 
     after_each(function() app:close() end)
 
-    it("delivers the rows that replace lost ones with new ids, after each restore", function()
+    it("delivers the rows that replace lost ones with new ids, after each restore #wide", function()
       start { { "A", 1 }, { "A", 2 }, { "A", 3 } }
       local host = app:start "run"
       for round, want in ipairs { "1 2 3 12 12 12", "1 2 3 12 12 12 22 22 22" } do

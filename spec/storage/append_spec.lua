@@ -1,3 +1,4 @@
+-- Tags: #full-mysql
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 
@@ -318,7 +319,7 @@ dialect.each(function(database)
       assert.same({ a = { 0, 1, 2 }, b = { 0, 1 } }, sequences)
     end)
 
-    it("of programs that append at the same time are all there, each once", function()
+    it("of programs that append at the same time are all there, each once #wide", function()
       app:ok("schema", "upgrade")
       local events = {}
       for i = 1, 200 do events[i] = { aggregate_id = "K-" .. i % 5 } end

@@ -159,7 +159,7 @@ dialect.each(function(database)
     end)
   end)
 
-  it("writers that emit at the same time get positions that are all different", function()
+  it("writers that emit at the same time get positions that are all different #wide", function()
     local started = {}
     for w = 1, 4 do
       local list = {}

@@ -82,7 +82,7 @@ dialect.each(function(database)
       assert.equal("A-1", app.db:value "SELECT aggregate_id FROM MOONTIDE_CLOSED_STREAMS")
     end)
 
-    it("has its own problem type over HTTP", function()
+    it("has its own problem type over HTTP #wide", function()
       app:append { {} }
       local api = http.serve(app)
       local closed = api:post("/v1/aggregates/close", { aggregate = "spec.thing", id = "A-1" })
@@ -96,7 +96,7 @@ dialect.each(function(database)
       end
     end)
 
-    it("cannot be declared while an older host runs", function()
+    it("cannot be declared while an older host runs #wide", function()
       app:write("handlers/a.lua", script(OPEN))
       local api = http.serve(app)
       process.wait_until(function() return app:count "MOONTIDE_STATE WHERE kind = 'host-release'" > 0 end,

@@ -174,7 +174,7 @@ dialect.each(function(database)
       assert.is_nil(through())
     end)
 
-    it("is done by a running host as scheduled", function()
+    it("is done by a running host as scheduled #wide", function()
       start 'compaction = { schedule = "50ms" }, poll = { max_interval = "20ms" }'
       write({ "a", "b", "a" }, { age = 0 })
       local host = app:start("run")

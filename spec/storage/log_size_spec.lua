@@ -1,4 +1,5 @@
 -- SQLite's write-ahead log is repeatedly truncated to its limit, and a program that prevents this is reported.
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"

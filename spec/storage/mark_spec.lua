@@ -1,4 +1,5 @@
 -- Which transactions hold the high-water mark back, and that nothing is applied out of order meanwhile.
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local ledger = require "spec.support.ledger"
@@ -240,7 +241,7 @@ dialect.only("postgres", function(database)
   end
 
   it("no event appears below the position of a reading host, whatever eight writers do", function()
-    local seed = os.time()
+    local seed = require("spec.support.seeded").seed
     math.randomseed(seed)
     app.db:hold "BEGIN; SELECT pg_current_xact_id();"
     local host = app:start "run"

@@ -108,7 +108,7 @@ dialect.each(function(database)
   end)
 
   describe("two hosts on one database", function()
-    it("apply every event once", function()
+    it("apply every event once #wide", function()
       app:ok("run", "--until-idle")
       local events = {}
       for i = 1, 3000 do events[i] = { aggregate_id = "K-" .. i % 50 } end

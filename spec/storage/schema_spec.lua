@@ -223,7 +223,7 @@ dialect.each(function(database)
       assert.same({ "mine" }, { app.db:tables()[1]:lower(), app.db:tables()[2] })
     end)
 
-    it("is created once when several programs start at once", function()
+    it("is created once when several programs start at once #wide", function()
       local started = {}
       for i = 1, 6 do started[i] = app:start("append", "events.ndjson") end
       for i = 1, 6 do

@@ -25,9 +25,9 @@ local JOINED = "SELECT count(*) FROM PARTITION_INSTANCES WHERE instance_id = '%s
 
 local await = {}
 
---- state(host, what, condition): returns the condition's value. A timeout shows the host's log.
+--- state(host, what, condition): returns the condition's value. A timeout or the host's exit raises with its log.
 function await.state(host, what, condition)
-  return process.wait_until(condition, LIMIT, function() return what .. "\n" .. host:err() end)
+  return process.wait_until(condition, LIMIT, function() return what .. "\n" .. host:err() end, host)
 end
 
 --- value(host, db, sql, wanted): until the query returns this value.
@@ -81,10 +81,7 @@ end
 
 --- ready(host): until a host from `start` or `launch` is ready. Returns the host.
 function await.ready(host)
-  await.state(host, "the host to be ready", function()
-    local alive = host:alive()
-    return host.is_ready() or not assert(alive, "the host has exited\n" .. host:err())
-  end)
+  await.state(host, "the host to be ready", host.is_ready)
   return host
 end
 

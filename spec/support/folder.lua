@@ -94,7 +94,9 @@ end
 
 --- launch(program, ...): starts any program in the background. It is stopped when the folder closes.
 function Folder:launch(program, ...)
-  local started = process.start(complete(self, command_of(program, ...)))
+  local command = complete(self, command_of(program, ...))
+  command.is_host = program == folder.program or nil
+  local started = process.start(command)
   self.started[#self.started + 1] = started
   return started
 end

@@ -98,6 +98,14 @@ function Rig:reopen(changes)
   return self:open(changes)
 end
 
+--- run_program(): `moontide run --until-idle`. The host is closed meanwhile, because it would keep its leases.
+function Rig:run_program()
+  aside(self, self.host.close, self.host)
+  self.host = nil
+  self.app:ok("run", "--until-idle")
+  self:open()
+end
+
 function Rig:close()
   if self.host then aside(self, self.host.close, self.host) end -- closing logs the counts of suppressed lines
   self.app:close()

@@ -14,13 +14,30 @@ local SIGNALS = { HUP = 1, INT = 2, QUIT = 3, KILL = 9, USR1 = 10, USR2 = 12, TE
 local CLOCK_MONOTONIC = 1
 local PAUSE_MS = 5         -- initial interval between checks of a condition
 local LONGEST_PAUSE_MS = 100
-local RUN_LIMIT = 120 -- seconds
+local RUN_LIMIT = 300 -- seconds
 local BACKGROUND_LIMIT = 900 -- seconds; a spec should stop its background programs sooner
+local AFTER_EXIT = 5 -- seconds for the last output of a host to arrive
 local LEAST_WAIT = 120 -- seconds; a busy machine may delay a process for long
 
 -- The variables that every program inherits. All others must be passed explicitly.
 local KEPT = { "PATH", "HOME", "TMPDIR", "ASAN_OPTIONS", "UBSAN_OPTIONS", "LSAN_OPTIONS", "SPEC_STATEMENTS",
-  "MOONTIDE_JDBC_OWNER", "MOONTIDE_H2_JAR", "MOONTIDE_HSQLDB_JAR" }
+  "MOONTIDE_JDBC_OWNER", "MOONTIDE_H2_JAR", "MOONTIDE_HSQLDB_JAR", "LD_PRELOAD", "SPEC_CLOCK" }
+
+-- The first tier of scripts/test must not depend on the machine's speed.
+local function refuse_in_first_tier(action)
+  if os.getenv "SPEC_CLOCK" then error(("a spec that %s needs the tag #wide"):format(action), 3) end
+end
+
+-- The background hosts whose exit the spec has neither caused nor seen.
+local hosts = {}
+
+-- One of those hosts, if all of them have exited.
+local function lost_host()
+  for host in pairs(hosts) do
+    if host:code() == nil then return nil end
+  end
+  return (next(hosts))
+end
 
 --- quote(word): the word as the shell reads it back, unchanged.
 function process.quote(word)
@@ -45,6 +62,7 @@ end
 
 --- now(): seconds on a clock that only goes forward.
 function process.now()
+  refuse_in_first_tier "measures time"
   local time = ffi.new "struct moontide_spec_timespec"
   ffi.C.clock_gettime(CLOCK_MONOTONIC, time)
   return tonumber(time.tv_sec) + tonumber(time.tv_nsec) / 1e9
@@ -53,17 +71,21 @@ end
 --- wait_until(condition, seconds, what): polls until the condition holds and returns its value. After the deadline it
 --- raises with `what`: a text, or a function that returns the evidence. The deadline only ends specs that hang, so it
 --- is at least LEAST_WAIT. Most conditions start a program, so the interval grows over time to leave the CPU to the
---- awaited work.
-function process.wait_until(condition, seconds, what)
-  local start = process.now()
+--- awaited work. It also raises soon after `worker` has exited, or else the last of the spec's hosts.
+function process.wait_until(condition, seconds, what, worker)
+  refuse_in_first_tier "waits"
+  local start, last_alive = process.now(), 0
   seconds = math.max(seconds, LEAST_WAIT)
   while true do
+    local waited, watched = process.now() - start, worker or lost_host()
+    local exited = watched and watched:code() and watched
     local value = condition()
     if value then return value end
-    local waited = process.now() - start
-    if waited > seconds then
+    if not exited then last_alive = waited end
+    if waited > math.min(seconds, last_alive + AFTER_EXIT) then
       if type(what) == "function" then what = what() end
-      error(("waited %g seconds in vain for %s"):format(seconds, what or "a condition"), 2)
+      local cause = exited and ("\n%s exited with status %d\n%s"):format(exited.words, exited:code(), exited:err())
+      error(("waited %d seconds in vain for %s%s"):format(waited, what or "a condition", cause or ""), 2)
     end
     ffi.C.poll(nil, 0, math.max(PAUSE_MS, math.min(LONGEST_PAUSE_MS, waited * 1000 / 8)))
   end
@@ -71,6 +93,7 @@ end
 
 --- pause(ms): sleeps, for example for a random time before a kill. To wait for an event, use wait_until.
 function process.pause(ms)
+  refuse_in_first_tier "sleeps"
   ffi.C.poll(nil, 0, math.floor(ms))
 end
 
@@ -122,6 +145,7 @@ end
 -- (a path instead of out), `before` (shell code run first, such as a
 -- ulimit), `timeout` (seconds; passing it is an error).
 function process.run(command)
+  if words_of(command):find "%f[%w]sleep %d" then refuse_in_first_tier "sleeps" end
   local scratch = assert(command.scratch, "scratch is missing")
   local out, err = command.stdout or scratch .. "out", scratch .. "err"
   local code, problem = spawn { words = arguments(command), env = environment(command.env), cwd = command.cwd or ".",
@@ -131,6 +155,7 @@ function process.run(command)
     out = command.stdout and "" or process.read_file(out) or "",
     err = problem or process.read_file(err) or "",
   }
+  if result.err:find "starts a supervisor needs the tag" then refuse_in_first_tier "starts a supervisor" end
   if code == nil then
     error(("did not end within %d seconds: %s\n%s%s"):format(command.timeout or RUN_LIMIT, words_of(command),
       result.out, result.err), 2)
@@ -161,9 +186,10 @@ end
 local Started = {}
 Started.__index = Started
 
---- start(command): starts in the background; the fields are those of run.
+--- start(command): starts in the background; the fields are those of run, and `is_host`.
 -- Gives an object with the pid.
 function process.start(command)
+  refuse_in_first_tier "starts a background process"
   local scratch = assert(command.scratch, "scratch is missing")
   local self = setmetatable({ scratch = scratch, words = words_of(command) }, Started)
   -- The inner shell writes its own pid and becomes the program.
@@ -175,12 +201,20 @@ function process.start(command)
     process.quote(inner), process.quote(scratch), self.words, process.quote(scratch .. "code"),
     process.quote(input_path(command, scratch)), process.quote(scratch .. "out"), process.quote(scratch .. "err"))
   assert(os.execute(line) == 0, "cannot start " .. self.words)
+  hosts[self] = command.is_host
   self.pid = process.wait_until(function() return number_in(scratch .. ".pid") end, 10, "the start of " .. self.words)
   return self
 end
 
+--- code(): its exit status, or nil while it runs.
+function Started:code()
+  return number_in(self.scratch .. "code")
+end
+
 function Started:alive()
-  return number_in(self.scratch .. "code") == nil
+  if self:code() == nil then return true end
+  hosts[self] = nil
+  return false
 end
 
 function Started:out() return process.read_file(self.scratch .. "out") or "" end
@@ -189,6 +223,7 @@ function Started:err() return process.read_file(self.scratch .. "err") or "" end
 --- signal(name): by pid, and only while it runs.
 function Started:signal(name)
   if not self:alive() then return false end
+  if name == "KILL" or name == "TERM" or name == "INT" then hosts[self] = nil end
   return process.signal(self.pid, name)
 end
 
@@ -228,8 +263,8 @@ end
 
 --- wait(seconds): waits until it exits, and returns { code, out, err }.
 function Started:wait(seconds)
-  local code = process.wait_until(function() return number_in(self.scratch .. "code") end, seconds or 30,
-    function() return ("the end of %s\n%s%s"):format(self.words, self:out(), self:err()) end)
+  local code = process.wait_until(function() return not self:alive() and self:code() end, seconds or 30,
+    function() return ("the end of %s\n%s%s"):format(self.words, self:out(), self:err()) end, self)
   return { code = code, out = self:out(), err = self:err() }
 end
 

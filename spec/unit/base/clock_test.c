@@ -1,3 +1,4 @@
+/* Tags: #wide */
 #include "base/clock.h"
 
 #include <setjmp.h>

@@ -2,6 +2,7 @@
  * Attempt slot: a worker's record of its call is read completely or not at all,
  * and content that no worker would write is refused.
  */
+/* Tags: #wide */
 #include "consumer/core/attempt_slot.h"
 
 #include "base/clock.h"

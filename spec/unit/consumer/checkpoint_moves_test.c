@@ -2,6 +2,7 @@
  * Tests the guards of a shared transaction. Each case changes one thing that
  * the host has assumed about one member. No checkpoint may then move.
  */
+/* Tags: #wide */
 #include "lease_support.h"
 
 #include "consumer/store/checkpoint_moves.h"

@@ -3,6 +3,7 @@
  * its message, while the worker still holds its leases. Undoing an attempt that
  * was recorded in advance removes nothing else.
  */
+/* Tags: #wide */
 #include "topic_fixture.h"
 
 #include "base/hash.h"

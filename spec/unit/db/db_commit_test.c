@@ -1,4 +1,5 @@
 /* db_commit_begin and db_commit_end, with drivers that wait and that do not. */
+/* Tags: #wide */
 #include "db_support.h"
 
 #include "base/clock.h"

@@ -2,6 +2,7 @@
  * The rules of db/db.h that hold on every driver, in portable SQL. Features of
  * a single driver have their own tests.
  */
+/* Tags: #wide */
 #include "db_support.h"
 
 #include "base/clock.h"

@@ -1,4 +1,5 @@
 /* The SQLite driver and its file: opening, full disks, lost files. */
+/* Tags: #wide */
 #include "db_support.h"
 
 #include <fcntl.h>

@@ -1,4 +1,5 @@
 /* Queries with large results, which are read row by row. */
+/* Tags: #wide */
 #include "db_support.h"
 
 #define ROWS 100

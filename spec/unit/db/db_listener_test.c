@@ -1,4 +1,5 @@
 /* Listeners signal the commits of other connections. */
+/* Tags: #wide */
 #include "db_support.h"
 
 #include "base/clock.h"

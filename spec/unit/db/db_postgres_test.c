@@ -1,4 +1,5 @@
 /* Features and faults specific to PostgreSQL. */
+/* Tags: #wide */
 #include "db_support.h"
 
 #include "db/catalog.h"

@@ -1,4 +1,5 @@
 /* The queue, bulk statements and lookups, on every driver. */
+/* Tags: #wide */
 #include "db_support.h"
 
 /* --- the queue ----------------------------------------------------------- */

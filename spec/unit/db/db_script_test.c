@@ -1,4 +1,5 @@
 /* Restrictions on scripts' statements, and scripts of several statements. */
+/* Tags: #wide */
 #include "db_support.h"
 
 #include "base/clock.h"

@@ -3,6 +3,7 @@
  * connection before the COMMIT reaches the server, after the server has
  * committed, or after its answer. Runs in the project's folder.
  */
+/* Tags: #wide */
 #include "db_support.h"
 
 #include "base/clock.h"

@@ -1,4 +1,5 @@
 /* The queue, bulk statements and lookups on MariaDB. */
+/* Tags: #wide */
 #include "mysql_support.h"
 
 static void begin_with_table(struct fixture *f)

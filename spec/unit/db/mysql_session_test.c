@@ -1,5 +1,6 @@
 /* MariaDB behaviours that would harm a naive session, and how the driver
  * handles them. */
+/* Tags: #wide */
 #include "mysql_support.h"
 
 #include <pthread.h>

@@ -1,4 +1,5 @@
 /* Values to and from MariaDB, results, and the tables of a shape. */
+/* Tags: #wide */
 #include "mysql_support.h"
 
 #include "base/hash.h"

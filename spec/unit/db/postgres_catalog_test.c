@@ -1,5 +1,6 @@
 /* Prepares every statement on PostgreSQL. db_catalog_test.c does the same on
  * SQLite, and mysql_append_test.c on MariaDB. */
+/* Tags: #wide */
 #include "db_support.h"
 
 #include "db/postgres/postgres.h"

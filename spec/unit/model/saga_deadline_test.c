@@ -2,6 +2,7 @@
  * Saga deadlines, on every database. The sets, moves, cancels and clears of a
  * batch end as one row per name. Due deadlines are read in order and fire once.
  */
+/* Tags: #wide */
 #include "db_support.h"
 
 #include "base/clock.h"

@@ -3,6 +3,7 @@
  * the tables. Every statement uses an index on every database, even on tables
  * that were never analyzed.
  */
+/* Tags: #wide */
 #include "db_support.h"
 
 #include "base/arena.h"

@@ -1,4 +1,5 @@
 /* How instances divide the partitions of their consumers. */
+/* Tags: #wide */
 #include "lease_support.h"
 
 #include "partition/coordinator_parts.h"

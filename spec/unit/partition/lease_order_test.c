@@ -3,6 +3,7 @@
  * own session. One applies under leases that the other takes over or is given.
  * A step that hits a lock waits, and delays its instance's later steps.
  */
+/* Tags: #wide */
 #include "lease_support.h"
 
 #include "consumer/store/checkpoint.h"

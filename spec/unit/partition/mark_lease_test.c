@@ -1,4 +1,5 @@
 /* Only one host at a time moves a topic's mark, and an expired one cannot. */
+/* Tags: #wide */
 #include "lease_support.h"
 
 #include "sql_statements.h"

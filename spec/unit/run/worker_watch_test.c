@@ -4,6 +4,7 @@
  * stopped process, or one that waits for the database, is not mistaken for
  * that.
  */
+/* Tags: #wide */
 #include "run/supervisor/worker_watch.h"
 
 #include "base/clock.h"

@@ -1,4 +1,5 @@
 /* The rules for optional tables, applied to each one in TABLE_MAP. */
+/* Tags: #wide */
 #include "db_support.h"
 
 #include "schema/schema.h"

@@ -1,4 +1,5 @@
 /* The schema: created, checked, seeded, guarded, upgraded, printed. */
+/* Tags: #wide */
 #include "schema/schema.h"
 #include "temp_database.h"
 

@@ -1,4 +1,5 @@
 /* The table of small state, with and without its existence. */
+/* Tags: #wide */
 #include "db_support.h"
 
 #include "schema/schema.h"

@@ -1,3 +1,4 @@
+/* Tags: #wide */
 #include "base/clock.h"
 #include "script/vm/lua_call.h"
 #include "script/vm/state.h"

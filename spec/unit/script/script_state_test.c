@@ -1,3 +1,4 @@
+/* Tags: #wide */
 #include "base/buffer.h"
 #include "base/clock.h"
 #include "script/vm/lua_call.h"

@@ -2,6 +2,7 @@
  * The SQL function for writers in other languages keeps the rules of
  * topic/append.c, for the shared table and for an aggregate's own.
  */
+/* Tags: #wide */
 #include "db_support.h"
 
 #include "schema/schema.h"

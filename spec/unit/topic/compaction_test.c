@@ -4,6 +4,7 @@
  * not compacted yet stays. What a batch has waited for another writer says
  * nothing of its size.
  */
+/* Tags: #wide */
 #include "temp_database.h"
 #include "topic_fixture.h"
 

@@ -3,6 +3,7 @@
  * position that becomes visible later, and it is held by nobody who drew no
  * position.
  */
+/* Tags: #wide */
 #include "mark_support.h"
 
 #define ROUNDS 40 /* a sequence logs ahead every 32 draws, and behaves then */

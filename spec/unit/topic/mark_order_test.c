@@ -3,6 +3,7 @@
  * writers and the detector: it never passes a position that becomes visible
  * later.
  */
+/* Tags: #wide */
 #include "mark_support.h"
 
 #include "sql_statements.h"

@@ -1,5 +1,6 @@
 /* The procedure by which programs in other languages append, and the host's
  * own append and reads beside it. */
+/* Tags: #wide */
 #include "mysql_support.h"
 
 #include "base/hash.h"
