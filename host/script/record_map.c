@@ -65,8 +65,9 @@ enum status record_map_open(const char *path,
 
     if (status == STATUS_OK)
         status = script_state_open(&state, &loading.map->state, diag);
-    if (status == STATUS_OK && lua_call_run(loading.map->state, load, &loading,
-                                            &failure) != LUA_CALL_OK)
+    if (status == STATUS_OK &&
+        lua_call_setup(loading.map->state, load, &loading, &failure) !=
+            LUA_CALL_OK)
         status = diag_set(diag, STATUS_CONFIG, "%s", failure.message);
     buffer_free(&loading.source);
     if (status != STATUS_OK) {

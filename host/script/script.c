@@ -145,7 +145,7 @@ static enum status run_step(struct loading *loading, lua_CFunction step,
     struct lua_failure failure;
 
     loading->bad_source = false;
-    if (lua_call_run(loading->script->state, step, loading, &failure) !=
+    if (lua_call_setup(loading->script->state, step, loading, &failure) !=
         LUA_CALL_OK)
         return diag_set(diag, STATUS_CONFIG, "%s", failure.message);
     if (loading->bad_source)
@@ -222,7 +222,6 @@ static enum status load_all(struct script *script,
     struct loading loading = {.script = script};
     enum status status;
 
-    script->state->limits.loads = true;
     status = run_step(&loading, step_begin, diag);
     if (status == STATUS_OK && options->bundle.data != NULL)
         status = load_bundle(&loading, diag);
@@ -230,7 +229,6 @@ static enum status load_all(struct script *script,
         status = load_folder(&loading, options, diag);
     if (status == STATUS_OK)
         status = run_step(&loading, step_end, diag);
-    script->state->limits.loads = false;
     return status;
 }
 
@@ -368,9 +366,11 @@ enum status script_open(const struct script_options *options,
     if (from_disk)
         source_set_seal(script->state->sources, script->state);
     status = check_late(script->state, diag);
+    script->state->limits.loads = true;
     if (status == STATUS_OK)
         status = personal_call_check(script->state, &script->set.event_types,
                                      diag);
+    script->state->limits.loads = false;
     if (status == STATUS_OK)
         status = find_warnings(script, diag);
     if (status != STATUS_OK)

@@ -531,7 +531,7 @@ static bool attach(struct handler_code *code, struct script_state *state,
     code->types = mem_alloc(set->total * sizeof(*code->types) + 1);
     code->wheres = mem_alloc(set->total * sizeof(*code->wheres) + 1);
     index_types(code);
-    return lua_call_run(state, prepare, code, failure) == LUA_CALL_OK;
+    return lua_call_setup(state, prepare, code, failure) == LUA_CALL_OK;
 }
 
 static void detach(struct handler_code *code)

@@ -58,7 +58,7 @@ static int read_slots(lua_State *L)
         buffer_clear(&copy->json);
         if (json_codec_encode_tree(L, VALUE, "state", &copy->json, &diag) !=
                 STATUS_OK ||
-            lua_call_run(copy->to->state, write_slot, copy, &failure) !=
+            lua_call_setup(copy->to->state, write_slot, copy, &failure) !=
                 LUA_CALL_OK)
             return luaL_error(L, "the state cannot be copied");
     }
@@ -77,11 +77,11 @@ bool handler_slots_copy(const struct handler_code *from,
     /* The old Lua state may be at its memory limit, and sorting keys allocates,
      * so raise the limit during the copy. */
     limits->memory = 2 * memory;
-    copied = lua_call_run(from->state, read_slots, &copy, &failure) ==
+    copied = lua_call_setup(from->state, read_slots, &copy, &failure) ==
              LUA_CALL_OK;
     copy.aggregates = true;
-    copied = copied && lua_call_run(from->state, read_slots, &copy, &failure) ==
-                           LUA_CALL_OK;
+    copied = copied && lua_call_setup(from->state, read_slots, &copy,
+                                      &failure) == LUA_CALL_OK;
     limits->memory = memory > limits->used ? memory : limits->used;
     buffer_free(&copy.json);
     return copied;

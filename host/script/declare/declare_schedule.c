@@ -85,7 +85,7 @@ enum status declare_schedule_next(struct script_state *state,
     struct search search = {schedule->next, after};
     struct lua_failure failure;
 
-    if (lua_call_run(state, enter_next, &search, &failure) != LUA_CALL_OK)
+    if (lua_call_setup(state, enter_next, &search, &failure) != LUA_CALL_OK)
         return diag_set(diag, STATUS_FAILED,
                         "cannot compute the next due time: %s",
                         failure.message);

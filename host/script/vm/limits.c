@@ -315,6 +315,14 @@ void limits_arm(struct limits *limits)
     note_cpu(limits, now);
     limits->deadline = limits->time_us < INT64_MAX - now ? now + limits->time_us
                                                          : INT64_MAX;
+    if (limits->loads)
+        limits_allow_load(limits);
+}
+
+void limits_allow_load(struct limits *limits)
+{
+    if (limits->deadline < INT64_MAX - LIMITS_LOAD_SECONDS * CLOCK_SECOND)
+        limits->deadline += LIMITS_LOAD_SECONDS * CLOCK_SECOND;
 }
 
 void limits_disarm(struct limits *limits)
@@ -358,18 +366,19 @@ void limits_spent(lua_State *L)
     limits_of(L)->seen = clock_monotonic();
 }
 
-static const char *who(const struct limits *limits)
-{
-    return limits->loads ? "script" : "handler";
-}
-
 void limits_time_text(const struct limits *limits, char out[LIMITS_TEXT_SIZE])
 {
     char limit[CLOCK_DURATION_SIZE];
 
     clock_format_duration(limits->time_us, limit);
-    (void)snprintf(out, LIMITS_TEXT_SIZE, "%s ran longer than limits.time = %s",
-                   who(limits), limit);
+    if (limits->loads)
+        (void)snprintf(
+            out, LIMITS_TEXT_SIZE,
+            "script ran longer than limits.time = %s plus %ds for loading",
+            limit, LIMITS_LOAD_SECONDS);
+    else
+        (void)snprintf(out, LIMITS_TEXT_SIZE,
+                       "handler ran longer than limits.time = %s", limit);
 }
 
 void limits_memory_text(const struct limits *limits, char out[LIMITS_TEXT_SIZE])
@@ -383,6 +392,6 @@ void limits_memory_text(const struct limits *limits, char out[LIMITS_TEXT_SIZE])
         unit++;
     }
     (void)snprintf(out, LIMITS_TEXT_SIZE,
-                   "%s needed more than limits.memory = %zu%s", who(limits),
-                   value, units[unit]);
+                   "%s needed more than limits.memory = %zu%s",
+                   limits->loads ? "script" : "handler", value, units[unit]);
 }

@@ -24,6 +24,8 @@
 #include <stdint.h>
 
 #define LIMITS_TEXT_SIZE 160
+/** Extra time for loading, because limits.time is sized for a handler. */
+#define LIMITS_LOAD_SECONDS 5
 
 /** The stack levels that belong to the code that called the host. */
 struct limits_caller {
@@ -45,7 +47,7 @@ struct limits {
     bool expired;     /* the running call passed its deadline */
     bool suspended;   /* the host expired the call in order to run it again */
     bool refused;     /* an allocation was refused during the running call */
-    bool loads;       /* script files are being loaded; no handler runs */
+    bool loads;       /* no handler runs; calls get LIMITS_LOAD_SECONDS more */
     bool deep;        /* the C stack is currently beyond its bound */
     int64_t seen;     /* monotonic time of the last clock check */
     int64_t cpu, cpu_seen;        /* CPU time, and when it was read */
@@ -84,6 +86,8 @@ struct limits_caller limits_enter(lua_State *L);
 void limits_arm(struct limits *limits);
 /** Stops the clock. The flags stay readable until the next limits_arm. */
 void limits_disarm(struct limits *limits);
+/** Gives the running call LIMITS_LOAD_SECONDS more. */
+void limits_allow_load(struct limits *limits);
 /** Sets the time that the running call has left, and returns the previous
  * amount. */
 int64_t limits_replace_time(struct limits *limits, int64_t left_us);

@@ -463,6 +463,18 @@ enum lua_outcome lua_call_run(struct script_state *state, lua_CFunction fn,
     return lua_call_protected(state->L, 1, 0, failure);
 }
 
+enum lua_outcome lua_call_setup(struct script_state *state, lua_CFunction fn,
+                                void *arg, struct lua_failure *failure)
+{
+    const bool before = state->limits.loads;
+    enum lua_outcome outcome;
+
+    state->limits.loads = true;
+    outcome = lua_call_run(state, fn, arg, failure);
+    state->limits.loads = before;
+    return outcome;
+}
+
 bool lua_call_succeeds(lua_State *L, lua_CFunction fn, int index)
 {
     int code;

@@ -58,6 +58,11 @@ bool lua_call_init(struct script_state *state) MUST_CHECK;
 enum lua_outcome lua_call_run(struct script_state *state, lua_CFunction fn,
                               void *arg,
                               struct lua_failure *failure) MUST_CHECK;
+/** Like lua_call_run, with the time limit of loading. Use it for work that
+ * calls no handler. */
+enum lua_outcome lua_call_setup(struct script_state *state, lua_CFunction fn,
+                                void *arg,
+                                struct lua_failure *failure) MUST_CHECK;
 
 /** Calls `fn` with the value at the positive `index`, and returns false if it
  * raises an error. `fn` must run no script code. A memory error is raised

@@ -1,6 +1,7 @@
 #include "script/vm/require.h"
 
 #include "base/buffer.h"
+#include "base/clock.h"
 #include "base/encoding.h"
 #include "script/vm/installed.h"
 #include "script/vm/lock.h"
@@ -238,13 +239,20 @@ static void push_cjson(lua_State *L, const char *name)
 static void run_module(lua_State *L, const char *name, bool native)
 {
     struct script_state *state = script_state_of(L);
+    const int64_t deadline = state->limits.deadline;
     struct lua_failure failure;
+    enum lua_outcome outcome;
 
     lua_pushstring(L, name);
-    if (native)
+    if (native) {
         script_state_push_native(state, L);
+        limits_allow_load(&state->limits);
+    }
     /* protected, so that a failure can clear the loading flag */
-    if (lua_call_protected(L, native ? 2 : 1, 1, &failure) != LUA_CALL_OK) {
+    outcome = lua_call_protected(L, native ? 2 : 1, 1, &failure);
+    if (native)
+        state->limits.deadline = deadline;
+    if (outcome != LUA_CALL_OK) {
         lua_rawgeti(L, LUA_REGISTRYINDEX, state->modules_ref);
         lua_pushnil(L);
         lua_setfield(L, -2, name);
@@ -338,6 +346,7 @@ int require_module(lua_State *L)
     size_t len;
     const char *name = luaL_checklstring(L, 1, &len);
     struct diag diag;
+    int64_t left;
 
     lua_settop(L, 1);
     if (len > NAME_MAX_LEN)
@@ -353,6 +362,7 @@ int require_module(lua_State *L)
     lua_settop(L, 1);
     lua_rawgeti(L, LUA_REGISTRYINDEX, state->modules_ref);
 
+    left = state->limits.deadline - clock_monotonic();
     file = embedded(name);
     if (is_cjson(name)) {
         push_cjson(L, name);
@@ -378,6 +388,10 @@ int require_module(lua_State *L)
     }
     lua_pushvalue(L, -1);
     lua_setfield(L, 2, name);
+    /* A built-in module loads on first use, which is not the caller's work.
+     * Failed loads do count, because a script can repeat them forever. */
+    if (file != NULL || is_cjson(name))
+        (void)limits_replace_time(&state->limits, left);
     return 1;
 }
 

@@ -129,7 +129,7 @@ enum status script_state_open(const struct state_options *options,
                           "limits.memory is too small for a script");
         goto fail;
     }
-    if (lua_call_run(state, build, (void *)(uintptr_t)options, &failure) !=
+    if (lua_call_setup(state, build, (void *)(uintptr_t)options, &failure) !=
         LUA_CALL_OK) {
         status = diag_set(diag,
                           failure.outcome == LUA_CALL_MEMORY ? STATUS_LIMIT
