@@ -12,6 +12,10 @@ local EXAMPLES = {
   { name = "orders", versions = { 1, 3 }, specs = 13 },
   { name = "delivery", versions = { 2, 3 }, specs = 4 },
   { name = "courses", versions = { 3 }, specs = 4 },
+  { name = "bank", versions = { 1, 3, 4 }, specs = 22 },
+  { name = "orders", versions = { 1, 3, 4 }, specs = 13 },
+  { name = "delivery", versions = { 2, 3, 4 }, specs = 4 },
+  { name = "courses", versions = { 3, 4 }, specs = 4 },
 }
 
 describe("a released program", function()

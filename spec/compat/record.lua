@@ -36,6 +36,11 @@ local QUESTIONS_OF_3 = {
   "dead-letters list", "status",
 }
 
+local QUESTIONS_OF_4 = {
+  "events", "events --tag at=2020-02-01T09:00:00Z", "tags", "read tills", "read moments", "state till T-2",
+  "state till T-3", "status",
+}
+
 local DETAIL = [[{"label":"Zoë's \\ 茶 🍵","ratio":0.25,"price":"12.5","good":true,"day":"2019-02-28",]]
   .. [["at":"23:59:01.000000002","taken":"2019-02-28T23:59:01.000001003Z","grade":"b","raw":"AP8=",]]
   .. [["ref":"00000000-0000-4000-8000-000000000001","tags":["y","x"],"boxes":[{"sizes":[3,1]},{"sizes":[]}]}]]
@@ -161,6 +166,30 @@ local function write_history_of_3(app, database)
   scenario.enqueue(app, database, "reminder.Due", 6)
 end
 
+local function write_history_of_4(app, database)
+  local function run() app:ok("run", "--until-idle") end
+  local function sell(till, cents, ...) app:ok("command", "till", till, "sell", json.encode { cents = cents }, ...) end
+  scenario.configure(app, -90 * 86400, true) -- recent command results would keep a stream from being archived
+  run()
+  sell("T-1", 1)
+  app:append { scenario.ARCHIVED }
+  sell("T-1", 3)
+  app:ok("command", "till", "T-1", "finish")
+  sell("T-2", 10)
+  sell("T-2", 20)
+
+  scenario.configure(app, 0, true)
+  app:ok("close", "till", "T-2")
+  sell("T-3", 100, "--id", scenario.COMMAND_ID)
+  sell("T-3", 200)
+  app:ok("decide", "book", '{"at":"2020-02-01T10:00:00+01:00","guest":"Ada"}')
+  app:ok("decide", "issue", '{"first":70}')
+  run()
+  app:ok("archive", "--closed-before", "1d", "--to", "tills.archive")
+  process.write_file(scenario.fixture(4, database.name .. ".archive"), app:read "tills.archive")
+  sell("T-3", 300) -- left unprocessed
+end
+
 -- Each writes a version's history, and returns the questions about it.
 local HISTORIES = {
   function(app)
@@ -179,6 +208,10 @@ local HISTORIES = {
     write_history_of_3(app, database)
     return QUESTIONS_OF_3
   end,
+  function(app, database)
+    write_history_of_4(app, database)
+    return QUESTIONS_OF_4
+  end,
 }
 
 local DUMP = {}
@@ -187,9 +220,12 @@ function DUMP.sqlite(app)
   return "PRAGMA journal_mode = WAL;\n" .. output(app, "sqlite3", app.db.path, ".dump")
 end
 
+-- A routine's version is a comment, and the host reads it.
+local function version_only(comment) return comment:find "moontide routine version" and comment or "" end
+
 function DUMP.postgres(app)
   return (output(app, "pg_dump", app.db.url, "--no-owner", "--rows-per-insert=100", "--schema=" .. app.db.schema)
-    :gsub("\n%-%-[^\n]*", ""):gsub("\n\\%l*restrict %w+", ""):gsub("\nCREATE SCHEMA [^\n]*", "")
+    :gsub("\n%-%-[^\n]*", version_only):gsub("\n\\%l*restrict %w+", ""):gsub("\nCREATE SCHEMA [^\n]*", "")
     :gsub("\nSELECT pg_catalog.set_config[^\n]*", ""):gsub(app.db.schema .. "%.", "")
     :gsub(app.db.schema, "@schema@"):gsub("\n\n+", "\n"))
 end
@@ -211,14 +247,17 @@ dialect.each(function(database)
     local host_name = output(app, "uname", "-n"):gsub("\n", ""):gsub("%p", "%%%0")
     local function save(extension, text)
       text = text:gsub("%f[%w]" .. host_name .. "%f[%W]", "old-host")
+        :gsub(app:file "tills.archive":gsub("%p", "%%%0"), "/archives/tills.archive")
       process.write_file(scenario.fixture(VERSION, database.name .. extension), text)
     end
     scenario.configure(app, 0, true)
     local questions = HISTORIES[VERSION](app, database)
     save(".sql", DUMP[database.name](app))
-    local answers = {}
+    -- The specs ask a restored copy, in which PostgreSQL's tag trigger counts as replaced.
+    local restored, answers = scenario.restore(database, VERSION), {}
+    app:on_close(function() restored:close() end)
     for i, line in ipairs(questions) do
-      local answer = scenario.ask(app, line)
+      local answer = scenario.ask(restored, line)
       assert.are_not.equal(64, answer.code, line)
       answers[i] = json.encode(answer) .. "\n"
     end

@@ -63,6 +63,7 @@ dialect.each(function(database)
         assert.equal(0, result.code, result.err)
       end
       old("run", "--until-idle")
+      local tables = app.db:tables()
       app:configure(CONFIG .. (" schema = { create = %s }"):format(creates))
       local traffic = app:launch("sh", "-c", TRAFFIC, "traffic", OLD, NEW)
 
@@ -92,7 +93,11 @@ dialect.each(function(database)
       old("run", "--until-idle")
       old "status"
 
-      assert.equal(creates, table.concat(app.db:tables(), " "):lower():find "moontide_state" ~= nil)
+      if creates then
+        assert.matches("moontide_state", table.concat(app.db:tables(), " "):lower())
+      else
+        assert.same(tables, app.db:tables())
+      end
       for stream = 0, 6 do
         local key, numbers = "k" .. stream, {}
         for n = stream > 0 and stream or 7, total, 7 do numbers[#numbers + 1] = n end

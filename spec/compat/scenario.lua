@@ -4,16 +4,16 @@ local folder = require "spec.support.folder"
 local process = require "spec.support.process"
 
 local scenario = {
-  VERSIONS = { 1, 2, 3 },
+  VERSIONS = { 1, 2, 3, 4 },
   COMMAND_ID = "00000000-0000-4000-8000-0000000000c1",
   WEBHOOK_KEY = ("abc"):rep(8),
 }
 
 local START = 1577880000 -- 2020-01-01T12:00:00Z
 
--- The folders of each version's application. Version 2 extends version 1, and version 3 has only its new features.
+-- The folders of each version's application. Version 2 extends version 1, and later ones have only their new features.
 local FIRST = "v1/bank/handlers v1/bank/sql v1/orders/handlers v1/handlers"
-local PARTS = { FIRST, FIRST .. " v2/handlers v2/sql", "v3/courses/handlers v3/handlers v3/sql" }
+local PARTS = { FIRST, FIRST .. " v2/handlers v2/sql", "v3/courses/handlers v3/handlers v3/sql", "v4/handlers" }
 
 --- The path of a file that was recorded for a version.
 function scenario.fixture(version, name)
@@ -43,7 +43,7 @@ end
 --- Sets the host's clock to `seconds` after START, so that the real date does not matter; nil keeps the real time.
 --- `more` adds settings.
 function scenario.configure(app, seconds, create, more)
-  local schema, settings = "", ""
+  local schema, settings = "", app.version == 4 and "strict = true," or ""
   if app.version <= 2 then
     schema = [[tables = { SAGA_STEPS = "renamed_steps" },
       aggregates = { meter = { events = "meter_events", snapshots = "meter_snapshots" } },]]
@@ -113,6 +113,10 @@ function scenario.enqueue(app, database, event_type, n)
     mysql = "CALL moontide_enqueue(%s)",
   })[database.name]:format(([['%s', '{"n":%d}', '{"priority":-1}']]):format(event_type, n)))
 end
+
+--- The sale of version 4 that is only in the archive file.
+scenario.ARCHIVED = { id = "00000000-0000-4000-8000-0000000000a4", aggregate_type = "till", aggregate_id = "T-1",
+  type = "till.Sold", payload = '{"cents":2,"at":"2020-01-01T12:00:00Z"}', metadata = '{"by":"Zoë"}' }
 
 --- Runs a command line with --json. Returns the exit status and the printed documents.
 function scenario.ask(app, line)
