@@ -90,15 +90,15 @@ static enum status refuse_gap(const struct repair *r, const char *source,
     }
     if (status != STATUS_OK || lost == 0)
         return status;
-    return diag_set(diag, STATUS_REFUSED,
-                    "topic '%s' no longer holds positions up to %lld, so "
-                    "'%.*s' of projection '%s' cannot be rebuilt from all of "
-                    "its messages: nothing has changed%s",
-                    source, (long long)lost, TEXT_ARGS(r->keys[0]),
-                    r->declaration->name,
-                    topic_table_source(source) != NULL
-                        ? "; a full rebuild with --force accepts the deletion"
-                        : "");
+    return diag_set(
+        diag, STATUS_REFUSED,
+        "topic '%s' no longer holds positions up to %lld, so "
+        "'%.*s' of projection '%s' cannot be rebuilt from all of "
+        "its messages: nothing has changed%s",
+        source, (long long)lost, TEXT_ARGS(r->keys[0]), r->declaration->name,
+        topic_table_source(source) != NULL && !r->declaration->passes_gaps
+            ? "; a full rebuild with --force accepts the deletion"
+            : "");
 }
 
 static enum status clear_undelivered(const struct repair *r, const char *source,

@@ -223,6 +223,10 @@ static enum status accept_gap(const struct consumer *c, const char *source,
     int64_t lost = 0;
     enum status status;
 
+    /* The projection expects purges, so its read models may be the only copy.
+     * The replay passes the gap itself, and keeps them. */
+    if (is_table && c->options.passes_gaps)
+        force = false;
     if (!force && !is_table)
         return STATUS_OK;
     status = topic_mark_read(history.topics, history.db, history.catalog,
