@@ -133,22 +133,49 @@ static enum status define(struct change *c, bool takes_over, struct diag *diag)
                       &row->next_at, diag);
 }
 
+/* Moves *due to the last due time up to `limit`. It bisects, because an
+ * outage may have missed millions of them. */
+static enum status find_latest(const struct change *c, int64_t limit,
+                               int64_t *due, struct diag *diag)
+{
+    int64_t high = limit, probe = *due, next;
+
+    while (*due < high) {
+        enum status status = next_after(c, probe, &next, diag);
+
+        if (status != STATUS_OK)
+            return status;
+        if (next <= limit)
+            *due = next;
+        else
+            high = probe;
+        probe = *due + (high - *due) / 2;
+    }
+    return STATUS_OK;
+}
+
 /* An update of tzdata can move due times. The stored one then gives way to the
  * nearest one under the current rules, so that it fires once. */
 static enum status align(struct change *c, struct diag *diag)
 {
     struct schedule_row *row = c->row;
+    const int64_t stored = row->next_at;
     int64_t later, after;
     enum status status;
 
-    if (row->next_at == CLOCK_MAX)
+    if (stored == CLOCK_MAX)
         return STATUS_OK;
-    status = next_after(c, row->next_at - 1, &later, diag);
-    if (status != STATUS_OK || later == row->next_at)
+    status = next_after(c, stored - 1, &later, diag);
+    if (status != STATUS_OK || later == stored)
         return status;
-    after = row->next_at - (later - row->next_at);
-    return next_after(c, after > row->last_at ? after : row->last_at,
-                      &row->next_at, diag);
+    after = stored - (later - stored);
+    status = next_after(c, after > row->last_at ? after : row->last_at,
+                        &row->next_at, diag);
+    if (status != STATUS_OK)
+        return status;
+    /* With uneven intervals, several earlier times can be nearer than `later`.
+     */
+    return find_latest(c, stored, &row->next_at, diag);
 }
 
 /* Whether the row has waited a whole lease for a host with its definition. A
@@ -319,27 +346,6 @@ bool schedules_is_due(const struct application *app,
             db_now - row->seen_at >= EMIT_ATTEMPTS_CLAIM_US);
 }
 
-/* Moves *due to the last due time that has passed. It bisects, because an
- * outage may have missed millions of them. */
-static enum status find_latest(const struct change *c, int64_t *due,
-                               struct diag *diag)
-{
-    int64_t high = c->now, probe = *due, next;
-
-    while (*due < high) {
-        enum status status = next_after(c, probe, &next, diag);
-
-        if (status != STATUS_OK)
-            return status;
-        if (next <= c->now)
-            *due = next;
-        else
-            high = probe;
-        probe = *due + (high - *due) / 2;
-    }
-    return STATUS_OK;
-}
-
 static bool is_missed(const struct change *c, int64_t due)
 {
     int64_t late = c->now - due;
@@ -398,7 +404,7 @@ static enum status fire(struct change *c, struct diag *diag)
     bool skips = false;
 
     if (s->missed != SCHEDULE_ALL)
-        status = find_latest(c, &row->next_at, diag);
+        status = find_latest(c, c->now, &row->next_at, diag);
     if (status == STATUS_OK && s->skips_overlap)
         status = overlaps(c, &skips, diag);
     while (status == STATUS_OK && row->next_at <= c->now && count < BATCH) {
