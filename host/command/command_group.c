@@ -66,14 +66,6 @@ static enum status commit(struct application *app, struct dispatch **dispatches,
     return status;
 }
 
-/* An aggregate detects other writers when it appends. A decision excludes them
- * before it reads, so its transaction starts earlier. */
-static enum status begin_early(const struct member *member, struct diag *diag)
-{
-    return member->command->by_tags ? db_begin(member->group->app->db, diag)
-                                    : STATUS_OK;
-}
-
 static enum status try_alone(void *arg, struct diag *diag)
 {
     struct member *member = arg;
@@ -81,7 +73,8 @@ static enum status try_alone(void *arg, struct diag *diag)
     enum status status;
 
     aggregates_reset(member->group->aggregates);
-    status = begin_early(member, diag);
+    status = aggregates_begin(member->group->aggregates, member->group->app->db,
+                              member->command, diag);
     if (status == STATUS_OK)
         status = decide(member, &dispatch, diag);
     if (status == STATUS_OK && !member->outcome.repeated)
@@ -150,7 +143,8 @@ static void run_round(struct group *group)
     struct diag diag;
     size_t chosen = choose_round(group), count = 0;
     bool together = group->outage.status == STATUS_OK &&
-                    begin_early(group->round[0], &diag) == STATUS_OK &&
+                    aggregates_begin(group->aggregates, group->app->db,
+                                     group->commands[0], &diag) == STATUS_OK &&
                     aggregates_preload(group->aggregates, group->app->db,
                                        group->commands, chosen,
                                        &diag) == STATUS_OK;
@@ -166,7 +160,8 @@ static void run_round(struct group *group)
         }
         if (together)
             status = decide(member, &group->dispatches[count], &diag);
-        together &= !backoff_helps(status);
+        /* A database error may have aborted the shared transaction. */
+        together &= !backoff_helps(status) && status != STATUS_PERMANENT;
         if (together && (status != STATUS_OK || member->outcome.repeated))
             finish(member, status, &diag);
         else

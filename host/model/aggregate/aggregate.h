@@ -152,6 +152,14 @@ enum status aggregates_preload(struct aggregates *aggregates, struct db *db,
  * preloaded decision may have to see. It must then wait for the next reset. */
 bool aggregates_invalidate(const struct aggregates *aggregates,
                            const struct aggregate_command *command);
+/** Call before aggregates_preload and aggregate_decide. It begins the
+ * transaction if the command needs locks while it reads: a decision excludes
+ * other writers, and any command delays erasures. The caller ends it, even
+ * after a failure. */
+enum status aggregates_begin(struct aggregates *aggregates, struct db *db,
+                             const struct aggregate_command *command,
+                             struct diag *diag) MUST_CHECK;
+
 /** Loads the aggregate and runs the command, without writing. Only a decision
  * needs a transaction. Also returns REFUSED if `expected` is wrong. */
 enum status aggregate_decide(struct aggregates *aggregates, struct db *db,

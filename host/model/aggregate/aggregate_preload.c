@@ -22,6 +22,19 @@ enum status aggregates_hold_erasures(struct aggregates *aggregates,
                     NULL, 0, DB_ANY_ROWS, -1, diag);
 }
 
+enum status aggregates_begin(struct aggregates *aggregates, struct db *db,
+                             const struct aggregate_command *command,
+                             struct diag *diag)
+{
+    enum status status;
+
+    if (!command->by_tags && !aggregates->options.erasable)
+        return STATUS_OK;
+    status = db_begin(db, diag);
+    return status == STATUS_OK ? aggregates_hold_erasures(aggregates, db, diag)
+                               : status;
+}
+
 static enum status take_known(void *arg, struct db_rows *row, struct diag *diag)
 {
     const struct asked *asked = arg;
@@ -100,10 +113,8 @@ enum status aggregates_preload(struct aggregates *aggregates, struct db *db,
                                size_t count, struct diag *diag)
 {
     const struct aggregates_options *options = &aggregates->options;
-    enum status status = aggregates_hold_erasures(aggregates, db, diag);
+    enum status status = preload_ids(aggregates, db, commands, count, diag);
 
-    if (status == STATUS_OK)
-        status = preload_ids(aggregates, db, commands, count, diag);
     for (size_t i = 0; status == STATUS_OK && i < options->count; i++)
         status = preload_streams(aggregates, db, &options->declarations[i],
                                  commands, count, diag);
