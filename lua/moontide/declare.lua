@@ -529,7 +529,8 @@ function declare.finish(inspect, library)
   for _, aggregate in ipairs(aggregates) do
     for _, d in ipairs(aggregate.closes and consumers or {}) do d.beside_closing = true end
   end
-  event_types.exposed = require("moontide.declare_strict").check_all(ordered, event_types, inspect)
+  event_types.exposed, event_types.ambiguous =
+    require("moontide.declare_strict").check_all(ordered, event_types, inspect)
   table.sort(publishers, by_name)
   check_publishers(publishers)
   envelope.check_all(publishers, consumers)

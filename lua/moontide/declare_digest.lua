@@ -9,7 +9,7 @@ end
 assert(name)
 
 --- See fingerprint_compute_inspect in script/declare/fingerprint_compute.h.
----@alias moontide.Inspect fun(value: function|table): any, any, any, any
+---@alias moontide.Inspect fun(value: function|table): any, any, any, any, any
 
 ---@class moontide.DigestWalk
 ---@field inspect moontide.Inspect

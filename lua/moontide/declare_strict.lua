@@ -4,6 +4,7 @@ if type(native) ~= "table" then
   native = require "moontide.core"
 end
 local digest = require "moontide.declare_digest"
+local parameter = require "moontide.declare_parameter"
 local take = require "moontide.declare_take"
 
 local strict = {}
@@ -72,16 +73,29 @@ local function take_consumer(d, event_types, inspect)
   d.strict_key = next(parts) and table.concat(take.sorted_keys(parts), ",") or nil
 end
 
---- Moontide 0.3.0 passed the id "-" to a decision's `initial`. A function keeps it unless its code expects a table.
----@param initial function
+--- Moontide 0.3.0 passed "-" to a decision's `initial`, and no third argument to `apply`. A function keeps these
+-- values if its code may depend on them.
+---@param d table
 ---@param inspect moontide.Inspect
----@return boolean
-local function takes_id(initial, inspect)
-  local _, tokens = inspect(initial)
-  local code = table.concat(tokens or {}, " ") -- whole lines, if they hold several functions
-  local name, body = code:match("function .-%( (%S+)(.*)", code:find "initial = function" or 1)
-  if name == ")" or name == "args" then return false end
-  return not (body and body:find("[^.] " .. name:gsub("%.", "%%.") .. " [.[] "))
+---@param warnings string[]
+local function take_decision(d, inspect, warnings)
+  local function use_of(fn, index, what, value)
+    local use = parameter(inspect, fn, index)
+    if use.tested then
+      warnings[#warnings + 1] = ('%s:%d: decision "%s": %s treats its parameter "%s" as optional, so it receives %s, '
+        .. "but the arguments under strict; name the parameter args, or wrap the function in one without it")
+        :format(d.file, d.line, d.name, what, use.name, value)
+    end
+    return use
+  end
+  if d.initial then
+    local use = use_of(d.initial, 1, "initial", '"-"')
+    d.initial_takes_id = use.tested or use.name ~= nil and not use.table
+  end
+  d.omits_args = {}
+  for _, event_type in ipairs(d.types) do
+    d.omits_args[event_type] = use_of(d.handlers[event_type], 3, ('apply["%s"]'):format(event_type), "nil").tested
+  end
 end
 
 --- Describes the traps that a declaration is exposed to without `strict`.
@@ -114,12 +128,13 @@ end
 ---@param ordered table[]
 ---@param event_types table[]
 ---@param inspect moontide.Inspect
----@return string[]
+---@return string[] exposed
+---@return string[] warnings
 function strict.check_all(ordered, event_types, inspect)
-  local exposed = {}
+  local exposed, warnings = {}, {}
   for _, d in ipairs(ordered) do
     if not native.strict then
-      d.initial_takes_id = d.by_tags and d.initial and takes_id(d.initial, inspect)
+      if d.by_tags then take_decision(d, inspect, warnings) end
       exposed[#exposed + 1] = exposure(d)
     elseif d.snapshot_version then
       d.snapshot_version = -d.snapshot_version -- each mode reads only its own snapshots
@@ -127,7 +142,7 @@ function strict.check_all(ordered, event_types, inspect)
       take_consumer(d, event_types, inspect)
     end
   end
-  return exposed
+  return exposed, warnings
 end
 
 return strict

@@ -7,7 +7,9 @@ local BUSY = "for _ = 1, 5e6 do end " -- several milliseconds
 describe("limits.time", function()
   local app
 
-  before_each(function() app = application.new { database = dialect.sqlite(), config = 'limits = { time = "1ms" }' } end)
+  before_each(function()
+    app = application.new { database = dialect.sqlite(), config = 'limits = { time = "1ms" }' }
+  end)
   after_each(function() app:close() end)
 
   local function declare(text) app:write("handlers/all.lua", 'local m = require "moontide"\n' .. text) end

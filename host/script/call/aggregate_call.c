@@ -49,20 +49,24 @@ static int apply_part(lua_State *L, struct handler_job *job)
 {
     char where[LIMITS_TEXT_SIZE], shown[128];
     int first = lua_gettop(L) + 1;
-    bool one;
+    bool one, with_args = false;
 
-    if (job->call->query != NULL &&
-        handler_code_find(job->code, job->call->declaration, job->type) ==
-            MAP_ABSENT)
-        return 0;
+    if (job->call->query != NULL) {
+        int64_t at = handler_code_find(job->code, job->call->declaration,
+                                       job->type);
+
+        if (at == MAP_ABSENT)
+            return 0;
+        with_args = !handler_run_code(job)->omits_args[at];
+    }
     push_apply(L, job);
     push_state(L, job);
     handler_parts_push_event(L, job);
     if (job->call->query != NULL && !decision_call_matches(L, job))
         return 0;
-    if (job->call->query != NULL)
+    if (with_args)
         decision_call_push_args(L);
-    lua_call(L, job->call->query != NULL ? 3 : 2, LUA_MULTRET);
+    lua_call(L, with_args ? 3 : 2, LUA_MULTRET);
     one = returned_one(L, first, shown, sizeof(shown));
     if (one && lua_isnil(L, -1)) /* `apply` changed the state in place */
         return 0;

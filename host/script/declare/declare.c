@@ -88,6 +88,19 @@ static void take_handlers(const struct declare_build *b)
     lua_pop(b->L, 1);
 }
 
+static void take_omitted_args(const struct declare_build *b)
+{
+    const struct declaration *d = b->declaration;
+
+    b->code->omits_args = arena_alloc_zero(b->set->arena,
+                                           (d->ntypes + 1) * sizeof(bool));
+    lua_getfield(b->L, b->at, "omits_args");
+    for (size_t i = 0; lua_istable(b->L, -1) && i < d->ntypes; i++)
+        b->code->omits_args[i] = declare_boolean(b, lua_gettop(b->L),
+                                                 d->types[i].data);
+    lua_pop(b->L, 1);
+}
+
 static void take_query_table(const struct declare_build *b)
 {
     struct declaration *d = b->declaration;
@@ -225,6 +238,7 @@ static void take_common(struct declare_build *b, size_t index)
     take_handlers(b);
     b->code->initial = declare_function(b, "initial");
     b->code->initial_takes_id = declare_boolean(b, b->at, "initial_takes_id");
+    take_omitted_args(b);
 }
 
 static enum saga_unknown unknown_of(struct text word)
@@ -554,6 +568,7 @@ void declare_end(lua_State *L, struct declare_set *set)
     take_declarations(&b, top + 1, top + 2);
     b.at = top + 3;
     set->exposed = declare_texts(&b, "exposed", &set->nexposed);
+    set->ambiguous = declare_texts(&b, "ambiguous", &set->nambiguous);
     lua_settop(L, top);
     check_tables(&b);
 }

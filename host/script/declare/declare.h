@@ -27,6 +27,7 @@ struct declare_code {
     int key;               /* LUA_NOREF: the message's own key */
     int initial;           /* LUA_NOREF: an empty table */
     bool initial_takes_id; /* of a decision, in place of the arguments */
+    bool *omits_args;      /* of a decision, per handler */
     int reset;             /* LUA_NOREF: none */
     int on_error;          /* LUA_NOREF: a fixed policy */
     int *handlers;         /* one per declaration.types */
@@ -64,6 +65,8 @@ struct declare_set {
     int **steps; /* per event type: upcast functions, oldest revision first */
     const struct text *exposed; /* see script_exposed */
     size_t nexposed;
+    const struct text *ambiguous; /* warnings about parameters of decisions */
+    size_t nambiguous;
     const char **warnings; /* NULL-terminated */
 };
 

@@ -286,6 +286,8 @@ void declare_warnings_find(lua_State *L, struct declare_set *set)
     find_slips(set, &w);
     find_cycles(L, set, &w);
     warn_of_schedules(set, &w);
+    for (size_t i = 0; i < set->nambiguous; i++)
+        add(&w, set->ambiguous[i]);
     if (w.items == NULL)
         w.items = arena_alloc_zero(set->arena, sizeof(*w.items));
     set->warnings = w.items;

@@ -473,5 +473,12 @@ int fingerprint_compute_inspect(lua_State *L)
     for (int i = 1; (name = lua_getupvalue(L, 1, i)) != NULL; i++)
         lua_setfield(L, -2, name);
     lua_getfenv(L, 1);
-    return 4;
+    lua_newtable(L);
+    lua_pushvalue(L, 1);
+    for (int i = 1; (name = lua_getlocal(L, NULL, i)) != NULL; i++) {
+        lua_pushstring(L, name);
+        lua_rawseti(L, -3, i);
+    }
+    lua_pop(L, 1);
+    return 5;
 }

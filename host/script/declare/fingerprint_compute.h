@@ -41,9 +41,9 @@ void fingerprint_compute_apply(lua_State *L, struct declaration *declaration,
                                const struct declare_code *code);
 
 /** A Lua function for declare_digest.lua. For a function of the application, it
- * returns the digest of its code, its tokens, its upvalues by name and its
- * globals; for another function, nothing. For a table or its lock, it returns
- * the table and its metatable. */
+ * returns the digest of its code, its tokens, its upvalues by name, its
+ * globals and the names of its parameters; for another function, nothing. For a
+ * table or its lock, it returns the table and its metatable. */
 int fingerprint_compute_inspect(lua_State *L);
 
 #endif
