@@ -79,13 +79,37 @@ static enum status explain(const struct declaration *d, enum status status,
                      d->file, d->line, d->name);
 }
 
+enum status closing_admits_older(struct application *app, bool *admits,
+                                 struct diag *diag)
+{
+    int64_t version = 0;
+    bool found;
+    enum status status = db_query_int64(
+        app->db, catalog_sql(app->catalog, SQL_SCHEMA_VERSION_READ), NULL, 0,
+        &version, &found, diag);
+
+    *admits = status == STATUS_OK && version < SCHEMA_VERSION_CLOSING;
+    return status;
+}
+
 enum status closing_inspect(struct plan *plan, struct diag *diag)
 {
     struct storing s = {plan->app, plan->state, NULL};
+    bool raises;
     enum status status = find_new(&s, plan->script, diag);
 
     if (status != STATUS_OK || s.declaration == NULL)
         return status;
+    status = closing_admits_older(s.app, &raises, diag);
+    if (status != STATUS_OK)
+        return status;
+    if (raises)
+        plan_add(plan, CHANGE_SCHEMA_VERSION, s.declaration->name,
+                 "%s:%d: aggregate '%s' declares the first `closes`, which "
+                 "raises the schema version to %d; programs before 0.4.0 then "
+                 "refuse the database, even if `closes` is removed",
+                 s.declaration->file, s.declaration->line, s.declaration->name,
+                 SCHEMA_VERSION_CLOSING);
     /* A starting host would upgrade the routine first. */
     status = plan->occasion == PLAN_PREVIEW && s.app->settings->schema_create
                  ? check_hosts(s.app, diag)
@@ -120,13 +144,10 @@ enum status closing_inspect_archives(struct plan *plan, struct diag *diag)
 static enum status exclude_older(struct application *app, struct diag *diag)
 {
     const struct db_value wanted = db_integer(SCHEMA_VERSION_CLOSING);
-    int64_t version = 0;
-    bool found;
-    enum status status = db_query_int64(
-        app->db, catalog_sql(app->catalog, SQL_SCHEMA_VERSION_READ), NULL, 0,
-        &version, &found, diag);
+    bool admits;
+    enum status status = closing_admits_older(app, &admits, diag);
 
-    if (status != STATUS_OK || version >= SCHEMA_VERSION_CLOSING)
+    if (!admits)
         return status;
     status = db_execute(app->db,
                         catalog_sql(app->catalog, SQL_SCHEMA_VERSION_RAISE),

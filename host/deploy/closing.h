@@ -9,6 +9,10 @@
 
 struct plan; /* deploy/plan.h */
 
+/** Whether the schema version still admits programs before 0.4.0. */
+enum status closing_admits_older(struct application *app, bool *admits,
+                                 struct diag *diag) MUST_CHECK;
+
 /** An inspection of the plan. REFUSED if a type is about to become closable
  * while an older host or append routine is present. */
 enum status closing_inspect(struct plan *plan, struct diag *diag) MUST_CHECK;

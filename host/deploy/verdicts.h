@@ -37,6 +37,7 @@ enum verdict {
     X(ASSOCIATION, "association", HALT, ACCEPT)                                \
     X(DEADLINE, "deadline", WARN, ACCEPT)                                      \
     X(ARCHIVED, "archived", HALT, ACCEPT)                                      \
+    X(SCHEMA_VERSION, "schema-version", WARN, WARN)                            \
     X(FIELDS, "fields", WARN, WARN)                                            \
     X(TAG, "tag", REBUILD, REBUILD)                                            \
     X(OLDER_TAG, "older-tag", WARN, WARN)                                      \
