@@ -9,6 +9,7 @@
 #include "archive/archive_select.h"
 #include "archive/archive_writers.h"
 #include "deploy/closing.h"
+#include "deploy/needed_rights.h"
 #include "schema/rights.h"
 
 #include <sys/stat.h>
@@ -36,11 +37,11 @@ static enum status check_rights(struct application *app, struct diag *diag)
 
     for (size_t i = 0; status == STATUS_OK && i < names_tables(names); i++) {
         enum table_id like;
-        const struct rights_wanted wanted = {names_table(names, i, &like),
-                                             RIGHT_SELECT | RIGHT_DELETE};
+        const char *table = names_table(names, i, &like);
+        const struct rights_wanted wanted = {table,
+                                             needed_rights_to_archive(like)};
 
-        if (wanted.table != NULL &&
-            (like == TABLE_EVENT_STORE || like == TABLE_SNAPSHOTS))
+        if (table != NULL && wanted.rights != 0)
             status = rights_check(app->db, &wanted, 1, diag);
     }
     return status;

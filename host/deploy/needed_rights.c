@@ -3,12 +3,11 @@
 #include "app/publishing.h"
 #include "app/tagging.h"
 #include "app/typed_events.h"
+#include "deploy/closing.h"
 #include "rebuild/projection_rename.h"
 #include "schema/columns.h"
 #include "schema/keys.h"
 #include "schema/rights.h"
-#include "schema/schema.h"
-#include "sql_statements.h"
 
 #define S   RIGHT_SELECT
 #define I   RIGHT_INSERT
@@ -46,6 +45,8 @@ enum feature {
     RENAME = 1 << 26,         /* of a projection, until it is applied */
     RENAME_COUNTER = 1 << 27, /* the same, without sequences */
     FIRST_CLOSING = 1 << 28,  /* until it has raised the schema version */
+    ERASURE = 1 << 29,
+    ARCHIVING = 1 << 30,
 };
 
 /* Every host also reads all core tables. */
@@ -119,6 +120,29 @@ static const struct {
     {TABLE_CALL_KEYS, ALL, 0, CALLS},
     {TABLE_FAILURE_TRACES, ALL, 0, HOST},
     {TABLE_STATE, ALL, FIRST_CLOSING, HOST},
+    {TABLE_EVENT_STORE, S | D, ARCHIVING, 0},
+    {TABLE_SNAPSHOTS, S | D, ARCHIVING | ERASURE, 0},
+    {TABLE_EVENT_STORE, S | I | U, ERASURE, 0},
+    {TABLE_CAPTURE, S | I | U, ERASURE, 0},
+    {TABLE_READ_MODEL_RECORDS, S | I | U, ERASURE, 0},
+    {TABLE_OWNERSHIP, S | I | U, ERASURE, 0},
+    {TABLE_EPOCHS, S | D, ERASURE, 0},
+    {TABLE_CONSUMERS, S | U, ERASURE, 0},
+    {TABLE_CHECKPOINTS, S | U, ERASURE, 0},
+    {TABLE_UNDELIVERED, S | U, ERASURE, 0},
+    {TABLE_COMMAND_RESULTS, S | U, ERASURE, 0},
+    {TABLE_SAGA_INSTANCES, S | U, ERASURE, 0},
+    {TABLE_SAGA_STEPS, S | U, ERASURE, 0},
+    {TABLE_OUTBOX, S | U, ERASURE, 0},
+    {TABLE_INBOX_LETTERS, S | U, ERASURE, 0},
+    {TABLE_JOBS, S | U, ERASURE, 0},
+    {TABLE_JOB_DETAILS, S | U, ERASURE, 0},
+    {TABLE_SKIPPED, S, ERASURE, 0},
+    {TABLE_SAGA_ASSOCIATIONS, S, ERASURE, 0},
+    {TABLE_SAGA_DEADLINES, S, ERASURE, 0},
+    {TABLE_OUTBOX_DELAYS, S, ERASURE, 0},
+    {TABLE_INBOX_PARTS, S, ERASURE, 0},
+    {TABLE_JOB_REQUESTS, S, ERASURE, 0},
 };
 
 static unsigned when(bool condition, unsigned features)
@@ -199,15 +223,34 @@ static unsigned features_of(const struct application *app,
                 RETENTION);
 }
 
-static unsigned rights_of(enum table_id id, unsigned features, bool required)
+static unsigned listed(enum table_id id, unsigned features, bool required)
 {
-    unsigned rights = when(required && id < TABLE_FIRST_OPTIONAL, S);
+    unsigned rights = 0;
 
     for (size_t i = 0; i < sizeof(NEEDED) / sizeof(*NEEDED); i++)
         if (NEEDED[i].table == id &&
             ((required ? NEEDED[i].required : NEEDED[i].optional) & features))
             rights |= NEEDED[i].rights;
     return rights;
+}
+
+static unsigned rights_of(enum table_id id, unsigned features, bool required)
+{
+    return when(required && id < TABLE_FIRST_OPTIONAL, S) |
+           listed(id, features, required);
+}
+
+unsigned needed_rights_to_erase(const struct script *script, enum table_id id)
+{
+    /* An erasure reads and deletes what strict commands store. */
+    return listed(id, ERASURE, true) |
+           (listed(id, event_features(script) & STRICT_COMMANDS, true) &
+            (S | D));
+}
+
+unsigned needed_rights_to_archive(enum table_id id)
+{
+    return listed(id, ARCHIVING, true);
 }
 
 static uint64_t required_tables(unsigned features)
@@ -303,14 +346,10 @@ static unsigned rename_features(struct application *app,
 
 static bool admits_older(struct application *app)
 {
-    int64_t version = 0;
-    bool found;
+    bool admits;
 
     return app->catalog != NULL &&
-           db_query_int64(app->db,
-                          catalog_sql(app->catalog, SQL_SCHEMA_VERSION_READ),
-                          NULL, 0, &version, &found, NULL) == STATUS_OK &&
-           version < SCHEMA_VERSION_CLOSING;
+           closing_admits_older(app, &admits, NULL) == STATUS_OK && admits;
 }
 
 enum status needed_rights_survey(struct application *app,

@@ -23,6 +23,11 @@ enum status needed_rights_survey(struct application *app,
                                  struct needed_rights *found,
                                  struct diag *diag) MUST_CHECK;
 
+/** The privileges (schema/rights.h) that an erasure or an archive needs on a
+ * host table, if that table exists. */
+unsigned needed_rights_to_erase(const struct script *script, enum table_id id);
+unsigned needed_rights_to_archive(enum table_id id);
+
 /** The TABLE_BITs of the optional tables that the scripts require. */
 uint64_t needed_rights_tables(const struct application *app,
                               const struct script *script);

@@ -96,16 +96,13 @@ static const struct place PLACES[] = {
 
 #define PLACE_COUNT (sizeof(PLACES) / sizeof(PLACES[0]))
 
-unsigned erasure_copies_rights(enum table_id table)
+bool erasure_copies_redacts(enum table_id table)
 {
-    unsigned rights = 0;
-
     for (size_t p = 0; p < PLACE_COUNT; p++)
         for (size_t i = 0; PLACES[p].table == table && i < COLUMNS_MAX; i++)
-            rights |= PLACES[p].columns[i].treatment <= KEEP
-                          ? RIGHT_SELECT
-                          : RIGHT_SELECT | RIGHT_UPDATE;
-    return rights;
+            if (PLACES[p].columns[i].treatment > KEEP)
+                return true;
+    return false;
 }
 
 /* --- reading -------------------------------------------------------------- */
@@ -475,11 +472,27 @@ static enum status delete_digests(struct erasure_work *work,
                                       topic->count * sizeof(*events) + 1);
     struct buffer event = BUFFER_EMPTY;
     int64_t count = 0;
-    bool exists = false;
+    bool exists = false, held = false;
     enum status status = erasure_work_has_table(work, table, &exists, diag);
 
+    if (status == STATUS_OK && exists)
+        status = rights_held(app->db, table, RIGHT_SELECT | RIGHT_DELETE, &held,
+                             diag);
     if (status != STATUS_OK || !exists)
         return status;
+    /* Only strict commands require these privileges. */
+    if (!held) {
+        erasure_report_add(
+            work->report, &work->report->warnings,
+            &(struct erasure_entry){
+                .place = "command-results",
+                .table = table,
+                .reason =
+                    "the user lacks SELECT or DELETE on the table; if commands "
+                    "have run under `strict`, empty it as its owner"},
+            TEXT_NONE);
+        return STATUS_OK;
+    }
     for (size_t i = 0; i < topic->count; i++) {
         const struct message *message = &topic->changes[i].before;
 

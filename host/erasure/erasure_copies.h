@@ -16,7 +16,7 @@ enum status erasure_copies_recall(struct erasure_work *work,
 enum status erasure_copies_redact(struct erasure_work *work,
                                   struct diag *diag) MUST_CHECK;
 
-/** The privileges (schema/rights.h) that the search needs on a table. */
-unsigned erasure_copies_rights(enum table_id table);
+/** Whether the search can rewrite rows of the table. */
+bool erasure_copies_redacts(enum table_id table);
 
 #endif

@@ -3,11 +3,9 @@
 #include "app/optional_tables.h"
 #include "app/typed_events.h"
 #include "db/shape.h"
-#include "erasure/erasure_copies.h"
+#include "deploy/needed_rights.h"
 #include "model/typed/typed_store.h"
 #include "schema/rights.h"
-
-#define READ_UPDATE (RIGHT_SELECT | RIGHT_UPDATE)
 
 struct wanted {
     struct application *app;
@@ -15,24 +13,6 @@ struct wanted {
     struct rights_wanted *items;
     size_t count;
 };
-
-static unsigned rights_on(enum table_id table)
-{
-    static const unsigned rights[TABLE_COUNT] = {
-        [TABLE_EVENT_STORE] = READ_UPDATE | RIGHT_INSERT,
-        [TABLE_CAPTURE] = READ_UPDATE | RIGHT_INSERT,
-        [TABLE_READ_MODEL_RECORDS] = READ_UPDATE | RIGHT_INSERT,
-        [TABLE_OWNERSHIP] = READ_UPDATE | RIGHT_INSERT,
-        [TABLE_CONSUMERS] = READ_UPDATE,
-        [TABLE_CHECKPOINTS] = READ_UPDATE,
-        [TABLE_SKIPPED] = RIGHT_SELECT,
-        [TABLE_SNAPSHOTS] = RIGHT_SELECT | RIGHT_DELETE,
-        [TABLE_COMMAND_DIGESTS] = RIGHT_SELECT | RIGHT_DELETE,
-        [TABLE_EPOCHS] = RIGHT_SELECT | RIGHT_DELETE,
-    };
-
-    return rights[table] | erasure_copies_rights(table);
-}
 
 /* A table that may be missing is skipped if it is. */
 static enum status want(struct wanted *w, const char *table, unsigned rights,
@@ -62,7 +42,8 @@ static enum status want_declared(struct wanted *w, struct diag *diag)
 
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         if (list[i].kind == DECLARATION_PROJECTION)
-            status = want(w, list[i].table, READ_UPDATE | RIGHT_DELETE, true,
+            status = want(w, list[i].table,
+                          RIGHT_SELECT | RIGHT_UPDATE | RIGHT_DELETE, true,
                           diag);
     for (size_t i = 0; i < env.types->count; i++) {
         const struct event_type *type = &env.types->items[i];
@@ -86,10 +67,11 @@ enum status erasure_rights_check(struct application *app, struct diag *diag)
     for (size_t i = 0; status == STATUS_OK && i < names_tables(names); i++) {
         enum table_id like;
         const char *table = names_table(names, i, &like);
+        const unsigned rights = needed_rights_to_erase(app->script, like);
 
-        if (table != NULL && rights_on(like) != 0)
-            status = want(&w, table, rights_on(like),
-                          like >= TABLE_FIRST_OPTIONAL, diag);
+        if (table != NULL && rights != 0)
+            status = want(&w, table, rights, like >= TABLE_FIRST_OPTIONAL,
+                          diag);
     }
     if (status == STATUS_OK)
         status = rights_check(app->db, w.items, w.count, diag);

@@ -3,7 +3,6 @@
 #include "app/typed_events.h"
 #include "erasure/erasure_copies.h"
 #include "model/typed/typed_store.h"
-#include "schema/rights.h"
 #include "sql_statements.h"
 
 #define SAMPLES "the planner's statistics may hold erased values; "
@@ -98,7 +97,7 @@ static enum status refresh_host_tables(struct refresh *r, struct diag *diag)
         of_messages = like == TABLE_EVENT_STORE || like == TABLE_CAPTURE ||
                       like == TABLE_READ_MODEL_RECORDS ||
                       like == TABLE_SNAPSHOTS;
-        if (of_messages || (erasure_copies_rights(like) & RIGHT_UPDATE) != 0)
+        if (of_messages || erasure_copies_redacts(like))
             status = refresh_table(r, table, of_messages, diag);
     }
     return status;

@@ -25,6 +25,7 @@ struct survey {
     struct db *db;
     size_t missing;
     size_t outdated;
+    size_t obsolete; /* outdated ones that do not enforce all rules */
 };
 
 static enum status survey_one(void *arg, struct text filled, const char *table,
@@ -39,7 +40,8 @@ static enum status survey_one(void *arg, struct text filled, const char *table,
 
     (void)table;
     survey->missing += !found;
-    survey->outdated += found && current == 0;
+    survey->outdated += found && current != 1;
+    survey->obsolete += found && current == 0;
     return status;
 }
 
@@ -171,6 +173,6 @@ enum status routines_append_is_outdated(struct db *db,
     struct survey survey;
     enum status status = survey_all(db, names, &ROUTINES[0], &survey, diag);
 
-    *outdated = survey.outdated > 0;
+    *outdated = survey.obsolete > 0;
     return status;
 }

@@ -25,7 +25,7 @@ enum status routines_prepare(struct db *db,
                              const struct schema_options *options,
                              struct log *log, struct diag *diag) MUST_CHECK;
 
-/** Whether an installed append routine is older than this release's. */
+/** Whether an installed append routine is too old for closed streams. */
 enum status routines_append_is_outdated(struct db *db,
                                         const struct names *names,
                                         bool *outdated,

@@ -1,6 +1,7 @@
 #include "topic/closed_streams.h"
 
 #include "base/refusal.h"
+#include "schema/schema.h"
 #include "sql_statements.h"
 #include "topic/append_call.h"
 #include "topic/event_store_parts.h"
@@ -11,6 +12,26 @@ static enum status note_row(void *arg, struct db_rows *row, struct diag *diag)
     (void)diag;
     *(bool *)arg = true;
     return STATUS_OK;
+}
+
+/* No type is closable below SCHEMA_VERSION_CLOSING. From that version on, the
+ * denial in `diag` is returned. */
+static enum status excuse_denial(struct event_store *store, struct db *db,
+                                 struct diag *diag)
+{
+    const struct diag denial = *diag;
+    int64_t version = 0;
+    bool found;
+    enum status status = db_rollback_to(db, diag);
+
+    if (status == STATUS_OK)
+        status = db_query_int64(
+            db, catalog_sql(store->topic.catalog, SQL_SCHEMA_VERSION_READ),
+            NULL, 0, &version, &found, diag);
+    if (status != STATUS_OK || version < SCHEMA_VERSION_CLOSING)
+        return status;
+    *diag = denial;
+    return STATUS_PERMANENT;
 }
 
 enum status closed_streams_is_closable(struct event_store *store, struct db *db,
@@ -28,8 +49,9 @@ enum status closed_streams_is_closable(struct event_store *store, struct db *db,
     status = db_rows_each(db, catalog_sql(store->topic.catalog, SQL_STATE_GET),
                           params, 3, note_row, closable, diag);
     /* The table is optional. */
-    if (status == STATUS_PERMANENT && !diag->denied)
-        return db_rollback_to(db, diag);
+    if (status == STATUS_PERMANENT)
+        return diag->denied ? excuse_denial(store, db, diag)
+                            : db_rollback_to(db, diag);
     return status == STATUS_OK ? db_release(db, diag) : status;
 }
 

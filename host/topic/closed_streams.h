@@ -14,7 +14,8 @@
 #define CLOSED_STREAMS_KIND "closable"
 
 /** Whether the type is stored as closable. It needs a transaction. Returns
- * PERMANENT if the user may not read MOONTIDE_STATE. */
+ * PERMANENT if some type is closable and the user may not read MOONTIDE_STATE.
+ */
 enum status closed_streams_is_closable(struct event_store *store, struct db *db,
                                        struct text aggregate_type,
                                        bool *closable,

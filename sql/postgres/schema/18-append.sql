@@ -45,7 +45,7 @@ SET search_path FROM CURRENT
 SET standard_conforming_strings = on
 AS $append$
 #variable_conflict use_column
--- moontide routine version 7
+-- moontide routine version 8
 DECLARE
     of_type     CONSTANT text := $2;
     of_id       CONSTANT text := $3;
@@ -184,8 +184,12 @@ BEGIN
     last_no := coalesce(last_no, -1);
     IF (closed OR 'stream.Closed' = ANY (types))
        AND to_regclass('${state_table}') IS NOT NULL THEN
-        closable := EXISTS (SELECT FROM ${state_table} AS s
-                             WHERE s.kind = 'closable' AND s.name = of_type);
+        IF has_table_privilege('${state_table}', 'SELECT') THEN
+            closable := EXISTS (SELECT FROM ${state_table} AS s
+                                 WHERE s.kind = 'closable' AND s.name = of_type);
+        ELSE
+            closable := moontide_is_closable(store, of_type);
+        END IF;
     END IF;
 
     archived := ids IS NOT NULL AND EXISTS (
@@ -388,13 +392,31 @@ BEGIN
 END
 $append$;
 
+-- Whether an aggregate type has declared `closes`. It runs as its owner, so a
+-- writer with its own type stream.Closed needs no privilege on the state table.
+CREATE OR REPLACE FUNCTION moontide_is_closable(
+    store ${event_store_table}, aggregate_type text
+) RETURNS boolean
+LANGUAGE plpgsql STABLE SECURITY DEFINER
+SET search_path = pg_catalog, pg_temp
+AS $closable$
+BEGIN
+    RETURN EXISTS (SELECT FROM ${state_table} AS s
+                    WHERE s.kind = 'closable' AND s.name = aggregate_type);
+END
+$closable$;
+
 -- FROM CURRENT keeps "$user", which would name the schema of each caller.
 DO $path$
+DECLARE
+    schemas CONSTANT text := (SELECT string_agg(quote_ident(s), ', ')
+                                FROM unnest(current_schemas(false)) AS s);
 BEGIN
     EXECUTE 'ALTER FUNCTION moontide_append(${event_store_table}, text, text, '
         'text, text[], json[], json[], uuid[], integer[], timestamptz[]) '
-        'SET search_path = ' || (SELECT string_agg(quote_ident(s), ', ')
-                                   FROM unnest(current_schemas(false)) AS s);
+        'SET search_path = ' || schemas;
+    EXECUTE 'ALTER FUNCTION moontide_is_closable(${event_store_table}, text) '
+        'SET search_path = ' || schemas || ', pg_temp';
 END
 $path$;
 
