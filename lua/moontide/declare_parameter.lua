@@ -127,7 +127,7 @@ local function use_of(inspect, fn, index, depth)
     elseif (depth or 0) < CALL_DEPTH then
       local helper, position = callee(inspect, tokens, at, upvalues)
       helper_tests = helper_tests or type(helper) == "function"
-        and use_of(inspect, helper, position + math.max(0, index - #names - 1), (depth or 0) + 1).tested
+        and use_of(inspect, helper, position + math.max(0, index - #names - 1), (depth or 0) + 1).tested == true
     end
   end
 
