@@ -11,12 +11,20 @@
 #define WRITE_BIAS 12
 /* A start writes so often that few hosts would live to process a message. */
 #define START_BIAS 2
+/* An erasure is in its transactions for hundreds of calls, so it has the same
+ * bias. It is also killed at one in this many commits. */
+#define ERASURE_ODDS 20
 
 static const char *const names[FAULT_KINDS] = {
     "none",       "conflict", "lose-before", "lose-after", "kill-before",
     "kill-after", "freeze",   "deny",        "disk-full",  "read-only"};
 
 static struct fault_plan current;
+
+static struct {
+    struct task *waiter, *reader;
+    int64_t us;
+} stall;
 
 enum fault fault_named(const char *name)
 {
@@ -31,20 +39,65 @@ void fault_follow(struct fault_plan plan)
     current = plan;
 }
 
-static enum fault choose(bool writes)
+bool fault_is_calm(void)
 {
-    const int bias = task_process()->starting ? START_BIAS : WRITE_BIAS;
+    return current.odds == 0;
+}
+
+static enum fault choose(const char *call, bool writes)
+{
+    const struct process *process = task_process();
+    const int bias = process->starting || process->erases ? START_BIAS
+                                                          : WRITE_BIAS;
     enum fault fault;
 
     if (current.call != 0) {
         trace_count("faultable calls");
         return --current.call == 0 ? current.kind : FAULT_NONE;
     }
-    if (current.odds == 0 ||
-        !chance_one_in(writes ? current.odds / bias : current.odds))
+    if (fault_is_calm())
+        return FAULT_NONE;
+    if (process->erases && writes && strcmp(call, "COMMIT") == 0 &&
+        chance_one_in(ERASURE_ODDS))
+        return chance_one_in(4) ? FAULT_KILL_BEFORE : FAULT_KILL_AFTER;
+    if (!chance_one_in(writes ? current.odds / bias : current.odds))
         return FAULT_NONE;
     fault = (enum fault)(1 + chance_below(FAULT_KINDS - 1));
     return (current.kinds & 1U << fault) != 0 ? fault : FAULT_NONE;
+}
+
+static bool reads(const char *call, const char *column)
+{
+    return strncmp(call, "SELECT", 6) == 0 && strstr(call, column) != NULL;
+}
+
+bool fault_stall_reader(int64_t us)
+{
+    bool stalled;
+
+    stall.waiter = task_self();
+    stall.reader = NULL;
+    stall.us = us;
+    stalled = task_wait(us / 4);
+    stall.waiter = NULL;
+    return stalled;
+}
+
+/* The chance lets some of the host's consumers commit first. */
+static void stall_if_asked(const char *call)
+{
+    if (stall.waiter == NULL || task_process()->instance[0] == '\0')
+        return;
+    if (reads(call, "event_revision"))
+        stall.reader = task_self();
+    if (stall.reader != task_self() || strcmp(call, "BEGIN") != 0 ||
+        chance_one_in(3))
+        return;
+    trace_count("stall");
+    trace_log("STALL before a transaction");
+    task_signal(stall.waiter);
+    stall.waiter = NULL;
+    task_sleep(stall.us);
 }
 
 /* These faults do not overlap, so that another host can take the work. */
@@ -56,7 +109,7 @@ static bool is_aimed_at(const char *call)
         task_last_thaw() > task_now() ||
         refusal_end() + CLOCK_SECOND / 2 > task_now())
         return false;
-    if (strncmp(call, "SELECT", 6) == 0 && strstr(call, current.after) != NULL)
+    if (reads(call, current.after))
         target = task_self();
     if (target != task_self() || strcmp(call, "BEGIN") != 0)
         return false;
@@ -91,8 +144,9 @@ enum fault fault_before(const char *call, bool writes)
 
     /* A rare long delay lets others complete whole transactions meanwhile. */
     task_sleep(chance_below(chance_one_in(200) ? 30 * MILLISECOND : 300));
+    stall_if_asked(call);
     trace_mix(text_of(call));
-    fault = is_aimed_at(call) ? current.kind : choose(writes);
+    fault = is_aimed_at(call) ? current.kind : choose(call, writes);
     if (!task_process()->mortal && fault == FAULT_KILL_BEFORE)
         fault = FAULT_LOSE_BEFORE;
     if (!task_process()->mortal && fault == FAULT_KILL_AFTER)

@@ -3,6 +3,7 @@
 #define SPEC_SIMULATOR_FAULT_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 enum fault {
     FAULT_NONE,
@@ -41,6 +42,13 @@ enum fault fault_before(const char *call, bool writes);
 /** Returns whether the answer is lost. It does not return from
  * FAULT_KILL_AFTER. */
 bool fault_after(enum fault fault);
+
+/** Whether calls no longer fail at random. */
+bool fault_is_calm(void);
+
+/** Waits briefly until a host has read messages and is about to begin a
+ * transaction. That host then sleeps for `us`. Returns false if none did. */
+bool fault_stall_reader(int64_t us);
 
 /** Reports that a lease of the instance is being taken. */
 void fault_lease_taken(const char *instance);

@@ -8,6 +8,7 @@
 #include "chance.h"
 #include "client.h"
 #include "database.h"
+#include "eraser.h"
 #include "observer.h"
 #include "operator.h"
 #include "refusal.h"
@@ -26,6 +27,8 @@ struct run {
     struct client client;
     struct operator_state operator_state;
     struct archivists archivists;
+    struct people people;
+    struct erasers erasers;
     struct buffer why; /* the last broken rule */
 };
 
@@ -88,7 +91,7 @@ static void inject_faults(struct run *run)
 static bool is_finished(struct run *run)
 {
     bool ready = run->client.stopped && run->operator_state.done &&
-                 run->archivists.done;
+                 run->archivists.done && run->people.done;
 
     for (int i = 0; i < run->plan.nodes; i++)
         ready &= node_is_ready(&run->nodes[i]);
@@ -128,10 +131,12 @@ static void direct(void *arg)
                                         : "");
     client_start(&run->client, plan, run->nodes);
     observer_open(plan);
+    people_start(&run->people, plan, run->nodes);
     for (int i = 0; i < plan->nodes; i++)
         node_start(&run->nodes[i], plan, plan->workers[i]);
     operator_start(&run->operator_state, plan, run->nodes);
     archivist_start(&run->archivists, plan);
+    eraser_start(&run->erasers, &run->people);
     inject_faults(run);
     await_end(run);
     /* A frozen process must get its chance to repeat the work of others. */

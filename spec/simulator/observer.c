@@ -1,5 +1,6 @@
 #include "observer.h"
 
+#include "base/json.h"
 #include "trace.h"
 
 #include <limits.h>
@@ -47,10 +48,52 @@ static void load(const struct plan *plan, const char *file)
     buffer_free(&sql);
 }
 
+/* rows_with(table, text) returns a JSON array with one string for each row that
+ * has the text in any column. */
+static void rows_with(sqlite3_context *context, int count, sqlite3_value **args)
+{
+    char *sql = sqlite3_mprintf("SELECT * FROM main.\"%w\"",
+                                sqlite3_value_text(args[0]));
+    const char *wanted = (const char *)sqlite3_value_text(args[1]);
+    struct buffer rows = BUFFER_EMPTY, cells = BUFFER_EMPTY;
+    sqlite3_stmt *row;
+
+    (void)count;
+    require(sqlite3_prepare_v2(observer.db, sql, -1, &row, NULL) == SQLITE_OK,
+            sql);
+    buffer_append_char(&rows, '[');
+    while (sqlite3_step(row) == SQLITE_ROW) {
+        buffer_clear(&cells);
+        for (int i = 0; i < sqlite3_column_count(row); i++) {
+            const char *cell = sqlite3_column_blob(row, i);
+
+            if (cell != NULL)
+                buffer_append(&cells, cell,
+                              (size_t)sqlite3_column_bytes(row, i));
+            buffer_append_char(&cells, ' ');
+        }
+        if (memmem(cells.data, cells.len, wanted, strlen(wanted)) == NULL)
+            continue;
+        if (rows.len > 1)
+            buffer_append_char(&rows, ',');
+        json_write_string(&rows, buffer_text(&cells));
+    }
+    buffer_append_char(&rows, ']');
+    require(sqlite3_finalize(row) == SQLITE_OK, sql);
+    sqlite3_result_text(context, sqlite3_mprintf("%s", rows.data), -1,
+                        sqlite3_free);
+    buffer_free(&cells);
+    buffer_free(&rows);
+    sqlite3_free(sql);
+}
+
 void observer_open(const struct plan *plan)
 {
     require(sqlite3_open(plan->database, &observer.db) == SQLITE_OK &&
-                sqlite3_open(":memory:", &observer.copy) == SQLITE_OK,
+                sqlite3_open(":memory:", &observer.copy) == SQLITE_OK &&
+                sqlite3_create_function(observer.db, "rows_with", 2,
+                                        SQLITE_UTF8, NULL, rows_with, NULL,
+                                        NULL) == SQLITE_OK,
             "opening");
     observer_record("PRAGMA temp_store = MEMORY");
     observer.early = true;
@@ -62,6 +105,8 @@ void observer_open(const struct plan *plan)
             "INSERT INTO undeclared VALUES ('rekeyed'), ('accepted')");
     if ((plan->parts & PLAN_ARCHIVES) != 0)
         load(plan, "archives.sql");
+    if ((plan->parts & PLAN_PEOPLE) != 0)
+        load(plan, "people.sql");
     if ((plan->parts & PLAN_SAGAS) == 0)
         observer_record("INSERT INTO undeclared VALUES ('timer')");
     require(sqlite3_exec(observer.db,
@@ -71,17 +116,42 @@ void observer_open(const struct plan *plan)
             "listing the rules");
 }
 
+static int note_row(void *found, int count, char **values, char **columns)
+{
+    (void)count, (void)values, (void)columns;
+    *(bool *)found = true;
+    return SQLITE_OK;
+}
+
+static bool execute(const char *format, va_list args)
+{
+    char *sql = sqlite3_vmprintf(format, args);
+    bool found = false;
+
+    require(sqlite3_exec(observer.db, sql, note_row, &found, NULL) == SQLITE_OK,
+            format);
+    sqlite3_free(sql);
+    return found;
+}
+
 void observer_record(const char *format, ...)
 {
     va_list args;
-    char *sql;
 
     va_start(args, format);
-    sql = sqlite3_vmprintf(format, args);
+    (void)execute(format, args);
     va_end(args);
-    require(sqlite3_exec(observer.db, sql, NULL, NULL, NULL) == SQLITE_OK,
-            format);
-    sqlite3_free(sql);
+}
+
+bool observer_finds(const char *format, ...)
+{
+    va_list args;
+    bool found;
+
+    va_start(args, format);
+    found = execute(format, args);
+    va_end(args);
+    return found;
 }
 
 static void describe_row(sqlite3_stmt *row, struct buffer *out)

@@ -14,6 +14,9 @@ void observer_open(const struct plan *plan);
 /** Runs SQL on the temporary tables. The format is sqlite3_mprintf's. */
 void observer_record(const char *format, ...);
 
+/** Whether a query returns a row. The format is sqlite3_mprintf's. */
+bool observer_finds(const char *format, ...);
+
 /** Checks the rules whose names begin with `prefix`. If one is broken, it
  * returns false and describes the first offending rows in `why`. */
 bool observer_check(const char *prefix, struct buffer *why);

@@ -35,9 +35,22 @@ static const struct action actions[] = {
     {"consumers.rebuild", {"consumer", "tally", "side_by_side", "true"}, NULL},
     {"dead-letters.retry", {"all", "true"}, NULL},
     {"jobs.retry", {"all", "true"}, NULL},
+    /* The last PEOPLE_ACTIONS delay an erasure, or are its obstacles. */
+    {"consumers.pause", {"consumer", "people"}, "consumers.resume"},
+    {"consumers.pause", {"consumer", "profiles"}, "consumers.resume"},
+    {"consumers.pause", {"consumer", "cards"}, "consumers.resume"},
+    {"consumers.pause", {"consumer", "welcome"}, "consumers.resume"},
+    {"jobs.pause", {"listener", "caller"}, "jobs.resume"},
+    {"outbox.pause", {"publisher", "greetings"}, "outbox.resume"},
+    {"consumers.rebuild", {"consumer", "people"}, NULL},
+    {"consumers.rebuild", {"consumer", "crowd"}, NULL},
+    {"consumers.rebuild", {"consumer", "cards"}, NULL},
+    {"dead-letters.retry", {"all", "true"}, NULL},
 };
 
-/* These follow the deployment of the release that fixes the handlers. */
+#define PEOPLE_ACTIONS 10
+
+/* These run when the handlers no longer fail. */
 static const struct action repairs[] = {
     {"dead-letters.retry", {"all", "true"}, NULL},
     {"jobs.retry", {"all", "true"}, NULL},
@@ -101,6 +114,12 @@ static enum status insist(struct operator_state *state, const char *op,
     return status;
 }
 
+static void repair(struct operator_state *state)
+{
+    for (int i = 0; i < COUNT(repairs); i++)
+        insist(state, repairs[i].op, repairs[i].args);
+}
+
 /* Follows the remedies for a projection that a start has halted. */
 static void accept_key(struct operator_state *state)
 {
@@ -141,8 +160,7 @@ static void finish_deployment(struct operator_state *state)
     await_hosts(state);
     node_restart(&state->nodes[0]);
     await_hosts(state);
-    for (int i = 0; i < COUNT(repairs); i++)
-        insist(state, repairs[i].op, repairs[i].args);
+    repair(state);
     if ((state->plan->parts & PLAN_KEYS) != 0)
         accept_key(state);
 }
@@ -156,8 +174,12 @@ static bool needs_final_scripts(const struct action *action)
 
 static int choose_action(const struct plan *plan)
 {
+    const int usual = COUNT(actions) - PEOPLE_ACTIONS;
+
+    if ((plan->parts & PLAN_PEOPLE) != 0)
+        return usual + chance_below(PEOPLE_ACTIONS);
     for (;;) {
-        int i = chance_below(COUNT(actions));
+        int i = chance_below(usual);
 
         if (!plan->only_rebuilds ||
             strcmp(actions[i].op, "consumers.rebuild") == 0)
@@ -185,6 +207,7 @@ static void run(void *arg)
         } else {
             /* A rebuild would repair the damage. */
             observer_require("always: no event");
+            observer_require("always: a forgotten");
             used[i] = true;
             (void)call(state, undoes ? actions[i].undo : actions[i].op,
                        actions[i].args);
@@ -201,6 +224,9 @@ static void run(void *arg)
             insist(state, actions[i].op, actions[i].args);
     }
     state->done = true;
+    /* A frozen host can record a failure long after the last fault. */
+    for (; (plan->parts & PLAN_PEOPLE) != 0; task_sleep(PLAN_LEASE_US))
+        repair(state);
 }
 
 void operator_start(struct operator_state *state, const struct plan *plan,

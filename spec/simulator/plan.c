@@ -26,6 +26,10 @@ enum aim { AIM_MARKS, AIM_LEASES, AIM_CLAIMS, AIM_REBUILDS, AIM_OUTAGES, AIMS };
 /* These seeds, and every twentieth one after them, archive streams. */
 #define ARCHIVE_SEEDS_FIRST 61
 #define ARCHIVE_SEEDS_LAST  70
+/* These seeds, and every tenth one after them, forget people. */
+#define ERASURE_SEEDS_FIRST 71
+#define ERASURE_SEEDS_AIMED 73
+#define ERASURE_SEEDS_LAST  75
 
 static void take_aim(struct plan *plan, enum aim aim)
 {
@@ -85,6 +89,21 @@ static void plan_archives(struct plan *plan)
     plan->faults.odds *= 2;
 }
 
+/* Most faults make a host drop its caches, which hides an outdated entry. An
+ * aimed run therefore only kills the erasures. */
+static void plan_erasures(struct plan *plan, bool aimed)
+{
+    plan->parts = PLAN_PEOPLE;
+    plan->deploys = false;
+    plan->requests = 2;
+    plan->faults.odds *= 2;
+    if (!aimed)
+        return;
+    plan->nodes = 1;
+    plan->workers[0] = plan->actions = plan->failovers = 0;
+    plan->faults.kinds = 0;
+}
+
 void plan_draw(struct plan *plan, uint64_t seed)
 {
     static const int batches[] = {1, 3, 8, 500};
@@ -113,6 +132,9 @@ void plan_draw(struct plan *plan, uint64_t seed)
     else if (seed >= ARCHIVE_SEEDS_FIRST &&
              (seed <= ARCHIVE_SEEDS_LAST || seed % 20 == 10))
         plan_archives(plan);
+    else if (seed >= ERASURE_SEEDS_FIRST &&
+             (seed <= ERASURE_SEEDS_LAST || seed % 10 == 5))
+        plan_erasures(plan, seed <= ERASURE_SEEDS_AIMED || seed % 50 == 5);
     else if (seed <= AIMED_SEEDS || chance_one_in(10))
         take_aim(plan, (enum aim)(seed % AIMS));
 }

@@ -19,7 +19,8 @@ enum plan_part {
     PLAN_SAGAS = 1,
     PLAN_EXTRAS = 2,
     PLAN_KEYS = 4,
-    PLAN_ARCHIVES = 8
+    PLAN_ARCHIVES = 8,
+    PLAN_PEOPLE = 16
 };
 
 struct plan {

@@ -60,13 +60,21 @@ static void lease_taken(sqlite3_context *context, int count,
     fault_lease_taken((const char *)sqlite3_value_text(args[0]));
 }
 
-/* The triggers in rules.sql call these functions. */
+static void is_calm(sqlite3_context *context, int count, sqlite3_value **args)
+{
+    (void)count, (void)args;
+    sqlite3_result_int(context, fault_is_calm());
+}
+
+/* The application and the triggers in rules.sql call these functions. */
 static int add_functions(sqlite3 *db, char **error,
                          const sqlite3_api_routines *api)
 {
     (void)error, (void)api;
     if (sqlite3_create_function(db, "lease_taken", 1, SQLITE_UTF8, NULL,
                                 lease_taken, NULL, NULL) != SQLITE_OK ||
+        sqlite3_create_function(db, "is_calm", 0, SQLITE_UTF8, NULL, is_calm,
+                                NULL, NULL) != SQLITE_OK ||
         sqlite3_create_function(db, "is_reloading", 0, SQLITE_UTF8, NULL,
                                 is_reloading, NULL, NULL) != SQLITE_OK ||
         sqlite3_create_function(db, "declared_version", 1, SQLITE_UTF8, NULL,

@@ -17,6 +17,7 @@ struct process {
     char instance[UUID_TEXT_LEN + 1]; /* of its host, once that runs */
     bool mortal;                      /* a fault may kill it */
     bool starting;                    /* it does not process messages yet */
+    bool erases;                      /* it runs `forget` */
     bool killed;
     int tasks; /* those that have not ended */
     int64_t frozen_until;

@@ -1,0 +1,68 @@
+-- The rules of runs with erasures. The name of `person3` is `secret3x`.
+CREATE TEMP TABLE leavers (person TEXT);
+
+-- A repeated request is pending again, but its subject must stay forgotten.
+CREATE TABLE forgotten (person TEXT);
+CREATE TRIGGER record_forgotten AFTER UPDATE ON moontide_erasures WHEN new.state = 'done' BEGIN
+  INSERT INTO forgotten SELECT new.subject_value EXCEPT SELECT person FROM forgotten;
+END;
+
+CREATE TEMP VIEW remembered (consumer, key, copy, place) AS
+SELECT consumer, read_model_id, value, key FROM (
+  SELECT 'people' AS consumer, read_model_id, state FROM people
+  UNION ALL SELECT 'crowd', read_model_id, state FROM crowd
+  UNION ALL SELECT 'profiles', read_model_id, state FROM profiles
+  UNION ALL SELECT 'sightings', read_model_id, state FROM sightings), json_each(state, '$.seen');
+
+DROP VIEW extras_expected;
+CREATE TEMP VIEW extras_expected AS
+WITH named AS MATERIALIZED (SELECT key, n, place FROM events WHERE type = 'Named')
+SELECT value, named.key, n, place
+  FROM named, json_each('["people", "profiles", "sightings", "cards", "greetings", "courier"]')
+UNION ALL SELECT 'crowd', 'all', n, place FROM named
+UNION ALL SELECT 'welcome', '' || n, n, place FROM named;
+
+DROP VIEW extras_applied;
+CREATE TEMP VIEW extras_applied AS
+SELECT consumer, key, copy ->> 'n', place FROM remembered
+UNION ALL SELECT 'cards', person, n, rowid FROM cards
+UNION ALL SELECT 'welcome', '' || (payload ->> 'n'), payload ->> 'n', global_position
+  FROM event_capture_records WHERE event_type = 'Welcomed';
+
+CREATE TEMP VIEW "always: a forgotten name is in no table" AS
+WITH found AS MATERIALIZED (SELECT name, rows_with(name, 'secret') AS text FROM main.sqlite_schema WHERE type = 'table')
+SELECT person, name FROM forgotten CROSS JOIN found WHERE instr(text, replace(person, 'person', 'secret') || 'x');
+
+CREATE TEMP VIEW copies (place, copy) AS
+SELECT consumer, copy FROM remembered
+UNION ALL SELECT 'events', payload FROM event_store WHERE event_type = 'Named'
+UNION ALL SELECT 'captured events', payload FROM event_capture_records WHERE event_type IN ('Seen', 'Welcomed')
+UNION ALL SELECT 'topics', value FROM read_model_capture_records, json_each(payload, '$.seen')
+UNION ALL SELECT 'cards', json_object('person', person, 'name', name) FROM cards
+UNION ALL SELECT 'outbox', payload FROM outbox
+UNION ALL SELECT 'broker', payload FROM received
+UNION ALL SELECT 'sagas', state_json -> 'guest' FROM saga_instances;
+
+CREATE TEMP VIEW "always: the other people keep their names" AS
+SELECT * FROM copies WHERE copy ->> 'person' NOT IN leavers
+  AND copy ->> 'name' IS NOT replace(copy ->> 'person', 'person', 'secret') || 'x';
+
+-- This rule also covers errors, results and dead letters.
+CREATE TEMP VIEW "always: only rows of people who have left are redacted" AS
+WITH found AS MATERIALIZED (
+  SELECT name, rows_with(name, value) AS text FROM main.sqlite_schema AS s, json_each('["***", "(erased)"]')
+  WHERE s.type = 'table')
+SELECT name, value FROM found, json_each(text)
+WHERE value GLOB '*person[0-9]*' AND NOT EXISTS (SELECT 1 FROM leavers WHERE instr(value, person));
+
+CREATE TEMP VIEW "finally: every request is done" AS
+SELECT person FROM leavers
+EXCEPT SELECT person FROM forgotten JOIN moontide_erasures ON subject_value = person WHERE state = 'done';
+
+-- A failover may lose all events of a person.
+CREATE TEMP VIEW "finally: each person who has left has an erased event" AS
+SELECT person FROM leavers WHERE NOT EXISTS (SELECT 1 FROM failovers)
+EXCEPT SELECT key FROM events WHERE payload ->> 'name' = '(erased)';
+
+CREATE TEMP VIEW "finally: each erasure is announced" AS
+SELECT person FROM leavers EXCEPT SELECT payload ->> 'subject' FROM event_store WHERE event_type = 'subject.Forgotten';

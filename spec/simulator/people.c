@@ -1,0 +1,150 @@
+#include "people.h"
+
+#include "base/backoff.h"
+#include "chance.h"
+#include "command/append_batch.h"
+#include "command/command_run.h"
+#include "observer.h"
+#include "refusal.h"
+#include "trace.h"
+
+#define STAYING      2
+#define FIRST_NUMBER 1000 /* above those of the client */
+/* Longer than an erasure, but too short to lose a lease. */
+#define STALL_US    (PLAN_LEASE_US / 4)
+#define STALL_TRIES 3
+
+struct draft {
+    char person[24], id[16], payload[128];
+};
+
+/* people.sql derives the same name from the person. */
+static struct draft draft_for(struct people *people, int person, bool named)
+{
+    struct draft draft;
+    char name[48] = "";
+
+    if (named)
+        (void)snprintf(name, sizeof(name), ",\"name\":\"secret%dx\"", person);
+    (void)snprintf(draft.person, sizeof(draft.person), "person%d", person);
+    (void)snprintf(draft.id, sizeof(draft.id), "%d", ++people->numbers);
+    (void)snprintf(draft.payload, sizeof(draft.payload),
+                   "{\"n\":%s,\"person\":\"%s\"%s}", draft.id, draft.person,
+                   name);
+    return draft;
+}
+
+static bool succeeded(struct people *people, enum status status,
+                      struct diag *diag)
+{
+    for (int i = 0; i < people->plan->nodes; i++)
+        task_signal(people->nodes[i].listener);
+    if (status == STATUS_OK)
+        return true;
+    if (!backoff_helps(status) && !refusal_explains(diag))
+        trace_fail("a person's request failed: %s", diag->message);
+    task_sleep(100 * MILLISECOND);
+    (void)!db_reopen(people->app.db, diag);
+    return false;
+}
+
+static bool append(struct people *people, int person, const char *type)
+{
+    const struct draft draft = draft_for(people, person,
+                                         strcmp(type, "Visited") != 0);
+    struct append_event event = {.aggregate_type = TEXT_LITERAL("person"),
+                                 .aggregate_id = text_of(draft.person),
+                                 .type = text_of(type),
+                                 .payload = text_of(draft.payload)};
+    struct append_result result;
+    struct append_batch batch = {
+        .events = &event, .results = &result, .count = 1};
+    struct diag diag;
+    size_t bad;
+
+    return succeeded(
+        people, append_batch_write(&batch, &people->app, &bad, &diag), &diag);
+}
+
+static void send_command(struct people *people, int person, const char *name)
+{
+    const struct draft draft = draft_for(people, person, false);
+    const struct aggregate_command command = {
+        .aggregate = TEXT_LITERAL("person"),
+        .id = text_of(draft.person),
+        .name = text_of(name),
+        .args = text_of(draft.payload),
+        .has_command_id = true,
+        .command_id = uuid_v5(&(struct uuid){{0}}, text_of(draft.id)),
+    };
+    struct aggregate_outcome outcome;
+    struct diag diag;
+
+    (void)succeeded(people,
+                    command_run(&people->app, people->aggregates, &command,
+                                &outcome, &diag),
+                    &diag);
+}
+
+static void introduce(struct people *people, int person)
+{
+    while (!append(people, person, "Named"))
+        continue;
+    send_command(people, person, "repeat_name");
+    send_command(people, person, "refuse");
+}
+
+static void rest(const struct people *people)
+{
+    task_sleep(chance_below(people->plan->duration_us / PEOPLE_LEAVING / 2));
+    observer_require("always: a forgotten");
+}
+
+/* The erasure begins while a host holds the person's last event in memory. */
+static void leave(struct people *people, int person)
+{
+    for (int i = 0; i < STALL_TRIES; i++)
+        if (append(people, person, "Named") && fault_stall_reader(STALL_US))
+            break;
+    observer_record("INSERT INTO leavers VALUES ('person%d')", person);
+    people->left++;
+}
+
+static void run(void *arg)
+{
+    struct people *people = arg;
+
+    /* Hosts need this time to start. */
+    task_sleep(CLOCK_SECOND / 2);
+    for (int i = 0; i < STAYING; i++)
+        introduce(people, PEOPLE_LEAVING + i);
+    for (int person = 0; person < PEOPLE_LEAVING; person++) {
+        introduce(people, person);
+        rest(people);
+        leave(people, person);
+        rest(people);
+        send_command(people, person, "repeat_name");
+        (void)append(people, person, "Visited");
+        (void)append(people, PEOPLE_LEAVING + chance_below(STAYING), "Named");
+    }
+    people->done = true;
+}
+
+void people_start(struct people *people, const struct plan *plan,
+                  struct node *nodes)
+{
+    struct diag diag;
+
+    *people = (struct people){.plan = plan,
+                              .nodes = nodes,
+                              .numbers = FIRST_NUMBER,
+                              .done = (plan->parts & PLAN_PEOPLE) == 0};
+    if (people->done)
+        return;
+    if (application_open(plan_settings(plan, 1),
+                         APPLICATION_DATABASE | APPLICATION_SCRIPTS,
+                         &people->app, &diag) != STATUS_OK ||
+        command_open(&people->app, &people->aggregates, &diag) != STATUS_OK)
+        trace_fail("%s", diag.message);
+    (void)task_spawn(task_new_process("people", false), run, people);
+}
