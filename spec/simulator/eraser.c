@@ -50,7 +50,7 @@ static void forget(struct application *app, const struct erasure_order *order)
               status == STATUS_OK ? json.data : diag.message);
     buffer_free(&json);
     arena_free(&arena);
-    observer_require("always: a forgotten");
+    observer_require("always: an erased");
 }
 
 /* A request is missing after an obstacle, an early fault or a failover. */

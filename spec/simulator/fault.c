@@ -88,7 +88,7 @@ static void stall_if_asked(const char *call)
 {
     if (stall.waiter == NULL || task_process()->instance[0] == '\0')
         return;
-    if (reads(call, "event_revision"))
+    if (reads(call, "event_revision") && reads(call, "EVENT_STORE"))
         stall.reader = task_self();
     if (stall.reader != task_self() || strcmp(call, "BEGIN") != 0 ||
         chance_one_in(3))

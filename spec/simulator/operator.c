@@ -207,7 +207,7 @@ static void run(void *arg)
         } else {
             /* A rebuild would repair the damage. */
             observer_require("always: no event");
-            observer_require("always: a forgotten");
+            observer_require("always: an erased");
             used[i] = true;
             (void)call(state, undoes ? actions[i].undo : actions[i].op,
                        actions[i].args);

@@ -15,17 +15,18 @@
 #define STALL_TRIES 3
 
 struct draft {
-    char person[24], id[16], payload[128];
+    char person[24], id[16], payload[160];
 };
 
-/* people.sql derives the same name from the person. */
+/* people.sql derives the same name from the person. All share the city. */
 static struct draft draft_for(struct people *people, int person, bool named)
 {
     struct draft draft;
-    char name[48] = "";
+    char name[64] = "";
 
     if (named)
-        (void)snprintf(name, sizeof(name), ",\"name\":\"secret%dx\"", person);
+        (void)snprintf(name, sizeof(name),
+                       ",\"name\":\"secret%dx\",\"city\":\"Bergen\"", person);
     (void)snprintf(draft.person, sizeof(draft.person), "person%d", person);
     (void)snprintf(draft.id, sizeof(draft.id), "%d", ++people->numbers);
     (void)snprintf(draft.payload, sizeof(draft.payload),
@@ -94,10 +95,10 @@ static void introduce(struct people *people, int person)
     send_command(people, person, "refuse");
 }
 
-static void rest(const struct people *people)
+static void rest(int64_t us)
 {
-    task_sleep(chance_below(people->plan->duration_us / PEOPLE_LEAVING / 2));
-    observer_require("always: a forgotten");
+    task_sleep(us + chance_below(us / 2));
+    observer_require("always: an erased");
 }
 
 /* The erasure begins while a host holds the person's last event in memory. */
@@ -120,9 +121,12 @@ static void run(void *arg)
         introduce(people, PEOPLE_LEAVING + i);
     for (int person = 0; person < PEOPLE_LEAVING; person++) {
         introduce(people, person);
-        rest(people);
+        rest(STALL_US / 2);
         leave(people, person);
-        rest(people);
+        /* This command meets the erasure, and the next one follows it. */
+        task_sleep(chance_below(STALL_US / 4));
+        send_command(people, person, "refuse");
+        rest(STALL_US);
         send_command(people, person, "repeat_name");
         (void)append(people, person, "Visited");
         (void)append(people, PEOPLE_LEAVING + chance_below(STAYING), "Named");

@@ -29,9 +29,26 @@ UNION ALL SELECT 'cards', person, n, rowid FROM cards
 UNION ALL SELECT 'welcome', '' || (payload ->> 'n'), payload ->> 'n', global_position
   FROM event_capture_records WHERE event_type = 'Welcomed';
 
-CREATE TEMP VIEW "always: a forgotten name is in no table" AS
+CREATE TEMP VIEW "always: an erased name is in no table once its request is done" AS
 WITH found AS MATERIALIZED (SELECT name, rows_with(name, 'secret') AS text FROM main.sqlite_schema WHERE type = 'table')
 SELECT person, name FROM forgotten CROSS JOIN found WHERE instr(text, replace(person, 'person', 'secret') || 'x');
+
+-- A resumed request can erase an outdated copy, so these rules do not wait until it is done.
+CREATE VIEW erased_numbers AS SELECT payload ->> 'n' FROM event_store WHERE payload ->> 'name' = '(erased)';
+CREATE TABLE outdated_copies (place TEXT, n INTEGER);
+CREATE TRIGGER check_message AFTER INSERT ON outbox WHEN instr(new.payload, 'secret') BEGIN
+  INSERT INTO outdated_copies SELECT 'outbox', new.payload ->> 'n' AS n WHERE n IN erased_numbers;
+END;
+CREATE TRIGGER check_saga AFTER INSERT ON saga_instances WHEN instr(new.state_json, 'secret') BEGIN
+  INSERT INTO outdated_copies SELECT 'saga', new.state_json ->> '$.guest.n' AS n WHERE n IN erased_numbers;
+END;
+
+CREATE TEMP VIEW "always: an erased event is not applied or kept in its earlier form" AS
+SELECT * FROM outdated_copies
+UNION ALL SELECT consumer, copy ->> 'n' AS n FROM remembered
+  WHERE consumer IN ('people', 'crowd') AND instr(copy, 'secret') AND n IN erased_numbers
+UNION ALL SELECT 'undelivered', message_copy ->> 'payload' ->> 'n' AS n FROM consumer_undelivered_messages
+  WHERE instr(message_copy, 'secret') AND n IN erased_numbers;
 
 CREATE TEMP VIEW copies (place, copy) AS
 SELECT consumer, copy FROM remembered
@@ -43,9 +60,10 @@ UNION ALL SELECT 'outbox', payload FROM outbox
 UNION ALL SELECT 'broker', payload FROM received
 UNION ALL SELECT 'sagas', state_json -> 'guest' FROM saga_instances;
 
-CREATE TEMP VIEW "always: the other people keep their names" AS
-SELECT * FROM copies WHERE copy ->> 'person' NOT IN leavers
-  AND copy ->> 'name' IS NOT replace(copy ->> 'person', 'person', 'secret') || 'x';
+CREATE TEMP VIEW "always: the other people keep their names and their city" AS
+SELECT * FROM copies WHERE copy ->> 'person' NOT NULL AND copy ->> 'person' NOT IN leavers
+  AND (copy ->> 'name' IS NOT replace(copy ->> 'person', 'person', 'secret') || 'x'
+    OR copy ->> 'city' IS NOT 'Bergen' AND place <> 'cards');
 
 -- This rule also covers errors, results and dead letters.
 CREATE TEMP VIEW "always: only rows of people who have left are redacted" AS

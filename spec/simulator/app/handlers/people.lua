@@ -3,7 +3,7 @@ local moontide = require "moontide"
 local common = require "common"
 local t = moontide.types
 
-local PERSONAL = { subject = "person", erase = { name = "(erased)" } }
+local PERSONAL = { subject = "person", erase = { name = "(erased)", city = "(erased)" } }
 
 ---Keeps every name, so that a later event cannot hide a wrong one.
 ---@param state { seen: table[]? }
@@ -31,17 +31,20 @@ return {
   moontide.event_type "Named" { personal = PERSONAL },
   moontide.event_type "Seen" { personal = PERSONAL },
   moontide.event_type "Called" { store = "typed", personal = PERSONAL,
-    fields = { n = t.integer(), person = t.text(), name = t.text() } },
+    fields = { n = t.integer(), person = t.text(), name = t.text(), city = t.text() } },
 
   moontide.aggregate "person" { snapshot = { every = 2 },
     initial = function() return {} end,
-    apply = { Named = function(state, event) state.name = state.name or event.payload.name end, Visited = visit },
+    apply = { Named = function(state, event) state.first = state.first or event.payload end, Visited = visit },
     commands = {
       repeat_name = function(state, args)
-        if not state.name then return moontide.reject("unknown") end
-        return moontide.event("Named", { n = args.n, person = args.person, name = state.name })
+        if not state.first then return moontide.reject("unknown") end
+        return moontide.event("Named",
+          { n = args.n, person = args.person, name = state.first.name, city = state.first.city })
       end,
-      refuse = function(state) return moontide.reject("known as " .. (state.name or "nobody")) end,
+      refuse = function(state)
+        return moontide.reject("known as " .. (state.first and state.first.name or "nobody"))
+      end,
     } },
 
   moontide.projection "people" { on = { Named = remember, Visited = visit } },
