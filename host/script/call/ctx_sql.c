@@ -412,7 +412,7 @@ static int give_up(struct handler_code *code, lua_State *L,
     back_to(code, asked);
     if (failure->outcome == LUA_CALL_TIMEOUT ||
         failure->outcome == LUA_CALL_MEMORY || failure->snooze_us > 0 ||
-        (host && !is_statement_fault(&failure->host)))
+        (host && (code->fault.waits || !is_statement_fault(&failure->host))))
         return lua_call_raise_failure(L, failure);
     if (status != STATUS_OK)
         return raise(code, L, &diag);
