@@ -1,15 +1,14 @@
 #include "admin/pool.h"
 
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "consumer/core/attempt_slot.h"
 #include "db/db_yield.h"
 
 #include <pthread.h>
 #include <sys/eventfd.h>
 
-#define THREADS_MAX 4 /* per lane */
-#define BATCH_MAX   1024
-#define BATCH_BYTES ((size_t)1 << 20)
+#define THREADS_MAX 4                 /* per lane */
 #define STACK_SIZE  ((size_t)8 << 20) /* see script/vm/limits.c */
 
 /* The additional threads of a lane take only requests that have waited this
@@ -132,9 +131,9 @@ static size_t take_batch(struct lane *lane, struct admin_request **batch)
     for (struct admin_request *r = take_all(&lane->ready); r != NULL;
          r = next) {
         next = r->next;
-        if (count == 0 ||
-            (r->task == batch[0]->task && r->task->batch && count < BATCH_MAX &&
-             bytes + r->body.len < BATCH_BYTES)) {
+        if (count == 0 || (r->task == batch[0]->task && r->task->batch &&
+                           count < SIZE(HTTP_BATCH_REQUESTS) &&
+                           bytes + r->body.len < SIZE(HTTP_BATCH_BYTES))) {
             batch[count++] = r;
             bytes += r->body.len;
         } else {
@@ -269,7 +268,7 @@ static void *work(void *arg)
 {
     struct thread *thread = arg;
     struct admin_pool *pool = thread->pool;
-    struct admin_request *batch[BATCH_MAX];
+    struct admin_request *batch[SIZE_DEFAULT(HTTP_BATCH_REQUESTS)];
 
     pthread_mutex_lock(&pool->mutex);
     while (!pool->closing) {

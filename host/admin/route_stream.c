@@ -5,6 +5,7 @@
 #include "admin/ticket.h"
 #include "base/json_member.h"
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "ops/op_events.h"
 #include "topic/read_model_switch.h"
 
@@ -13,7 +14,6 @@
 
 #define MEDIA_TYPE   "text/event-stream"
 #define TTL_MAX_US   (3600 * CLOCK_SECOND)
-#define PAGE_BYTES   ((size_t)256 << 10)
 #define HEARTBEAT_US (5 * CLOCK_SECOND)
 #define RECHECK_US   CLOCK_SECOND
 
@@ -152,7 +152,7 @@ static enum status read_page(struct application *app,
     if (count > 1)
         reader.filter = (struct event_filter){.ntypes = 0};
     reader.limit = INT64_MAX;
-    reader.page_bytes = PAGE_BYTES;
+    reader.page_bytes = SIZE(HTTP_STREAM_PAGE_BYTES);
     shared = mem_alloc(sizeof(*shared));
     shared->references = 1;
     status = op_events_next(&reader, app, &shared->page, diag);

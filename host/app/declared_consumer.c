@@ -4,6 +4,7 @@
 #include "app/optional_tables.h"
 #include "app/typed_events.h"
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "consumer/core/sources.h"
 #include "consumer/store/delivery_name.h"
 #include "model/effect/listener.h"
@@ -12,10 +13,6 @@
 #include "model/saga/saga.h"
 #include "outbox/route.h"
 #include "outcall/caller.h"
-
-/* Approximate limit on the payload bytes of a transaction, which bounds memory
- * whatever the message size. */
-#define BATCH_BYTES (8 << 20)
 
 struct consumer_env declared_consumer_env(const struct application *app)
 {
@@ -32,7 +29,7 @@ struct consumer_env declared_consumer_env(const struct application *app)
         .partitions = app->settings->partitions,
         .batch = (size_t)app->settings->batch,
         .time_limit = app->settings->limit_time_us,
-        .batch_bytes = BATCH_BYTES,
+        .batch_bytes = SIZE(CONSUMER_BATCH_BYTES),
         .lock_timeout = application_lock_timeout(app->settings),
     };
 }

@@ -1,10 +1,9 @@
 #include "app/key_progress.h"
 
 #include "base/hash.h"
+#include "base/sizes.h"
 #include "consumer/run/narrow.h"
 #include "model/handler_unit.h"
-
-#define PAGE_BYTES ((size_t)1 << 20)
 
 struct walk {
     const int64_t *positions;
@@ -54,8 +53,8 @@ enum status key_progress_raise(struct application *app,
 {
     const struct event_filter filter = declaration_filter(d);
     struct event_range range = {.after = INT64_MAX,
-                                .limit = NARROW_KEYED_POSITIONS,
-                                .byte_limit = PAGE_BYTES};
+                                .limit = SIZE(NARROW_KEYED_POSITIONS),
+                                .byte_limit = SIZE(KEY_PROGRESS_PAGE_BYTES)};
     struct event_page page = {.fits = range.limit};
     enum status status;
 
@@ -67,7 +66,7 @@ enum status key_progress_raise(struct application *app,
     }
     if (!d->stable_key || d->nassociations > 0 || range.after <= 0 ||
         range.after == range.upto ||
-        range.upto - range.after > NARROW_KEYED_POSITIONS)
+        range.upto - range.after > SIZE(NARROW_KEYED_POSITIONS))
         return STATUS_OK;
     status = event_page_read(topics_find(&app->topics, d->source), app->db,
                              &filter, &range, &page, diag);

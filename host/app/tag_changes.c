@@ -1,6 +1,7 @@
 #include "app/tag_changes.h"
 
 #include "base/json.h"
+#include "base/sizes.h"
 #include "model/tags/tag_spelling.h"
 #include "script/call/tag_call.h"
 #include "topic/event_page.h"
@@ -8,9 +9,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#define PAGE_EVENTS 1000
-#define PAGE_BYTES  ((size_t)8 * 1024 * 1024)
-#define OVERRIDE    "; `moontide tags index --again` accepts the change as it is"
+#define OVERRIDE "; `moontide tags index --again` accepts the change as it is"
 
 struct names_list {
     struct text *items;
@@ -246,7 +245,8 @@ static enum status read_page(const struct review *r, struct event_range *range,
 
 static enum status scan(const struct review *r, struct diag *diag)
 {
-    struct event_range range = {0, INT64_MAX, PAGE_EVENTS, PAGE_BYTES};
+    struct event_range range = {0, INT64_MAX, SIZE(TAG_CHANGE_PAGE_EVENTS),
+                                SIZE(TAG_CHANGE_PAGE_BYTES)};
     struct event_page page = {.arena = ARENA_EMPTY};
     struct arena arena = ARENA_EMPTY;
     enum status status = STATUS_OK;

@@ -1,6 +1,7 @@
 #include "archive/archive_file.h"
 
 #include "base/json.h"
+#include "base/sizes.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -9,7 +10,6 @@
 #define VERSION 1
 
 #define LINE_SIZE 256
-#define READ_STEP 65536
 #define TEXTS     5 /* of an event */
 
 /* The unread words of a line. */
@@ -222,7 +222,9 @@ static bool read_record(struct archive_file *file, size_t len)
     buffer_clear(record);
     while (record->len < len) {
         const size_t left = len - record->len;
-        const size_t step = left < READ_STEP ? left : READ_STEP;
+        const size_t step = left < SIZE(ARCHIVE_READ_BYTES)
+                                ? left
+                                : SIZE(ARCHIVE_READ_BYTES);
 
         buffer_reserve(record, step);
         if (fread(record->data + record->len, 1, step, file->stream) != step)

@@ -1,10 +1,9 @@
 #include "archive/archive_holds.h"
 
 #include "base/json.h"
+#include "base/sizes.h"
 #include "model/aggregate/command_results.h"
 #include "sql_statements.h"
-
-#define PAGE_RESULTS 1000
 
 static void add(struct archive_holds *holds, struct map *streams,
                 int64_t position)
@@ -211,7 +210,8 @@ static enum status expire(struct archive_work *work, void *arg,
     struct expiry *e = arg;
 
     return command_results_expire(work->app->db, work->app->catalog, e->before,
-                                  PAGE_RESULTS, &e->deleted, diag);
+                                  SIZE(ARCHIVE_PAGE_RESULTS), &e->deleted,
+                                  diag);
 }
 
 enum status archive_holds_read_commands(struct archive_work *work,
@@ -219,16 +219,19 @@ enum status archive_holds_read_commands(struct archive_work *work,
                                         struct diag *diag)
 {
     struct application *app = work->app;
-    struct reading r = {.work = work, .holds = holds, .results = PAGE_RESULTS};
-    struct expiry e = {.deleted = work->order->dry_run ? 0 : PAGE_RESULTS};
+    struct reading r = {
+        .work = work, .holds = holds, .results = SIZE(ARCHIVE_PAGE_RESULTS)};
+    struct expiry e = {
+        .deleted = work->order->dry_run ? 0 : SIZE(ARCHIVE_PAGE_RESULTS)};
     enum status status = application_clock(app, &e.before, diag);
 
     e.before -= app->settings->commands_keep_us;
-    while (status == STATUS_OK && e.deleted == PAGE_RESULTS)
+    while (status == STATUS_OK && e.deleted == SIZE(ARCHIVE_PAGE_RESULTS))
         status = archive_work_transact(work, false, expire, &e, diag);
-    while (status == STATUS_OK && r.results == PAGE_RESULTS) {
+    while (status == STATUS_OK && r.results == SIZE(ARCHIVE_PAGE_RESULTS)) {
         const struct db_value params[] = {
-            db_uuid(r.after), db_timestamp(e.before), db_integer(PAGE_RESULTS)};
+            db_uuid(r.after), db_timestamp(e.before),
+            db_integer(SIZE(ARCHIVE_PAGE_RESULTS))};
 
         arena_reset(&r.arena);
         r.types = r.ids = NULL;

@@ -2,21 +2,20 @@
 
 #include "app/tagging.h"
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "base/system.h"
 #include "erasure/erasure_archives.h"
 #include "sql_statements.h"
 #include "topic/archived_events.h"
 
-#define CHUNK_EVENTS      250
-#define CHUNK_BYTES       ((size_t)4 << 20)
 #define EVENTS_PER_SECOND 40000
 
 /* Consecutive events of the file, all of one aggregate type. */
 struct chunk {
     struct arena arena;
     struct arena scratch; /* of one transaction */
-    struct message events[CHUNK_EVENTS];
-    bool stays[CHUNK_EVENTS];
+    struct message events[SIZE_DEFAULT(ARCHIVE_CHUNK_EVENTS)];
+    bool stays[SIZE_DEFAULT(ARCHIVE_CHUNK_EVENTS)];
     size_t count, bytes;
     int64_t after; /* the number of earlier events */
     int64_t erased;
@@ -160,7 +159,8 @@ static enum status move(struct archive_work *work, archive_step *step,
         if (status == STATUS_OK && !more)
             status = archive_work_compare(work, diag);
         if (status == STATUS_OK && c->count > 0 &&
-            (!more || c->count == CHUNK_EVENTS || c->bytes >= CHUNK_BYTES ||
+            (!more || c->count == SIZE(ARCHIVE_CHUNK_EVENTS) ||
+             c->bytes >= SIZE(ARCHIVE_CHUNK_BYTES) ||
              !text_equal(event.aggregate_type, c->events[0].aggregate_type)))
             status = move_chunk(work, step, c, diag);
         if (status != STATUS_OK || !more)

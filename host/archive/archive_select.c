@@ -2,14 +2,11 @@
 
 #include "archive/archive_holds.h"
 #include "archive/archive_writers.h"
+#include "base/sizes.h"
 #include "sql_statements.h"
 #include "topic/closed_streams.h"
 #include "topic/event_stream.h"
 #include "topic/topic_mark.h"
-
-#define PAGE_STREAMS 200
-#define PAGE_EVENTS  500
-#define SHORT_STREAM 100 /* several such streams are read at once */
 
 struct selection {
     struct archive_work *work;
@@ -20,9 +17,9 @@ struct selection {
     /* the current page */
     struct arena arena;
     size_t seen, count;
-    struct event_stream streams[PAGE_STREAMS];
-    int64_t closings[PAGE_STREAMS];
-    bool is_long[PAGE_STREAMS];
+    struct event_stream streams[SIZE_DEFAULT(ARCHIVE_PAGE_STREAMS)];
+    int64_t closings[SIZE_DEFAULT(ARCHIVE_PAGE_STREAMS)];
+    bool is_long[SIZE_DEFAULT(ARCHIVE_PAGE_STREAMS)];
 };
 
 static enum status take_candidate(void *arg, struct db_rows *row,
@@ -77,17 +74,17 @@ static enum status write_long(struct selection *s, size_t index,
 {
     const struct application *app = s->work->app;
     struct arena page = ARENA_EMPTY;
-    size_t count = PAGE_EVENTS;
+    size_t count = SIZE(ARCHIVE_PAGE_EVENTS);
     int64_t from = 0;
     enum status status = STATUS_OK;
 
-    while (status == STATUS_OK && count == PAGE_EVENTS) {
+    while (status == STATUS_OK && count == SIZE(ARCHIVE_PAGE_EVENTS)) {
         struct message *events;
 
         arena_reset(&page);
-        status = event_stream_read(app->store, app->db, s->type,
-                                   s->streams[index].id, from, PAGE_EVENTS,
-                                   &page, &events, &count, diag);
+        status = event_stream_read(
+            app->store, app->db, s->type, s->streams[index].id, from,
+            SIZE(ARCHIVE_PAGE_EVENTS), &page, &events, &count, diag);
         if (status != STATUS_OK || count == 0)
             break;
         status = write_events(s, index, events, count, from == 0, diag);
@@ -112,9 +109,9 @@ static enum status write_streams(struct selection *s, struct diag *diag)
         for (size_t k = i; k < s->count; k++)
             s->streams[k] = (struct event_stream){.id = s->streams[k].id};
         if (!s->is_long[i])
-            status = event_stream_read_short(app->store, app->db, s->type,
-                                             s->streams + i, s->count - i,
-                                             SHORT_STREAM, &events, diag);
+            status = event_stream_read_short(
+                app->store, app->db, s->type, s->streams + i, s->count - i,
+                SIZE(ARCHIVE_SHORT_STREAM), &events, diag);
         for (; status == STATUS_OK && i < s->count; i++) {
             const struct event_stream *stream = &s->streams[i];
 
@@ -139,7 +136,7 @@ static enum status take_end(void *arg, struct db_rows *row, struct diag *diag)
     (void)diag;
     if (place >= s->count || db_is_null(row, 1))
         return STATUS_OK;
-    s->is_long[place] = db_get_int64(row, 1) >= SHORT_STREAM;
+    s->is_long[place] = db_get_int64(row, 1) >= SIZE(ARCHIVE_SHORT_STREAM);
     s->streams[place].whole = text_equal(db_get_text(row, 2),
                                          TEXT_LITERAL(MESSAGE_CLOSED));
     return STATUS_OK;
@@ -149,7 +146,7 @@ static enum status take_end(void *arg, struct db_rows *row, struct diag *diag)
 static enum status check_ends(struct selection *s, struct diag *diag)
 {
     const struct names *names = &s->work->app->settings->names;
-    struct text ids[PAGE_STREAMS];
+    struct text ids[SIZE_DEFAULT(ARCHIVE_PAGE_STREAMS)];
     struct db_sql sql;
     size_t kept = 0;
     enum status status = archive_work_sql(
@@ -185,7 +182,7 @@ static enum status reserve(struct archive_work *work, void *arg,
     const struct db_table table = {
         work->app->settings->names.table[TABLE_CLOSED_STREAMS], columns, 2,
         DB_HOST};
-    struct db_value rows[2 * PAGE_STREAMS];
+    struct db_value rows[2 * SIZE_DEFAULT(ARCHIVE_PAGE_STREAMS)];
     enum status status = archive_work_lock(work, diag);
 
     if (status != STATUS_OK)
@@ -204,8 +201,9 @@ static enum status reserve(struct archive_work *work, void *arg,
 static enum status select_page(struct selection *s, struct diag *diag)
 {
     const struct application *app = s->work->app;
-    const struct db_value params[] = {
-        db_text_value(s->type), db_integer(s->after), db_integer(PAGE_STREAMS)};
+    const struct db_value params[] = {db_text_value(s->type),
+                                      db_integer(s->after),
+                                      db_integer(SIZE(ARCHIVE_PAGE_STREAMS))};
     enum status status;
 
     arena_reset(&s->arena);
@@ -262,7 +260,7 @@ enum status archive_select(struct archive_work *work, struct diag *diag)
         s.after = 0;
         do
             status = select_page(&s, diag);
-        while (status == STATUS_OK && s.seen == PAGE_STREAMS);
+        while (status == STATUS_OK && s.seen == SIZE(ARCHIVE_PAGE_STREAMS));
     }
     archive_holds_free(&s.holds);
     arena_free(&s.arena);

@@ -2,9 +2,8 @@
 
 #include "app/tries.h"
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "command/emit.h"
-
-#define HELD_MAX ((size_t)16 * 1024 * 1024) /* approximate bytes per batch */
 
 void append_batch_init(struct append_batch *batch, enum input_kind kind,
                        size_t capacity)
@@ -37,7 +36,8 @@ enum status append_batch_read(struct append_batch *batch, struct input *reader,
     batch->count = 0;
     *ended = false;
     while (input_in_record(reader) ||
-           (batch->count < batch->capacity && input_held(reader) < HELD_MAX)) {
+           (batch->count < batch->capacity &&
+            input_held(reader) < SIZE(APPEND_BATCH_BYTES))) {
         bool more = false;
         enum status status;
 

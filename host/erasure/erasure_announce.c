@@ -1,11 +1,11 @@
 #include "erasure/erasure_announce.h"
 
 #include "base/json_member.h"
+#include "base/sizes.h"
 #include "sql_statements.h"
 #include "topic/event_stream.h"
 
 #define STREAM_TYPE "moontide.subject"
-#define PAGE_EVENTS 1000
 
 const struct declaration *erasure_announce_source(const struct declaration *d)
 {
@@ -57,7 +57,7 @@ enum status erasure_announce_find(struct erasure_work *work, const char *topic,
     struct application *app = work->app;
     const struct db_value subject = db_text_value(work->subject->value);
     struct finding f = {work, event};
-    size_t count = PAGE_EVENTS;
+    size_t count = SIZE(ERASURE_ANNOUNCE_EVENTS);
     enum status status = STATUS_OK;
 
     *event = (struct message){.position = 0};
@@ -65,14 +65,15 @@ enum status erasure_announce_find(struct erasure_work *work, const char *topic,
         return db_rows_each(app->db,
                             catalog_sql(app->catalog, SQL_ERASURE_ANNOUNCED),
                             &subject, 1, take_captured, &f, diag);
-    for (int64_t from = 0; status == STATUS_OK && count == PAGE_EVENTS;
-         from += PAGE_EVENTS) {
+    for (int64_t from = 0;
+         status == STATUS_OK && count == SIZE(ERASURE_ANNOUNCE_EVENTS);
+         from += SIZE(ERASURE_ANNOUNCE_EVENTS)) {
         struct message *page = NULL;
 
-        status = event_stream_read(app->store, app->db,
-                                   TEXT_LITERAL(STREAM_TYPE),
-                                   work->subject->value, from, PAGE_EVENTS,
-                                   &work->arena, &page, &count, diag);
+        status = event_stream_read(
+            app->store, app->db, TEXT_LITERAL(STREAM_TYPE),
+            work->subject->value, from, SIZE(ERASURE_ANNOUNCE_EVENTS),
+            &work->arena, &page, &count, diag);
         for (size_t i = 0; status == STATUS_OK && i < count; i++)
             consider(&f, &page[i]);
     }

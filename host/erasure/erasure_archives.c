@@ -2,13 +2,12 @@
 
 #include "app/archived_reads.h"
 #include "app/tagging.h"
+#include "base/sizes.h"
 #include "erasure/erasure_work.h"
 #include "schema/schema.h"
 #include "sql_statements.h"
 
 #include <inttypes.h>
-
-#define PAGE_ROWS 1000
 
 struct checking {
     struct erasure_work *work;
@@ -54,17 +53,20 @@ static enum status check_digest(struct checking *c, struct text digest,
 {
     const struct application *app = c->work->app;
     struct arena *arena = &c->work->arena;
-    int64_t *positions = arena_alloc(arena, PAGE_ROWS * sizeof(*positions));
-    struct tag_rows rows = {.arena = arena, .count = PAGE_ROWS};
+    int64_t *positions = arena_alloc(arena, SIZE(ERASURE_ARCHIVE_ROWS) *
+                                                sizeof(*positions));
+    struct tag_rows rows = {.arena = arena,
+                            .count = SIZE(ERASURE_ARCHIVE_ROWS)};
     enum status status = STATUS_OK;
 
-    for (int64_t after = 0; status == STATUS_OK && rows.count == PAGE_ROWS;) {
+    for (int64_t after = 0;
+         status == STATUS_OK && rows.count == SIZE(ERASURE_ARCHIVE_ROWS);) {
         struct message *events = NULL;
         size_t count = 0, found = 0;
 
         rows = (struct tag_rows){.arena = arena};
-        status = event_tags_page(app->store, app->db, digest, after, PAGE_ROWS,
-                                 &rows, diag);
+        status = event_tags_page(app->store, app->db, digest, after,
+                                 SIZE(ERASURE_ARCHIVE_ROWS), &rows, diag);
         for (size_t i = 0; i < rows.count; i++)
             after = positions[i] = rows.items[i].position;
         if (status == STATUS_OK && rows.count > 0)

@@ -2,6 +2,7 @@
 
 #include "app/tagging.h"
 #include "app/typed_events.h"
+#include "base/sizes.h"
 #include "erasure/erasure_archives.h"
 #include "erasure/erasure_checks.h"
 #include "sql_statements.h"
@@ -9,9 +10,6 @@
 #include "topic/topic_mark.h"
 
 #include <stdlib.h>
-
-#define PAGE_EVENTS 1000
-#define PAGE_BYTES  ((size_t)8 << 20)
 
 struct search {
     struct erasure_work *work;
@@ -41,8 +39,9 @@ enum status erasure_search_all(struct erasure_work *work, const char *topic,
                                          topic, &mark, diag);
 
     while (status == STATUS_OK && *after < mark.end) {
-        const struct event_range range = {*after, mark.end, PAGE_EVENTS,
-                                          PAGE_BYTES};
+        const struct event_range range = {*after, mark.end,
+                                          SIZE(ERASURE_SEARCH_EVENTS),
+                                          SIZE(ERASURE_SEARCH_BYTES)};
 
         status = event_page_read(topics_find(&app->topics, topic), app->db,
                                  filter, &range, &page, diag);
@@ -88,7 +87,7 @@ enum status erasure_search_typed(struct erasure_work *work,
             break;
         *after = (struct typed_entry){.id = page.after.id,
                                       .stored_at = page.after.stored_at};
-        more = page.count == TYPED_PAGE_MAX;
+        more = page.count == SIZE(TYPED_PAGE_ROWS);
         status = erasure_work_check_stop(work, diag);
     }
     arena_free(&arena);
@@ -104,8 +103,9 @@ static enum status read_tagged(struct search *s, struct tag_index *index,
     for (size_t count = 1; status == STATUS_OK && count > 0;) {
         struct message *page = NULL;
 
-        status = tag_index_read(index, tag, 1, after, PAGE_EVENTS,
-                                &s->work->arena, &page, &count, diag);
+        status = tag_index_read(index, tag, 1, after,
+                                SIZE(ERASURE_SEARCH_EVENTS), &s->work->arena,
+                                &page, &count, diag);
         for (size_t i = 0; status == STATUS_OK && i < count; i++) {
             add(s, &page[i]);
             after = page[i].position;
@@ -119,7 +119,7 @@ static enum status read_stream(struct search *s, struct text type,
 {
     struct erasure_work *work = s->work;
     struct buffer name = BUFFER_EMPTY;
-    size_t count = PAGE_EVENTS;
+    size_t count = SIZE(ERASURE_SEARCH_EVENTS);
     int64_t from = 0;
     bool added;
     enum status status = STATUS_OK;
@@ -135,12 +135,13 @@ static enum status read_stream(struct search *s, struct text type,
                                sizeof(*s->listed));
         s->listed[s->streams.count - 1] = (struct erasure_stream){type, id};
     }
-    while (status == STATUS_OK && added && count == PAGE_EVENTS) {
+    while (status == STATUS_OK && added &&
+           count == SIZE(ERASURE_SEARCH_EVENTS)) {
         struct message *page = NULL;
 
         status = event_stream_read(work->app->store, work->app->db, type, id,
-                                   from, PAGE_EVENTS, &work->arena, &page,
-                                   &count, diag);
+                                   from, SIZE(ERASURE_SEARCH_EVENTS),
+                                   &work->arena, &page, &count, diag);
         for (size_t i = 0; status == STATUS_OK && i < count; i++) {
             from = page[i].sequence + 1;
             if (erasure_work_lists(work, page[i].type))

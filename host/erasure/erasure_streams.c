@@ -1,10 +1,10 @@
 #include "erasure/erasure_streams.h"
 
+#include "base/sizes.h"
 #include "sql_statements.h"
 #include "topic/event_stream.h"
 
-#define PAGE_EVENTS 500
-#define SLOT        0
+#define SLOT 0
 
 typedef enum status (*stream_fn)(struct erasure_work *work,
                                  const struct message *event,
@@ -46,18 +46,18 @@ static enum status load(struct erasure_work *work, struct handler_call *call,
     struct application *app = work->app;
     const struct handler handler = script_handler(app->script);
     struct arena page = ARENA_EMPTY;
-    size_t count = PAGE_EVENTS;
+    size_t count = SIZE(ERASURE_STREAM_EVENTS);
     int64_t from = 0;
     enum status status = handler.ops->state_initial(handler.code, call, SLOT,
                                                     failure);
 
-    while (status == STATUS_OK && count == PAGE_EVENTS) {
+    while (status == STATUS_OK && count == SIZE(ERASURE_STREAM_EVENTS)) {
         struct message *events = NULL;
 
         arena_reset(&page);
         status = event_stream_read(
             app->store, app->db, text_of(call->declaration->name), call->key,
-            from, PAGE_EVENTS, &page, &events, &count, diag);
+            from, SIZE(ERASURE_STREAM_EVENTS), &page, &events, &count, diag);
         for (size_t i = 0; status == STATUS_OK && i < count; i++) {
             call->message = &events[i];
             from = events[i].sequence + 1;
@@ -146,18 +146,19 @@ static enum status is_sole(struct erasure_work *work,
                            struct diag *diag)
 {
     struct arena page = ARENA_EMPTY;
-    size_t count = PAGE_EVENTS;
+    size_t count = SIZE(ERASURE_STREAM_EVENTS);
     int64_t from = 0;
     enum status status = STATUS_OK;
 
-    while (status == STATUS_OK && *sole && count == PAGE_EVENTS) {
+    while (status == STATUS_OK && *sole &&
+           count == SIZE(ERASURE_STREAM_EVENTS)) {
         struct message *events = NULL;
 
         arena_reset(&page);
         status = event_stream_read(work->app->store, work->app->db,
                                    event->aggregate_type, event->aggregate_id,
-                                   from, PAGE_EVENTS, &page, &events, &count,
-                                   diag);
+                                   from, SIZE(ERASURE_STREAM_EVENTS), &page,
+                                   &events, &count, diag);
         for (size_t i = 0; status == STATUS_OK && i < count; i++) {
             from = events[i].sequence + 1;
             *sole &= !is_personal(work, events[i].type) ||

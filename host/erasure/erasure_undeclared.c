@@ -1,5 +1,6 @@
 #include "erasure/erasure_undeclared.h"
 
+#include "base/sizes.h"
 #include "erasure/erasure_due.h"
 #include "erasure/erasure_recall.h"
 #include "erasure/erasure_streams.h"
@@ -7,8 +8,7 @@
 #include "sql_statements.h"
 #include "topic/event_stream.h"
 
-#define PAGE_EVENTS 1000
-#define WORDS       "undeclared"
+#define WORDS "undeclared"
 
 struct search {
     struct erasure_work *work;
@@ -76,18 +76,19 @@ static enum status check_stream(struct search *s, const struct message *first,
 {
     struct application *app = s->work->app;
     struct arena page = ARENA_EMPTY;
-    size_t count = PAGE_EVENTS;
+    size_t count = SIZE(ERASURE_UNDECLARED_EVENTS);
     int64_t from = 0;
     enum status status = erasure_streams_owns(s->work, first->aggregate_id,
                                               &s->own, diag);
 
-    while (status == STATUS_OK && count == PAGE_EVENTS) {
+    while (status == STATUS_OK && count == SIZE(ERASURE_UNDECLARED_EVENTS)) {
         struct message *events = NULL;
 
         arena_reset(&page);
         status = event_stream_read(app->store, app->db, first->aggregate_type,
-                                   first->aggregate_id, from, PAGE_EVENTS,
-                                   &page, &events, &count, diag);
+                                   first->aggregate_id, from,
+                                   SIZE(ERASURE_UNDECLARED_EVENTS), &page,
+                                   &events, &count, diag);
         for (size_t i = 0; status == STATUS_OK && i < count; i++) {
             from = events[i].sequence + 1;
             check(s, &events[i]);

@@ -2,6 +2,7 @@
 
 #include "base/map.h"
 #include "base/refusal.h"
+#include "base/sizes.h"
 #include "consumer/store/deadline.h"
 #include "inbox/inbox_decode.h"
 #include "inbox/inbox_letter.h"
@@ -13,9 +14,6 @@
 /* Time limit for decoding one batch, because consumers on the same worker wait
  * meanwhile. */
 #define DECODE_US (CLOCK_SECOND / 4)
-/* Size limit for one decoded batch. Decompressed bodies can be far larger than
- * the batch that was received. */
-#define DECODE_BYTES ((size_t)32 << 20)
 
 enum { COLUMN_COUNT = 6, LOOKUP_COLUMNS = 2 };
 
@@ -365,7 +363,7 @@ enum status inbox_accept(const struct inbox_env *env, struct inbox_batch *batch,
         inbox_decode(env, batch->inbox, &batch->messages[batch->taken],
                      batch->arena, &batch->items[batch->taken]);
     } while (++batch->taken < batch->count && clock_monotonic() < until &&
-             batch->arena->used < DECODE_BYTES);
+             batch->arena->used < SIZE(INBOX_DECODE_BYTES));
     s.decoded = batch->taken;
     begin_spans(&s);
     status = deadline_clock(env->db, env->clock, &s.now_us, diag);

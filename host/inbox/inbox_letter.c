@@ -1,12 +1,9 @@
 #include "inbox/inbox_letter.h"
 
+#include "base/sizes.h"
 #include "consumer/store/failure_trace.h"
 #include "inbox/inbox_decode.h"
 #include "sql_statements.h"
-
-/* A body is stored in parts of this size, so that even an oversized body fits
- * MySQL's max_allowed_packet. */
-#define PART_BYTES ((size_t)256 * 1024)
 
 enum { PART_COLUMNS = 5 };
 
@@ -73,7 +70,9 @@ static struct parts split(const struct inbox_batch *batch,
             add_part(&parts, "header", message->headers[i].name,
                      message->headers[i].value);
     do {
-        size_t len = rest.len < PART_BYTES ? rest.len : PART_BYTES;
+        size_t len = rest.len < SIZE(LETTER_PART_BYTES)
+                         ? rest.len
+                         : SIZE(LETTER_PART_BYTES);
 
         add_part(&parts, "body", TEXT_NONE, (struct text){rest.data, len});
         rest = (struct text){rest.data + len, rest.len - len};

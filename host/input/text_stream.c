@@ -3,6 +3,7 @@
 #include "base/descriptor.h"
 #include "base/encoding.h"
 #include "base/memory.h"
+#include "base/sizes.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -12,9 +13,7 @@
 #include <unistd.h>
 #include <zlib.h>
 
-#define CHUNK_SIZE       ((size_t)64 * 1024)
-#define SMALL_CHUNK_SIZE ((size_t)2048)
-#define GZIP_ONLY        (16 + MAX_WBITS)
+#define GZIP_ONLY (16 + MAX_WBITS)
 
 /* Bytes flow from the source through `packed` (gzip only) and `raw` to `text`.
  */
@@ -41,8 +40,10 @@ void text_stream_open(struct text_stream *stream,
 {
     /* Use small chunks for a small input, because clearing full-size chunks
      * would dominate the cost of a small HTTP request. */
-    bool small = source->bytes.data != NULL && source->bytes.len < CHUNK_SIZE;
-    size_t chunk = small ? SMALL_CHUNK_SIZE : CHUNK_SIZE;
+    bool small = source->bytes.data != NULL &&
+                 source->bytes.len < SIZE(INPUT_CHUNK_BYTES);
+    size_t chunk = small ? SIZE(INPUT_SMALL_CHUNK_BYTES)
+                         : SIZE(INPUT_CHUNK_BYTES);
     struct text_decoder *d = mem_alloc(sizeof(*d) + 2 * chunk);
 
     d->source = *source;

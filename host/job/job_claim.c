@@ -1,16 +1,11 @@
 #include "job/job_claim.h"
 
 #include "base/map.h"
+#include "base/sizes.h"
 #include "job/job_failing.h"
 #include "model/typed/job_detail.h"
 #include "outcall/rate.h"
 #include "sql_statements.h"
-
-/* Maximum bytes of events in a batch; their rows take several times as much
- * memory. */
-#define BATCH_BYTES    (1 << 20)
-#define ORDERED_WINDOW 100
-#define FAILING_MAX    100
 
 #define LEASE_EXPIRED                                                          \
     "crash: the worker stopped responding during this attempt, and its lease " \
@@ -242,7 +237,8 @@ static void choose(const struct typed_env *env, struct job_claim *claim,
 
         screen(env, claim->listener, job, now);
         if (job->status == JOB_PENDING) {
-            if (runs_alone(claim->listener, job) || bytes >= BATCH_BYTES)
+            if (runs_alone(claim->listener, job) ||
+                bytes >= SIZE(JOB_BATCH_BYTES))
                 claim->limit = taken > 0 ? taken : 1;
             if (taken == claim->limit)
                 continue;
@@ -271,10 +267,10 @@ enum status job_claim(const struct typed_env *env, struct job_claim *claim,
     if (status == STATUS_OK)
         status = apply_limits(env, claim, &now, diag);
     if (status == STATUS_OK && claim->limit > 0)
-        status = job_store_take(env, d->name, JOB_PENDING, CLOCK_MAX,
-                                claim->limit +
-                                    (job_limits_keys(d) ? ORDERED_WINDOW : 0),
-                                &window, diag);
+        status = job_store_take(
+            env, d->name, JOB_PENDING, CLOCK_MAX,
+            claim->limit + (job_limits_keys(d) ? SIZE(JOB_ORDERED_WINDOW) : 0),
+            &window, diag);
     if (status == STATUS_OK)
         status = job_claim_order(env, d, &window, diag);
     if (status == STATUS_OK) {
@@ -320,19 +316,21 @@ enum status job_claim_failing(const struct typed_env *env,
         status = db_begin(env->db, diag);
     if (status == STATUS_OK)
         status = job_store_take(env, claim->listener->name, JOB_FAILING, now,
-                                claim->limit < FAILING_MAX ? claim->limit
-                                                           : FAILING_MAX,
+                                claim->limit < SIZE(JOB_FAILING_BATCH)
+                                    ? claim->limit
+                                    : SIZE(JOB_FAILING_BATCH),
                                 &window, diag);
     if (status == STATUS_OK)
         status = job_detail_load(env, &window, diag);
-    for (size_t i = 0;
-         status == STATUS_OK && i < window.count && bytes < BATCH_BYTES; i++) {
+    for (size_t i = 0; status == STATUS_OK && i < window.count &&
+                       bytes < SIZE(JOB_BATCH_BYTES);
+         i++) {
         struct job *job = &window.items[i];
 
         if (!choose_failing(env, claim, job, now))
             break;
         job_add(&claim->changed, job, env->arena);
-        bytes += job->hook_tries > 1 ? BATCH_BYTES : job->size;
+        bytes += job->hook_tries > 1 ? SIZE(JOB_BATCH_BYTES) : job->size;
     }
     if (status == STATUS_OK)
         status = job_claim_write(env, claim->listener, JOB_UPDATE,
@@ -367,7 +365,7 @@ enum status job_claim_requeue(const struct typed_env *env,
         status = db_begin(env->db, diag);
     if (status == STATUS_OK)
         status = job_store_take(env, listener->name, from, until,
-                                TYPED_PAGE_MAX, changed, diag);
+                                SIZE(TYPED_PAGE_ROWS), changed, diag);
     if (status == STATUS_OK)
         status = job_detail_load(env, changed, diag);
     for (size_t i = 0; i < changed->count; i++)

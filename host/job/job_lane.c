@@ -2,6 +2,7 @@
 
 #include "base/map.h"
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "consumer/store/failure_trace.h"
 #include "job/job_batch.h"
 #include "job/job_claim.h"
@@ -15,7 +16,6 @@
  * estimated. */
 #define POSTPONED_GRACE_US (CLOCK_SECOND / 4)
 
-#define BATCH_MAX       1000
 #define WAITING_DEFAULT 10
 /* Number of lock waits before a warning is logged; about 1.5 seconds in
  * total. */
@@ -342,9 +342,9 @@ static enum status claim_jobs(struct job_lane *lane, enum job_status from,
     struct job_claim claim = {
         .listener = lane->declaration,
         .lease_us = lane->options.lease_us,
-        .limit = least(lane->limit,
-                       batch > 0 ? batch
-                                 : least(lane->options.batch, BATCH_MAX))};
+        .limit = least(
+            lane->limit,
+            batch > 0 ? batch : least(lane->options.batch, SIZE(JOB_BATCH)))};
     enum status status;
 
     if (lane->count > 0 || lane->throttle.withheld > 0)

@@ -1,6 +1,7 @@
 #include "job/job_operate.h"
 
 #include "base/map.h"
+#include "base/sizes.h"
 #include "job/job_past.h"
 #include "job/job_throttle.h"
 #include "job/job_upkeep.h"
@@ -312,7 +313,7 @@ static enum status read_pages(struct replay *r, struct stream *streams,
          s++) {
         s->page.after = s->start;
         status = typed_store_page(&r->env, s->type, until, &s->page, diag);
-        if (s->page.count == TYPED_PAGE_MAX) {
+        if (s->page.count == SIZE(TYPED_PAGE_ROWS)) {
             until = s->page.after.stored_at;
             *more = true;
         }

@@ -1,6 +1,7 @@
 #include "job/job_upkeep.h"
 
 #include "base/map.h"
+#include "base/sizes.h"
 #include "job/job_claim.h"
 #include "job/job_past.h"
 #include "model/typed/job_unique.h"
@@ -50,8 +51,8 @@ static enum status review_held(const struct typed_env *env,
     cursor->listener = listener->name;
     cursor->status = JOB_HELD;
     status = job_store_page(env, cursor, &held, diag);
-    *cursor = held.count == TYPED_PAGE_MAX ? held.items[held.count - 1]
-                                           : (struct job){.due_at = 0};
+    *cursor = held.count == SIZE(TYPED_PAGE_ROWS) ? held.items[held.count - 1]
+                                                  : (struct job){.due_at = 0};
     if (status == STATUS_OK)
         status = job_claim_order(env, listener, &held, diag);
     for (size_t i = 0; i < held.count; i++)
@@ -98,13 +99,13 @@ enum status job_upkeep_expire_jobs(const struct typed_env *env,
     enum status status = db_begin(env->db, diag);
 
     if (status == STATUS_OK)
-        status = job_store_take(env, listener, JOB_DONE, until, TYPED_PAGE_MAX,
-                                &jobs, diag);
+        status = job_store_take(env, listener, JOB_DONE, until,
+                                SIZE(TYPED_PAGE_ROWS), &jobs, diag);
     if (status == STATUS_OK)
         status = job_unique_delete(env, &jobs, diag);
     if (status == STATUS_OK && jobs.count > 0)
         status = job_past_record_expiry(env, listener, until, diag);
-    *more |= jobs.count == TYPED_PAGE_MAX;
+    *more |= jobs.count == SIZE(TYPED_PAGE_ROWS);
     return job_store_end(env, status, diag);
 }
 
@@ -136,7 +137,7 @@ enum status job_upkeep_expire_events(const struct typed_env *env,
                                      bool *more, struct diag *diag)
 {
     enum status status = typed_store_page(env, type, until, cursor, diag);
-    bool full = cursor->count == TYPED_PAGE_MAX;
+    bool full = cursor->count == SIZE(TYPED_PAGE_ROWS);
 
     if (!full)
         cursor->after = (struct typed_entry){.stored_at = 0};

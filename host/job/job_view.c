@@ -1,6 +1,7 @@
 #include "job/job_view.h"
 
 #include "base/json_member.h"
+#include "base/sizes.h"
 #include "job/job_upkeep.h"
 #include "model/typed/job_unique.h"
 #include "schema/schema.h"
@@ -133,7 +134,7 @@ static enum status walk_range(const struct walk *w, struct job after,
 
         arena_reset(w->env.arena);
         status = job_store_page(&w->env, &after, &jobs, diag);
-        more = jobs.count == TYPED_PAGE_MAX;
+        more = jobs.count == SIZE(TYPED_PAGE_ROWS);
         if (more) {
             after.due_at = jobs.items[jobs.count - 1].due_at;
             after.id = jobs.items[jobs.count - 1].id;

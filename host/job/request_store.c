@@ -1,9 +1,9 @@
 #include "job/request_store.h"
 
+#include "base/sizes.h"
 #include "sql_statements.h"
 
-#define PAGE_BYTES ((size_t)4 << 20)
-#define TYPE_SIZE  (4 * 255 + 1)
+#define TYPE_SIZE (4 * 255 + 1)
 
 const char *const request_store_statuses[] = {"pending", "blocked", "failed",
                                               NULL};
@@ -73,7 +73,7 @@ static enum status take_request(void *arg, struct db_rows *row,
     char type[TYPE_SIZE];
 
     (void)diag;
-    if (r->bytes >= PAGE_BYTES)
+    if (r->bytes >= SIZE(REQUEST_PAGE_BYTES))
         return STATUS_OK;
     text_clean(db_get_text(row, 2), type, sizeof(type));
     request = (struct request){

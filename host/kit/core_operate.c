@@ -1,5 +1,6 @@
 #include "kit/core_operate.h"
 
+#include "base/sizes.h"
 #include "kit/core_module.h"
 #include "kit/test_host.h"
 #include "ops/ops.h"
@@ -122,7 +123,9 @@ static int method_fill(lua_State *L)
 static enum status compact_topics(struct application *app, struct diag *diag)
 {
     const struct compaction_policy policy = {
-        .before_us = INT64_MAX, .tombstones_us = INT64_MIN, .messages = 1000};
+        .before_us = INT64_MAX,
+        .tombstones_us = INT64_MIN,
+        .messages = SIZE(COMPACTION_BATCH_FIRST)};
     struct compaction topic = {.through = 0};
     bool found = true;
     enum status status = STATUS_OK;

@@ -3,6 +3,7 @@
 #include "app/archived_reads.h"
 #include "base/hash.h"
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "consumer/store/registry.h"
 #include "consumer/store/skipped.h"
 #include "model/projection/read_model.h"
@@ -14,9 +15,6 @@
 #include "topic/topic_mark.h"
 
 #include <stdarg.h>
-
-#define PAGE_MESSAGES 5000
-#define PAGE_BYTES    ((size_t)8 << 20)
 
 #define SLOT 0 /* slot of the only read model */
 
@@ -296,8 +294,8 @@ static enum status fold_range(struct materializer *m, struct topic *topic,
     struct event_filter filter = declaration_filter(d);
     struct event_range range = {.after = after,
                                 .upto = upto,
-                                .limit = PAGE_MESSAGES,
-                                .byte_limit = PAGE_BYTES};
+                                .limit = SIZE(MATERIALIZE_PAGE_MESSAGES),
+                                .byte_limit = SIZE(MATERIALIZE_PAGE_BYTES)};
     enum status status = STATUS_OK;
 
     filter.key = d->own_key ? TEXT_NONE : m->request->key;

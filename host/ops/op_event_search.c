@@ -1,6 +1,7 @@
 #include "ops/op_event_search.h"
 
 #include "base/json.h"
+#include "base/sizes.h"
 #include "ops/op_events.h"
 #include "ops/op_list.h"
 
@@ -8,8 +9,7 @@
 
 /* Time limit of one search. Correlation ids, texts and times have no index, so
  * a long search returns early with a cursor. */
-#define SEARCH_US     (CLOCK_SECOND / 2)
-#define PAGE_MESSAGES 1000
+#define SEARCH_US (CLOCK_SECOND / 2)
 
 static const struct op_param params[] = {
     {.name = "topic", .doc = "topic to read (default event-store)"},
@@ -109,7 +109,7 @@ static enum status run_search(struct op_call *call, struct diag *diag)
         const struct event_range range = {
             .after = reader.upto > width ? reader.upto - width : 0,
             .upto = reader.upto,
-            .limit = PAGE_MESSAGES,
+            .limit = SIZE(SEARCH_PAGE_MESSAGES),
             .byte_limit = reader.page_bytes,
         };
 
@@ -124,7 +124,8 @@ static enum status run_search(struct op_call *call, struct diag *diag)
         take(call, &reader, &page, range.after);
         if (clock_monotonic() > deadline || call->json.len >= reader.page_bytes)
             break;
-        if (page.count < PAGE_MESSAGES / 2 && width < INT64_MAX / 2)
+        if (page.count < SIZE(SEARCH_PAGE_MESSAGES) / 2 &&
+            width < INT64_MAX / 2)
             width *= 2;
     }
     buffer_printf(&call->json, "],\"next\":%" PRId64 ",\"more\":%s}",

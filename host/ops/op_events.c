@@ -3,6 +3,7 @@
 #include "app/table_sources.h"
 #include "base/json.h"
 #include "base/json_member.h"
+#include "base/sizes.h"
 #include "ops/op_read_models.h"
 #include "ops/op_tags.h"
 #include "topic/high_water_mark.h"
@@ -10,9 +11,6 @@
 #include "topic/topic_mark.h"
 
 #include <inttypes.h>
-
-#define PAGE_MESSAGES 500
-#define PAGE_BYTES    ((size_t)8 * 1024 * 1024)
 
 const char *const op_events_starts[] = {"beginning", "end", NULL};
 
@@ -189,7 +187,7 @@ enum status op_events_open(struct op_call *call, struct application *app,
 
     *reader = (struct op_event_reader){
         .topic = current_topic(call, app),
-        .page_bytes = PAGE_BYTES,
+        .page_bytes = SIZE(EVENTS_PAGE_BYTES),
         .filter.types = types,
         .filter.key = text_of(key != NULL ? key : op_text(call, "aggregate")),
         .after = op_integer(call, "after"),
@@ -236,8 +234,9 @@ enum status op_events_next(struct op_event_reader *reader,
     const struct event_range range = {
         .after = reader->after,
         .upto = reader->upto,
-        .limit = reader->limit < PAGE_MESSAGES ? (size_t)reader->limit
-                                               : PAGE_MESSAGES,
+        .limit = reader->limit < SIZE(EVENTS_PAGE_MESSAGES)
+                     ? (size_t)reader->limit
+                     : SIZE(EVENTS_PAGE_MESSAGES),
         .byte_limit = reader->page_bytes,
     };
     enum status status = reader->ntags > 0
@@ -264,7 +263,7 @@ enum status op_events_page(struct op_call *call, struct application *app,
     buffer_clear(&call->json);
     buffer_append_string(&call->json, "{\"events\":[");
     while (status == STATUS_OK && reader.after < reader.upto &&
-           reader.limit > 0 && call->json.len < PAGE_BYTES) {
+           reader.limit > 0 && call->json.len < SIZE(EVENTS_PAGE_BYTES)) {
         status = op_events_next(&reader, app, &page, diag);
         for (size_t i = 0; status == STATUS_OK && i < page.count; i++) {
             buffer_append_string(&call->json, count++ > 0 ? ",\n" : "");

@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/json_member.h"
+#include "base/sizes.h"
 #include "ops/op_events.h"
 #include "ops/op_read_models.h"
 #include "ops/state_diff.h"
@@ -9,9 +10,6 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
-
-/* A page ends with the entry that makes it this large. */
-#define PAGE_BYTES ((size_t)8 << 20)
 
 #define AT_DOC "a position, an RFC 3339 time or an age like 2h"
 
@@ -164,7 +162,7 @@ static bool take_step(void *arg, const struct history_step *step)
     buffer_append_string(&call->json, data->count > 1 ? "," : "");
     write_entry(&call->json, &data->entries[data->count - 1], step->message);
     return (int64_t)data->count < op_integer(call, "limit") &&
-           call->json.len < PAGE_BYTES;
+           call->json.len < SIZE(HISTORY_PAGE_BYTES);
 }
 
 static enum status replay(struct op_call *call, struct op_history *data,

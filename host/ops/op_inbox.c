@@ -4,6 +4,7 @@
 #include "app/optional_tables.h"
 #include "app/tries.h"
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "inbox/inbox_letter.h"
 #include "inbox/inbox_source.h"
 #include "ops/op_subject.h"
@@ -12,9 +13,6 @@
 
 #include <inttypes.h>
 #include <sodium.h>
-
-#define PAGE_LETTERS 100
-#define PAGE_BYTES   ((size_t)4 << 20)
 
 /* clang-format off */
 #define ID_PARAM(required_)                                                    \
@@ -245,8 +243,8 @@ static enum status retry_page(struct walk *w, struct diag *diag)
 {
     struct application *app = w->call->context.app;
     const struct inbox_letters *page = &w->page;
-    struct wire_message messages[PAGE_LETTERS];
-    struct uuid ids[PAGE_LETTERS];
+    struct wire_message messages[SIZE_DEFAULT(INBOX_PAGE_LETTERS)];
+    struct uuid ids[SIZE_DEFAULT(INBOX_PAGE_LETTERS)];
     struct inbox_batch batch = {
         .inbox = inbox_declaration_find(script_inboxes(app->script),
                                         page->items[0].inbox),
@@ -261,8 +259,9 @@ static enum status retry_page(struct walk *w, struct diag *diag)
                         "inbox '%s' is not declared; declare it, delete its "
                         "dead letters, or select another one with --inbox",
                         page->items[0].inbox);
-    for (size_t i = 0; i < page->count && w->arena->used < PAGE_BYTES &&
-                       strcmp(page->items[i].inbox, batch.inbox->name) == 0;
+    for (size_t i = 0;
+         i < page->count && w->arena->used < SIZE(INBOX_PAGE_BYTES) &&
+         strcmp(page->items[i].inbox, batch.inbox->name) == 0;
          i++) {
         status = inbox_letter_read(&w->env, &page->items[i], w->arena,
                                    &messages[i], diag);
@@ -344,7 +343,7 @@ static enum status change(struct op_call *call,
     struct walk w = {
         .call = call,
         .env = inboxes_env(call->context.app),
-        .filter = filter_of(call, PAGE_LETTERS),
+        .filter = filter_of(call, SIZE(INBOX_PAGE_LETTERS)),
         .result = op_data(call, sizeof(*w.result)),
         .arena = &call->adopted,
     };

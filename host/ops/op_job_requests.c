@@ -2,14 +2,13 @@
 
 #include "app/tries.h"
 #include "app/typed_events.h"
+#include "base/sizes.h"
 #include "job/request_store.h"
 #include "model/typed/job_store.h"
 #include "ops/op_subject.h"
 #include "schema/schema.h"
 
 #include <inttypes.h>
-
-#define PAGE 1000
 
 /* clang-format off */
 #define FILTER(member) .role = OP_FILTER, OP_INTO(struct request_filter, member)
@@ -188,7 +187,7 @@ static enum status change(struct op_call *call, enum db_bulk how,
 {
     struct walk w = {
         .env = typed_events_env(call->context.app, NULL, &call->adopted),
-        .filter.limit = PAGE,
+        .filter.limit = SIZE(REQUEST_OPERATION_ROWS),
         .selection = &call->env.selection,
         .change = how,
     };
@@ -207,10 +206,13 @@ static enum status change(struct op_call *call, enum db_bulk how,
                             "stopped after %" PRId64 " requests", *changed);
         status = tries_change(w.env.db, change_page, &w, diag);
         *changed += (int64_t)w.changed;
-        more = status == STATUS_OK && w.page.count == PAGE &&
+        more = status == STATUS_OK &&
+               w.page.count == SIZE(REQUEST_OPERATION_ROWS) &&
                !selection_is_done(w.selection, *changed);
         if (more)
-            w.filter.from = w.page.items[PAGE - 1].arrival + 1;
+            w.filter.from = w.page.items[SIZE(REQUEST_OPERATION_ROWS) - 1]
+                                .arrival +
+                            1;
     }
     return status;
 }

@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/json_member.h"
+#include "base/sizes.h"
 #include "ops/live_fields.h"
 #include "ops/read_where.h"
 
@@ -10,9 +11,8 @@
 #include <sodium.h>
 #include <stdlib.h>
 
-#define NAMES_MAX  64 /* projections named in a suggestion */
-#define PAGE_BYTES ((size_t)8 << 20)
-#define BASE64     sodium_base64_VARIANT_URLSAFE_NO_PADDING
+#define NAMES_MAX 64 /* projections named in a suggestion */
+#define BASE64    sodium_base64_VARIANT_URLSAFE_NO_PADDING
 
 /* clang-format off */
 #define WAIT_PARAMS                                                            \
@@ -328,7 +328,7 @@ static enum status take_row(void *arg, struct text key, struct text state,
         return STATUS_OK;
     buffer_append_string(out, page->count++ > 0 ? ",\n" : "");
     op_read_json(out, page->progress, key, state);
-    if (page->count < read->request.limit && out->len < PAGE_BYTES)
+    if (page->count < read->request.limit && out->len < SIZE(READ_PAGE_BYTES))
         return STATUS_OK;
     if (json_check(state, NULL, NULL) != STATUS_OK)
         return diag_set(diag, STATUS_PERMANENT,

@@ -2,6 +2,7 @@
 
 #include "app/archived_reads.h"
 #include "base/hash.h"
+#include "base/sizes.h"
 #include "consumer/core/recorded.h"
 #include "consumer/store/lost_history.h"
 #include "model/handler_unit.h"
@@ -10,9 +11,6 @@
 #include "topic/event_page.h"
 #include "topic/high_water_mark.h"
 #include "topic/topic_mark.h"
-
-#define BATCH_UNITS 2000
-#define PAGE_BYTES  ((size_t)8 << 20)
 
 struct pass {
     struct replay *replay;
@@ -268,8 +266,8 @@ static enum status replay_page(struct pass *p, int64_t after, struct diag *diag)
     const struct op_context *context = &p->replay->call->context;
     const struct replay_source *s = p->source;
     const struct event_filter filter = filter_of(p);
-    const struct event_range range = {after, s->highest, BATCH_UNITS,
-                                      PAGE_BYTES};
+    const struct event_range range = {
+        after, s->highest, SIZE(REPLAY_BATCH_UNITS), SIZE(REPLAY_PAGE_BYTES)};
     enum status status = event_page_read(topics_find(&p->app->topics, s->topic),
                                          p->app->db, &filter, &range, &p->page,
                                          diag);
@@ -286,7 +284,8 @@ static enum status replay_page(struct pass *p, int64_t after, struct diag *diag)
     for (size_t i = 0; status == STATUS_OK && i < p->page.count; i++) {
         p->message = &p->page.messages[i];
         take_message(p);
-        if (p->count >= BATCH_UNITS || (p->count > 0 && i + 1 == p->page.count))
+        if (p->count >= SIZE(REPLAY_BATCH_UNITS) ||
+            (p->count > 0 && i + 1 == p->page.count))
             status = apply_units(p, diag);
     }
     if (context->progress != NULL)

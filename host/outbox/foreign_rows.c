@@ -1,5 +1,6 @@
 #include "outbox/foreign_rows.h"
 
+#include "base/sizes.h"
 #include "outbox/outbox_source.h"
 
 #include <errno.h>
@@ -53,7 +54,7 @@ static struct db_value id_value(const struct foreign_rows *rows, struct text id)
 static void fill_ids(const struct foreign_rows *rows, const struct text *ids,
                      size_t count, struct db_value *params)
 {
-    for (size_t i = 0; i < FOREIGN_TABLE_IDS; i++)
+    for (size_t i = 0; i < SIZE(FOREIGN_TABLE_IDS); i++)
         params[i] = count > 0 ? id_value(rows, ids[i < count ? i : 0])
                               : db_null();
 }
@@ -63,15 +64,15 @@ enum status foreign_rows_read(const struct foreign_rows *rows,
                               const struct text *ids, size_t count,
                               relay_row_fn fn, void *arg, struct diag *diag)
 {
-    struct db_value params[2 + FOREIGN_TABLE_IDS] = {
+    struct db_value params[2 + SIZE_DEFAULT(FOREIGN_TABLE_IDS)] = {
         db_string(rows->declared->name), db_uuid(claim->token)};
     enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && (i == 0 || i < count);
-         i += FOREIGN_TABLE_IDS) {
+         i += SIZE(FOREIGN_TABLE_IDS)) {
         fill_ids(rows, ids + i, count - i, params + 2);
         status = outbox_source_read(rows->db, &rows->table.read, params,
-                                    2 + FOREIGN_TABLE_IDS, fn, arg, diag);
+                                    2 + SIZE(FOREIGN_TABLE_IDS), fn, arg, diag);
     }
     return status;
 }
@@ -92,14 +93,15 @@ static enum status record_sent(const struct foreign_rows *rows,
     int64_t changed = 0, unsent = 0;
     bool found;
     enum status status = db_execute(rows->db, &rows->table.sent, params,
-                                    1 + FOREIGN_TABLE_IDS, &changed, diag);
+                                    1 + SIZE(FOREIGN_TABLE_IDS), &changed,
+                                    diag);
 
     if (status != STATUS_OK)
         return status;
     if (changed > (int64_t)count)
         return diag_set(diag, STATUS_REFUSED, FOREIGN_ROWS_NOT_UNIQUE);
     status = db_query_int64(rows->db, &rows->table.unsent, params + 1,
-                            FOREIGN_TABLE_IDS, &unsent, &found, diag);
+                            SIZE(FOREIGN_TABLE_IDS), &unsent, &found, diag);
     return status == STATUS_OK && unsent > 0 ? refuse_unchanged(diag) : status;
 }
 
@@ -109,22 +111,24 @@ enum status foreign_rows_update(const struct foreign_rows *rows,
                                 int64_t now, struct diag *diag)
 {
     const struct foreign_table *table = &rows->table;
-    struct db_value params[1 + FOREIGN_TABLE_IDS] = {db_timestamp(now)};
+    struct db_value params[1 + SIZE_DEFAULT(FOREIGN_TABLE_IDS)] = {
+        db_timestamp(now)};
     enum status status = STATUS_OK;
 
     if (sql == &table->sent && table->sent_unit_us != 0)
         params[0] = db_integer(now / table->sent_unit_us);
     for (size_t i = 0;
          status == STATUS_OK && sql->text.data != NULL && (i == 0 || i < count);
-         i += FOREIGN_TABLE_IDS) {
-        size_t part = count - i < FOREIGN_TABLE_IDS ? count - i
-                                                    : FOREIGN_TABLE_IDS;
+         i += SIZE(FOREIGN_TABLE_IDS)) {
+        size_t part = count - i < SIZE(FOREIGN_TABLE_IDS)
+                          ? count - i
+                          : SIZE(FOREIGN_TABLE_IDS);
 
         fill_ids(rows, ids + i, part, params + 1);
-        status = sql == &table->sent
-                     ? record_sent(rows, params, part, diag)
-                     : db_queue(rows->db, sql, params, 1 + FOREIGN_TABLE_IDS,
-                                DB_ANY_ROWS, -1, diag);
+        status = sql == &table->sent ? record_sent(rows, params, part, diag)
+                                     : db_queue(rows->db, sql, params,
+                                                1 + SIZE(FOREIGN_TABLE_IDS),
+                                                DB_ANY_ROWS, -1, diag);
     }
     return status;
 }

@@ -2,11 +2,10 @@
 
 #include "base/map.h"
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "outbox/foreign_work.h"
 #include "outbox/outbox_source.h"
 #include "sql_statements.h"
-
-#define PRUNE_ROWS 1000
 
 struct source {
     const struct outbox *outbox;
@@ -186,7 +185,7 @@ static enum status note_missed(const struct foreign_work *work,
                                    diag);
     bool first;
 
-    if (source->missed.count > PRUNE_ROWS * 100) {
+    if (source->missed.count > SIZE(FOREIGN_PRUNE_ROWS) * 100) {
         map_clear(&source->missed);
         arena_reset(&source->missed_ids);
     }
@@ -445,7 +444,7 @@ static enum status prune(void *self, int64_t now, bool *more, struct diag *diag)
     struct source *source = self;
     struct db *db = source->outbox->db;
     const struct db_value params[] = {db_string(source->declared->name),
-                                      db_integer(PRUNE_ROWS)};
+                                      db_integer(SIZE(FOREIGN_PRUNE_ROWS))};
     struct ids gone = {.arena = &source->arena};
     enum status status;
 
@@ -455,7 +454,7 @@ static enum status prune(void *self, int64_t now, bool *more, struct diag *diag)
                           &gone, diag);
     if (status == STATUS_OK && source->rows.table.sent.text.data == NULL)
         status = park_repeated(source, params, diag);
-    *more = gone.count == PRUNE_ROWS;
+    *more = gone.count == SIZE(FOREIGN_PRUNE_ROWS);
     if (status != STATUS_OK || gone.count == 0)
         return status;
     status = db_begin(db, diag);

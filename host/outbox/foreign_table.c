@@ -1,5 +1,6 @@
 #include "outbox/foreign_table.h"
 
+#include "base/sizes.h"
 #include "outbox/foreign_columns.h"
 #include "sql_statements.h"
 
@@ -265,9 +266,9 @@ static void build_updates(struct builder *b, struct foreign_table *table)
         {NULL, NULL},
     };
 
-    table->claim = build_update(b, claim, 1, FOREIGN_TABLE_IDS);
-    table->sent = build_update(b, sent, 1, FOREIGN_TABLE_IDS);
-    table->release = build_update(b, release, 1, FOREIGN_TABLE_IDS);
+    table->claim = build_update(b, claim, 1, SIZE(FOREIGN_TABLE_IDS));
+    table->sent = build_update(b, sent, 1, SIZE(FOREIGN_TABLE_IDS));
+    table->release = build_update(b, release, 1, SIZE(FOREIGN_TABLE_IDS));
     table->fail = build_update(b, fail, 3, 1);
     fail[0].value = values->parked;
     table->park = build_update(b, fail, 3, 1);
@@ -279,7 +280,7 @@ static void build_queries(struct builder *b, struct foreign_table *table)
     append_order(b);
     table->scan = keep_sql(b);
     append_statement(b, SQL_FOREIGN_READ);
-    append_ids(b, "f.id", 3, FOREIGN_TABLE_IDS);
+    append_ids(b, "f.id", 3, SIZE(FOREIGN_TABLE_IDS));
     table->read = keep_sql(b);
     append_statement(b, SQL_FOREIGN_SUMMARY);
     table->summary = keep_sql(b);
@@ -290,7 +291,7 @@ static void build_queries(struct builder *b, struct foreign_table *table)
     buffer_printf(&b->text, "SELECT count(*) FROM %s WHERE 1 = 1",
                   b->columns.table);
     append_unsent(b, "AND", "");
-    append_ids(b, b->id, 1, FOREIGN_TABLE_IDS);
+    append_ids(b, b->id, 1, SIZE(FOREIGN_TABLE_IDS));
     table->unsent = keep_sql(b);
     buffer_printf(&b->text, "SELECT %s FROM %s LIMIT 1", b->id,
                   b->columns.table);

@@ -11,10 +11,6 @@
 #include "model/publisher.h"
 #include "outbox/outbox.h"
 
-/** `read`, `unsent`, `claim`, `sent` and `release` end with this many id
- * parameters. Ids can have any type, which list parameters do not allow. */
-#define FOREIGN_TABLE_IDS 100
-
 /** Updates change only unsent rows. An update statement has no SQL text if the
  * table has none of the columns that it would set. */
 struct foreign_table {

@@ -1,10 +1,8 @@
 #include "outbox/outbox_delay.h"
 
+#include "base/sizes.h"
 #include "sql_statements.h"
 #include "topic/notify.h"
-
-#define RELEASE_ROWS 200
-#define DELETE_ROWS  1000
 
 /* outbox_delay_due.sql reads the columns before CREATED_AT in this order. */
 enum {
@@ -202,12 +200,13 @@ enum status outbox_delay_release(const struct outbox *outbox, int64_t now,
                                  bool notify, struct diag *diag)
 {
     const struct db_value params[] = {db_timestamp(now),
-                                      db_integer(RELEASE_ROWS)};
+                                      db_integer(SIZE(DELAYED_RELEASE_ROWS))};
     struct release r = {.count = 0};
     enum status status = db_begin(outbox->db, diag);
 
-    r.messages = arena_alloc(&r.arena, RELEASE_ROWS * sizeof(*r.messages));
-    r.ids = arena_alloc(&r.arena, RELEASE_ROWS * sizeof(*r.ids));
+    r.messages = arena_alloc(&r.arena,
+                             SIZE(DELAYED_RELEASE_ROWS) * sizeof(*r.messages));
+    r.ids = arena_alloc(&r.arena, SIZE(DELAYED_RELEASE_ROWS) * sizeof(*r.ids));
     if (status == STATUS_OK)
         status = db_rows_each(
             outbox->db, catalog_sql(outbox->catalog, SQL_OUTBOX_DELAY_DUE),
@@ -244,7 +243,8 @@ enum status outbox_delay_delete(const struct outbox *outbox,
         arena_reset(&arena);
         rows = (struct outbox_rows){.count = 0};
         status = outbox_list_delayed(outbox->db, outbox->catalog, &rest,
-                                     DELETE_ROWS, false, &arena, &rows, diag);
+                                     SIZE(DELAYED_DELETE_ROWS), false, &arena,
+                                     &rows, diag);
         if (status != STATUS_OK || rows.count == 0)
             break;
         ids = arena_alloc(&arena, rows.count * sizeof(*ids));

@@ -1,5 +1,6 @@
 #include "outbox/outbox_retry.h"
 
+#include "base/sizes.h"
 #include "consumer/operate/operation.h"
 #include "consumer/operate/operation_walk.h"
 #include "consumer/store/deadline.h"
@@ -42,8 +43,9 @@ static enum status unpark_page(struct operation *op, void *arg,
     page->changed = 0;
     if (!env->selection.dry_run && env->selection.ids == NULL)
         return unpark(env, page, page->filter.row, diag);
-    status = outbox_list(env->db, env->catalog, &page->filter, OPERATION_ROWS,
-                         false, &page->arena, &page->rows, diag);
+    status = outbox_list(env->db, env->catalog, &page->filter,
+                         SIZE(OPERATION_ROWS), false, &page->arena, &page->rows,
+                         diag);
     for (size_t i = 0; status == STATUS_OK && i < page->rows.count; i++) {
         const struct outbox_row *row = &page->rows.items[i];
 

@@ -1,10 +1,9 @@
 #include "outbox/outbox_source.h"
 
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "outbox/outbox_stamp.h"
 #include "sql_statements.h"
-
-#define PRUNE_ROWS 1000
 
 struct source {
     struct db *db;
@@ -166,7 +165,7 @@ static enum status prune(void *self, int64_t now, bool *more, struct diag *diag)
     const struct source *source = self;
     const struct db_value params[] = {db_string(source->publisher->name),
                                       db_timestamp(now - source->keep_us),
-                                      db_integer(PRUNE_ROWS)};
+                                      db_integer(SIZE(OUTBOX_PRUNE_ROWS))};
     int64_t deleted = 0;
     enum status status;
 
@@ -177,7 +176,7 @@ static enum status prune(void *self, int64_t now, bool *more, struct diag *diag)
         status = db_execute(source->db,
                             catalog_sql(source->catalog, SQL_OUTBOX_PRUNE),
                             params, 3, &deleted, diag);
-    *more = deleted >= PRUNE_ROWS / 10;
+    *more = deleted * 10 >= SIZE(OUTBOX_PRUNE_ROWS);
     return outbox_commit(source->db, status, diag);
 }
 

@@ -1,9 +1,8 @@
 #include "outbox/relay_batch.h"
 
 #include "base/hash.h"
+#include "base/sizes.h"
 #include "connector/headers.h"
-
-#define BATCH_BYTES (8 << 20)
 
 struct relay_item {
     const struct relay_window_row *row;
@@ -32,7 +31,7 @@ static void take_row(void *arg, const struct relay_row *row)
     item->claimed = true;
     item->attempts = row->attempts;
     /* The first row always fits, so every batch makes progress. */
-    if (loading->bytes > BATCH_BYTES && place > 0)
+    if (loading->bytes > SIZE(RELAY_BATCH_BYTES) && place > 0)
         return;
     loading->bytes += row->event.payload.len + row->event.metadata.len;
     loading->rows++;
@@ -80,8 +79,8 @@ enum status relay_batch_claim(struct relay_batch *batch,
                                           take_row, &loading, diag);
     map_free(&loading.places);
     batch->count = status == STATUS_OK ? count : 0;
-    batch->limit = loading.bytes > BATCH_BYTES ? loading.rows
-                                               : 2 * batch->limit;
+    batch->limit = loading.bytes > SIZE(RELAY_BATCH_BYTES) ? loading.rows
+                                                           : 2 * batch->limit;
     return status;
 }
 

@@ -2,9 +2,8 @@
 
 #include "base/clock.h"
 #include "base/hash.h"
+#include "base/sizes.h"
 
-#define ROWS_MIN        10000
-#define ROWS_MAX        65536
 #define SCAN_US_PER_ROW 10
 
 /* A window is valid for one second, plus this many times the duration of its
@@ -63,7 +62,7 @@ static void take_candidate(void *arg, const struct relay_candidate *row)
     struct relay_window *window = scan->window;
 
     scan->seen++;
-    if (window->count == ROWS_MAX)
+    if (window->count == SIZE(RELAY_WINDOW_ROWS))
         return;
     if (!is_ready(scan, row)) {
         window->skipped += !scan->filter->probing;
@@ -89,8 +88,9 @@ enum status relay_window_scan(struct relay_window *window,
      * less often. */
     size_t extra = (size_t)window->scan_us / SCAN_US_PER_ROW +
                    window->skipped / 2;
-    size_t limit = window->skipped + ROWS_MIN +
-                   (extra < ROWS_MAX ? extra : ROWS_MAX);
+    size_t limit = window->skipped + SIZE(RELAY_SCAN_ROWS) +
+                   (extra < SIZE(RELAY_WINDOW_ROWS) ? extra
+                                                    : SIZE(RELAY_WINDOW_ROWS));
     size_t enough = filter->probing ? 2 : 1;
     int64_t began;
     enum status status;

@@ -3,14 +3,12 @@
 #include "base/hash.h"
 #include "base/map.h"
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "connector/headers.h"
 #include "consumer/batch/pending_commit.h"
 #include "consumer/run/step.h"
 
 #include <stdio.h>
-
-/* A pass maps no further events once its messages total this many bytes. */
-#define QUEUE_BYTES (16 << 20)
 
 /* More simultaneous timeouts than this are an outage. */
 #define SUSPECTS_MAX 8
@@ -258,7 +256,7 @@ static enum status apply(void *self, struct db *db, size_t index,
 
     (void)db;
     *verdict = APPLY_DONE;
-    if (route->queued > 0 && route->mapped_bytes > QUEUE_BYTES)
+    if (route->queued > 0 && route->mapped_bytes > SIZE(ROUTE_QUEUE_BYTES))
         return STATUS_OK; /* this pass is rolled back anyway */
     if (place != MAP_ABSENT) {
         *verdict = judge(route, &route->ledger.entries[place], unit->attempt,
@@ -491,7 +489,8 @@ static void adapt(const struct route *route, struct consumer *consumer)
             return;
         sent += route->queue[i]->result.outcome == CONNECTOR_SENT;
     }
-    if (sent > 0 && (sent < route->queued || route->mapped_bytes > QUEUE_BYTES))
+    if (sent > 0 &&
+        (sent < route->queued || route->mapped_bytes > SIZE(ROUTE_QUEUE_BYTES)))
         consumer_limit_batch(consumer, sent);
 }
 

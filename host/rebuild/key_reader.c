@@ -1,14 +1,8 @@
 #include "rebuild/key_reader.h"
 
 #include "base/hash.h"
+#include "base/sizes.h"
 #include "model/handler_unit.h"
-
-#define PAGE_MESSAGES 2000
-#define PAGE_BYTES    ((size_t)8 << 20)
-
-/* Up to this number of keys, one indexed query per key is used instead of a
- * scan of the topic. */
-#define TURNS_MAX 200
 
 static bool reads_streams(const struct key_reader *r)
 {
@@ -23,7 +17,7 @@ static bool takes_turns(const struct key_reader *r)
     bool foreign = topic_table_source(r->declaration->source) != NULL;
 
     return !r->declaration->own_key && !reads_streams(r) &&
-           r->nkeys <= (foreign ? 1 : TURNS_MAX);
+           r->nkeys <= (foreign ? 1 : SIZE(KEY_READER_TURNS));
 }
 
 static enum status start(struct key_reader *r, const struct topic *topic,
@@ -45,7 +39,8 @@ enum status key_reader_next(struct key_reader *r, bool *more, struct diag *diag)
     const struct declaration *d = r->declaration;
     struct topic *topic = topics_find(&r->app->topics, d->source);
     struct event_filter filter = declaration_filter(d);
-    struct event_range range = {0, r->upto, PAGE_MESSAGES, PAGE_BYTES};
+    struct event_range range = {0, r->upto, SIZE(KEY_READER_PAGE_MESSAGES),
+                                SIZE(KEY_READER_PAGE_BYTES)};
     enum status status = r->indexes.count == 0 ? start(r, topic, &filter, diag)
                                                : STATUS_OK;
 

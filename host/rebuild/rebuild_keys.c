@@ -2,6 +2,7 @@
 
 #include "app/archived_reads.h"
 #include "base/hash.h"
+#include "base/sizes.h"
 #include "consumer/core/recorded.h"
 #include "consumer/store/code_note.h"
 #include "consumer/store/hole.h"
@@ -13,9 +14,6 @@
 #include "sql_statements.h"
 #include "topic/compaction.h"
 #include "topic/topic_mark.h"
-
-/* The number of queued statements that are sent together. */
-#define QUEUED_MAX 500
 
 struct repair {
     struct application *app;
@@ -116,7 +114,7 @@ static enum status clear_undelivered(const struct repair *r, const char *source,
                           catalog_sql(app->catalog, SQL_UNDELIVERED_CLEAR_KEY),
                           params, 3, DB_ANY_ROWS, -1, diag);
         if (status == STATUS_OK &&
-            ((i + 1) % QUEUED_MAX == 0 || i + 1 == r->nkeys))
+            ((i + 1) % SIZE(REBUILD_QUEUED_KEYS) == 0 || i + 1 == r->nkeys))
             status = db_flush(app->db, NULL, diag);
     }
     return status;

@@ -4,6 +4,7 @@
 #include "app/typed_events.h"
 #include "base/backoff.h"
 #include "base/json.h"
+#include "base/sizes.h"
 #include "consumer/store/failure.h"
 #include "input/event_record.h"
 #include "job/request_store.h"
@@ -12,7 +13,6 @@
 #include "schedule/cancel_request.h"
 #include "schedule/emit_attempts.h"
 
-#define PAGE 500
 /* SQLite rounds the time of a request down to a millisecond. Its job must not
  * overtake one that was emitted earlier in that millisecond. */
 #define PRECISION_US 1000
@@ -250,7 +250,8 @@ static enum status read_page(struct page *p, struct job_requests *state,
     if (status != STATUS_OK || !locked)
         return status;
     status = request_store_page(
-        &p->env, first, first->arrival <= state->singly_until ? 1 : PAGE,
+        &p->env, first,
+        first->arrival <= state->singly_until ? 1 : SIZE(REQUEST_PAGE_ROWS),
         &p->all, diag);
     if (status == STATUS_OK && p->all.count > 0 &&
         p->all.items[0].claimed_at != 0) {

@@ -3,6 +3,7 @@
 #include "app/optional_tables.h"
 #include "app/typed_events.h"
 #include "base/backoff.h"
+#include "base/sizes.h"
 #include "command/emit.h"
 #include "consumer/store/failure.h"
 #include "model/typed/job_store.h"
@@ -11,8 +12,7 @@
 #include "schedule/schedule_event.h"
 #include "sql_statements.h"
 
-#define BATCH     100 /* events per transaction with missed = "all" */
-#define PRIOR_MAX 32  /* earlier digests that a row remembers */
+#define PRIOR_MAX 32 /* earlier digests that a row remembers */
 #define LATE_US   (60 * CLOCK_SECOND)
 /* Starts `prior` if an older version took over from the first one listed. */
 #define YIELDED "^"
@@ -395,9 +395,9 @@ static enum status fire(struct change *c, struct diag *diag)
         .payload_limit = c->app->settings->limit_payload,
         .notify = c->app->settings->notify,
     };
-    struct append_event *events = arena_alloc(&c->arena,
-                                              BATCH * sizeof(*events));
-    struct append_result results[BATCH];
+    struct append_event *events = arena_alloc(&c->arena, SIZE(SCHEDULE_BATCH) *
+                                                             sizeof(*events));
+    struct append_result results[SIZE_DEFAULT(SCHEDULE_BATCH)];
     struct schedule_row *row = c->row;
     enum status status = STATUS_OK;
     size_t count = 0, bad;
@@ -407,7 +407,8 @@ static enum status fire(struct change *c, struct diag *diag)
         status = find_latest(c, c->now, &row->next_at, diag);
     if (status == STATUS_OK && s->skips_overlap)
         status = overlaps(c, &skips, diag);
-    while (status == STATUS_OK && row->next_at <= c->now && count < BATCH) {
+    while (status == STATUS_OK && row->next_at <= c->now &&
+           count < SIZE(SCHEDULE_BATCH)) {
         int64_t due = row->next_at;
 
         status = next_after(c, due, &row->next_at, diag);

@@ -2,14 +2,7 @@
 
 #include "base/clock.h"
 #include "base/memory.h"
-
-#define CACHE_BYTES ((size_t)16 << 20)
-#define CHUNK_BYTES ((size_t)3 << 20)
-
-/* The first chunk is small, because a server also sends the rows that the
- * reader leaves unread. */
-#define FIRST_ROWS 64
-#define MOST_ROWS  4096
+#include "base/sizes.h"
 
 struct source_job *source_cache_job(const struct source_request *request)
 {
@@ -79,7 +72,8 @@ static void collect(struct source_cache *cache, struct source_feed *feed)
         entry->done = true;
         entry->used_at = clock_monotonic();
         if (chunk->count > 0)
-            cache->fits = CHUNK_BYTES / (chunk->arena.used / chunk->count + 1) +
+            cache->fits = SIZE(SOURCE_CHUNK_BYTES) /
+                              (chunk->arena.used / chunk->count + 1) +
                           1;
     }
 }
@@ -129,7 +123,8 @@ static void make_room(struct source_cache *cache, struct source_feed *feed)
                 oldest = entry;
         }
         if (oldest == NULL || cache->count <= 2 ||
-            (bytes <= CACHE_BYTES && cache->count < SOURCE_CACHE_CHUNKS))
+            (bytes <= SIZE(SOURCE_CACHE_BYTES) &&
+             cache->count < SIZE(SOURCE_CACHE_CHUNKS)))
             return;
         source_cache_remove(cache, feed, oldest);
     }
@@ -141,7 +136,8 @@ struct source_cached *source_cache_fetch(struct source_cache *cache,
 {
     struct source_cached *entry = source_cache_find(cache, feed, range->after);
     struct source_request request = {
-        .range = {range->after, range->upto, FIRST_ROWS, CHUNK_BYTES},
+        .range = {range->after, range->upto, SIZE(SOURCE_FIRST_ROWS),
+                  SIZE(SOURCE_CHUNK_BYTES)},
         .types = cache->types,
         .ntypes = cache->all_types ? 0 : cache->ntypes,
     };
@@ -149,10 +145,10 @@ struct source_cached *source_cache_fetch(struct source_cache *cache,
     if (entry != NULL)
         return entry;
     make_room(cache, feed);
-    if (cache->count == SOURCE_CACHE_CHUNKS)
+    if (cache->count == SIZE(SOURCE_CACHE_CHUNKS))
         return NULL;
     if (cache->fits > 0) {
-        request.range.limit = MOST_ROWS;
+        request.range.limit = SIZE(SOURCE_CHUNK_ROWS);
         while (request.range.limit > cache->fits)
             request.range.limit /= 2;
     }

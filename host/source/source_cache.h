@@ -6,9 +6,8 @@
 #ifndef HOST_SOURCE_SOURCE_CACHE_H
 #define HOST_SOURCE_SOURCE_CACHE_H
 
+#include "base/sizes.h"
 #include "source/source_feed.h"
-
-#define SOURCE_CACHE_CHUNKS 32
 
 struct source_cached {
     struct source_job *job;
@@ -18,7 +17,7 @@ struct source_cached {
 
 /** Starts as all zeros. */
 struct source_cache {
-    struct source_cached list[SOURCE_CACHE_CHUNKS];
+    struct source_cached list[SIZE_DEFAULT(SOURCE_CACHE_CHUNKS)];
     size_t count;
     /* Chunks hold every type that any reader has asked for. */
     struct arena arena;

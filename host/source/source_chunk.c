@@ -1,18 +1,14 @@
 #include "source/source_chunk.h"
 
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "source/source_order.h"
 #include "source/source_piece.h"
 
 #include <stdlib.h>
 
-/* The most rows that a filtered query scans in an indexed table. */
-#define SCAN_ROWS INT64_C(100000)
-
 /* A list with more types than this is not sent to the database. */
 #define TYPES_MAX 200
-
-#define HOLES_PER_QUERY 100
 
 struct reading {
     const struct source_declaration *declared;
@@ -243,15 +239,16 @@ static enum status complete_rows(struct source_table *table,
     return status;
 }
 
-/* Ends the chunk where a table may have SCAN_ROWS rows since its start. */
+/* Ends the chunk where a table may have SOURCE_SCAN_ROWS rows since its start.
+ */
 static void limit_scan(const struct source_table *table, struct reading *r)
 {
     const int64_t after = r->request->range.after;
     int64_t end;
 
-    if (r->chunk->through - after <= SCAN_ROWS)
+    if (r->chunk->through - after <= SIZE(SOURCE_SCAN_ROWS))
         return;
-    end = after + SCAN_ROWS;
+    end = after + SIZE(SOURCE_SCAN_ROWS);
     if (after >= table->scan_after && table->scan_upto > end)
         end = table->scan_upto;
     if (end < r->chunk->through)
@@ -264,8 +261,9 @@ static enum status take_scan_end(void *arg, const struct text *cells,
     int64_t *end = arg, count = 0;
 
     (void)source_reader_integer(cells[0], &count);
-    return count == SCAN_ROWS ? source_table_position(cells[1], end, diag)
-                              : STATUS_OK;
+    return count == SIZE(SOURCE_SCAN_ROWS)
+               ? source_table_position(cells[1], end, diag)
+               : STATUS_OK;
 }
 
 /* Measures the next scan in rows, because positions can be far apart. It runs
@@ -280,11 +278,11 @@ static enum status plan_scan(struct source_table *table, int64_t after,
         const char *position = part->content[SOURCE_POSITION];
         const struct db_value params[] = {db_integer(after), db_integer(upto)};
 
-        source_table_select(table, SCAN_ROWS);
+        source_table_select(table, SIZE(SOURCE_SCAN_ROWS));
         buffer_printf(&table->sql,
                       "%s AS p FROM %s t WHERE %s > ?1 AND %s <= ?2", position,
                       part->name, position, position);
-        source_table_order(table, part, SCAN_ROWS);
+        source_table_order(table, part, SIZE(SOURCE_SCAN_ROWS));
         select_from_query(table, "COUNT(*), MAX(p)");
         status = source_table_run(table, params, 2, take_scan_end, &upto, diag);
     }
@@ -442,10 +440,11 @@ static enum status probe_part(struct source_table *table,
                               const struct source_request *request, size_t from,
                               struct source_chunk *chunk, struct diag *diag)
 {
-    struct db_value params[2 * HOLES_PER_QUERY];
+    struct db_value params[2 * SIZE_DEFAULT(SOURCE_HOLES_PER_QUERY)];
     size_t count = rounded(request->nholes - from);
 
-    count = count < HOLES_PER_QUERY ? count : HOLES_PER_QUERY;
+    count = count < SIZE(SOURCE_HOLES_PER_QUERY) ? count
+                                                 : SIZE(SOURCE_HOLES_PER_QUERY);
     buffer_clear(&table->sql);
     buffer_printf(&table->sql, "SELECT %s", part->content[SOURCE_POSITION]);
     source_table_ranges(table, part, count);
@@ -506,12 +505,12 @@ enum status source_chunk_probe(struct source_table *table,
     for (size_t i = 0; status == STATUS_OK && i < table->nparts; i++) {
         const struct source_part *part = &table->parts[i];
 
-        if (!part->indexed && request->nholes > HOLES_PER_QUERY) {
+        if (!part->indexed && request->nholes > SIZE(SOURCE_HOLES_PER_QUERY)) {
             status = sweep_part(table, part, request, chunk, diag);
             continue;
         }
         for (size_t from = 0; status == STATUS_OK && from < request->nholes;
-             from += HOLES_PER_QUERY)
+             from += SIZE(SOURCE_HOLES_PER_QUERY))
             status = probe_part(table, part, request, from, chunk, diag);
     }
     source_table_end(table);

@@ -1,18 +1,14 @@
 #include "source/source_order.h"
 
 #include "base/hash.h"
+#include "base/sizes.h"
 #include "source/source_piece.h"
-
-#define STREAMS_PER_QUERY 256
 
 /* Without an index, a chunk is compared with this many positions before it. */
 #define NEARBY_POSITIONS 10000
 /* The database selects the streams of a chunk only up to this many positions,
  * because it may compare each pair of rows. */
 #define NARROW_POSITIONS 32
-
-/* The memory is cleared when it has this many streams and rows. */
-#define REMEMBERED_MAX 200000
 
 #define MAP_KEY(number) ((struct text){(const char *)&(number), sizeof(number)})
 
@@ -374,7 +370,7 @@ static enum status read_nearby(struct lookup *l, size_t part,
 static enum status look_up_part(struct lookup *l, size_t part,
                                 struct diag *diag)
 {
-    int64_t positions[STREAMS_PER_QUERY];
+    int64_t positions[SIZE_DEFAULT(SOURCE_STREAMS_PER_QUERY)];
     size_t count = 0;
     struct arena arena = ARENA_EMPTY;
     enum status status = source_order_is_indexed(l->table)
@@ -388,7 +384,7 @@ static enum status look_up_part(struct lookup *l, size_t part,
             (l->nearby == NULL || l->nearby[i].descends) &&
             map_get(&l->firsts, MAP_KEY(entry->turn.stream)) == (int64_t)i)
             positions[count++] = entry->message.position;
-        if (count == STREAMS_PER_QUERY ||
+        if (count == SIZE(SOURCE_STREAMS_PER_QUERY) ||
             (count > 0 && i + 1 == l->chunk->count)) {
             status = look_up(l, part, positions, count, diag);
             count = 0;
@@ -431,7 +427,7 @@ enum status source_order_check(struct source_table *table,
         return STATUS_OK;
     /* A rebuild must see rows that were corrected since their lookup. */
     if (request->range.after <= 0 || request->rechecks ||
-        m->streams.count + m->disorder.count > REMEMBERED_MAX)
+        m->streams.count + m->disorder.count > SIZE(SOURCE_ORDER_ENTRIES))
         source_table_forget(table);
     /* Further lookups could only repeat the warning, and a key that combines
      * many streams makes them slow. */

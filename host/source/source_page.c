@@ -3,6 +3,8 @@
  */
 #include "source/source_parts.h"
 
+#include "base/sizes.h"
+
 /* How long a host waits for the few reads that it cannot do in the background,
  * such as the second read of a dead letter. */
 #define HOST_PATIENCE_US (2 * CLOCK_SECOND)
@@ -13,9 +15,6 @@
 /* A range longer than this is counted by the source's database, if possible.
  * That count includes archived rows, which does not matter for a large lag. */
 #define COUNT_EXACT INT64_C(50000)
-
-#define COUNT_ROWS  4096
-#define COUNT_BYTES ((size_t)4 << 20)
 
 struct cutting {
     struct source *source;
@@ -171,7 +170,7 @@ static enum status read_alone(struct cutting *c, bool counting, int64_t wait_us,
 {
     const struct source_request request = {
         .range = {c->page->through, c->range->upto,
-                  counting ? COUNT_ROWS : c->range->limit,
+                  counting ? SIZE(SOURCE_COUNT_ROWS) : c->range->limit,
                   c->range->byte_limit},
         .types = c->filter->types,
         .ntypes = c->filter->ntypes,
@@ -299,7 +298,8 @@ enum status source_page_count(void *self, const struct event_filter *filter,
 {
     struct source *source = self;
     struct event_page page = {.through = range->after};
-    struct event_range rest = {.upto = range->upto, .byte_limit = COUNT_BYTES};
+    struct event_range rest = {.upto = range->upto,
+                               .byte_limit = SIZE(SOURCE_COUNT_BYTES)};
     enum status status = source_open(self, diag);
 
     *count = 0;

@@ -1,6 +1,7 @@
 #include "source/source_survey.h"
 
 #include "base/clock.h"
+#include "base/sizes.h"
 #include "db/catalog.h"
 #include "db/url.h"
 #include "source/source_chunk.h"
@@ -8,8 +9,6 @@
 #include "sql_statements.h"
 
 #define LOCK_WAIT_US (5 * CLOCK_SECOND)
-#define CHUNK_ROWS   5000
-#define CHUNK_BYTES  ((size_t)16 << 20)
 
 enum status source_survey_columns(const char *url, source_row_fn fn, void *arg,
                                   struct diag *diag)
@@ -90,7 +89,8 @@ enum status source_survey_events(struct source_table *table, int64_t positions,
                                  void *arg, struct diag *diag)
 {
     struct source_request request = {
-        .range = {.limit = CHUNK_ROWS, .byte_limit = CHUNK_BYTES}};
+        .range = {.limit = SIZE(SURVEY_CHUNK_ROWS),
+                  .byte_limit = SIZE(SURVEY_CHUNK_BYTES)}};
     struct event_range *range = &request.range;
     enum status status = find_end(table, &range->upto, diag);
 

@@ -2,14 +2,11 @@
 
 #include "base/clock.h"
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "sql_statements.h"
 #include "topic/message.h"
 
 #include <assert.h>
-
-/* Maximum positions that one statement scans, so that it ends soon even with a
- * bad plan on a table that was never analyzed. */
-#define WINDOW INT64_C(20000)
 
 /* The messages that one statement found to delete. */
 struct batch {
@@ -133,7 +130,9 @@ static enum status read_batch(struct db *db, const struct catalog *catalog,
                               struct diag *diag)
 {
     size_t limit = batch->policy->messages;
-    int64_t end = upto - after < WINDOW ? upto : after + WINDOW;
+    int64_t end = upto - after < SIZE(COMPACTION_WINDOW)
+                      ? upto
+                      : after + SIZE(COMPACTION_WINDOW);
     const struct db_value params[] = {
         db_text_value(buffer_text(&compaction->topic)), db_integer(after),
         db_integer(end), db_integer((int64_t)limit)};
@@ -325,8 +324,9 @@ static enum status check_first(struct db *db, const struct catalog *catalog,
     int64_t since;
     enum status status;
 
-    window.mark = upto - window.reached < WINDOW ? upto
-                                                 : window.reached + WINDOW;
+    window.mark = upto - window.reached < SIZE(COMPACTION_WINDOW)
+                      ? upto
+                      : window.reached + SIZE(COMPACTION_WINDOW);
     status = compaction_waiting(db, catalog, &window, &since, diag);
     batch->through = window.reached;
     batch->ended = since != 0 && since >= batch->policy->before_us;

@@ -2,6 +2,7 @@
 
 #include "base/hash.h"
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "sql_statements.h"
 #include "topic/high_water_mark.h"
 #include "topic/previous_messages.h"
@@ -9,18 +10,6 @@
 #include "topic/topic_parts.h"
 
 #include <assert.h>
-
-/* Maximum positions that one filtered statement scans, so that a long run of
- * other events cannot make it slow. */
-#define SCAN_WINDOW INT64_C(20000)
-
-/* If a scan window has fewer matches than this, a shortlist may be faster. */
-#define SPARSE_MATCHES 1000
-
-/* Maximum number of shortlist positions in one statement. */
-#define LISTED_MAX 1000
-
-#define FIRST_ROWS 64
 
 #define PAGE_PARAMS  8
 #define COUNT_PARAMS 7
@@ -228,7 +217,7 @@ static size_t rows_wanted(struct db *db, const struct event_page *page,
     size_t fits = page->fits;
 
     if (fits == 0 && (db_abilities(db) & DB_SENDS_ALL) != 0)
-        fits = FIRST_ROWS;
+        fits = SIZE(EVENT_FIRST_ROWS);
     return fits > 0 && fits < range->limit ? fits : range->limit;
 }
 
@@ -256,8 +245,9 @@ static enum status prepare_query(struct topic *topic, struct db *db,
 
     query->nparams = COUNT_PARAMS - 1;
     query->upto = range->upto;
-    if (scans(topic, filter) && query->upto - range->after > SCAN_WINDOW)
-        query->upto = range->after + SCAN_WINDOW;
+    if (scans(topic, filter) &&
+        query->upto - range->after > SIZE(EVENT_SCAN_WINDOW))
+        query->upto = range->after + SIZE(EVENT_SCAN_WINDOW);
     if (status != STATUS_OK)
         return status;
     fill_params(topic, filter, range->after, query->upto, (int64_t)limit,
@@ -282,8 +272,8 @@ static enum status prepare_listed(struct topic *topic, struct db *db,
     size_t count = event_shortlist_above(list, range->upto) - first;
 
     query->upto = range->upto < list->upto ? range->upto : list->upto;
-    if (count > LISTED_MAX) {
-        count = LISTED_MAX;
+    if (count > SIZE(EVENT_LISTED_POSITIONS)) {
+        count = SIZE(EVENT_LISTED_POSITIONS);
         query->upto = list->positions[first + count - 1];
     }
     fill_params(topic, filter, 0, 0, (int64_t)range->limit, query->params);
@@ -302,7 +292,8 @@ static bool needs_shortlist(const struct topic *topic,
                             const struct event_range *range,
                             const struct event_page *page)
 {
-    return page->sparse && range->upto - range->after > SCAN_WINDOW &&
+    return page->sparse &&
+           range->upto - range->after > SIZE(EVENT_SCAN_WINDOW) &&
            event_shortlist_suits(topic, filter) &&
            !event_shortlist_covers(&page->shortlist, filter, range->after);
 }
@@ -491,8 +482,8 @@ static enum status read_page(struct topic *topic, struct db *db,
         status = read_start(topic, db, page, diag);
     note_fit(db, page, limit, cut);
     page->through = cut ? page->messages[page->count - 1].position : query.upto;
-    if (own.upto - own.after > SCAN_WINDOW)
-        page->sparse = !cut && page->count < SPARSE_MATCHES;
+    if (own.upto - own.after > SIZE(EVENT_SCAN_WINDOW))
+        page->sparse = !cut && page->count < SIZE(EVENT_SPARSE_MATCHES);
     return status;
 }
 

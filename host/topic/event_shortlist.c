@@ -1,19 +1,12 @@
 #include "topic/event_shortlist.h"
 
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "sql_statements.h"
 #include "topic/event_page.h"
 #include "topic/topic_parts.h"
 
 #include <stdlib.h>
-
-/* These limits bound the time and memory of one lookup. */
-#define POSITIONS_MAX     100000
-#define KEY_POSITIONS_MAX 10000000
-#define TYPES_MAX         1000
-
-/* The number of keys in one statement. */
-#define KEYS_MAX 1000
 
 /* Reading one row through the index costs about as much as scanning this many
  * rows. */
@@ -100,11 +93,12 @@ static enum status read_type(struct lookup *lookup, struct text type,
                             key.data != NULL ? 3 : 2, take_position, lookup,
                             diag);
     for (size_t at = 0; status == STATUS_OK && at < lookup->nkeys;
-         at += KEYS_MAX) {
+         at += SIZE(SHORTLIST_KEYS)) {
         size_t rest = lookup->nkeys - at;
 
-        params[2] = db_texts(lookup->keys + at,
-                             rest < KEYS_MAX ? rest : KEYS_MAX);
+        params[2] = db_texts(lookup->keys + at, rest < SIZE(SHORTLIST_KEYS)
+                                                    ? rest
+                                                    : SIZE(SHORTLIST_KEYS));
         status = db_rows_each(lookup->db, &lookup->positions, params, 3,
                               take_position, lookup, diag);
     }
@@ -133,7 +127,7 @@ static enum status read_every_type(struct lookup *lookup, struct diag *diag)
     for (int n = 0; status == STATUS_OK && lookup->found_type; n++) {
         const struct db_value param = db_text_value(type);
 
-        if (n > TYPES_MAX)
+        if (n > (int)SIZE(SHORTLIST_TYPES))
             lookup->left = 0;
         lookup->found_type = false;
         buffer_clear(&lookup->type);
@@ -220,8 +214,8 @@ enum status event_shortlist_read(struct event_shortlist *list,
 
     /* A search for a key widens its range step by step, so the range does not
      * tell how much would be scanned. */
-    if (lookup.left > POSITIONS_MAX || filter->key.data != NULL)
-        lookup.left = POSITIONS_MAX;
+    if (lookup.left > SIZE(SHORTLIST_POSITIONS) || filter->key.data != NULL)
+        lookup.left = SIZE(SHORTLIST_POSITIONS);
     return read_tables(&lookup, topic, tables, diag);
 }
 
@@ -238,7 +232,7 @@ enum status event_shortlist_of_keys(struct event_shortlist *list,
         .keys = keys,
         .nkeys = nkeys,
         .upto = upto,
-        .left = KEY_POSITIONS_MAX,
+        .left = SIZE(SHORTLIST_KEY_POSITIONS),
     };
 
     return read_tables(&lookup, topic, NULL, diag);

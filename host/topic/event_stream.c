@@ -1,8 +1,7 @@
 #include "topic/event_stream.h"
 
+#include "base/sizes.h"
 #include "topic/event_store_parts.h"
-
-#define SHORT_TOTAL_MAX 2000
 
 struct reading {
     struct arena *arena;
@@ -64,7 +63,7 @@ static enum status take_end(void *arg, struct db_rows *row, struct diag *diag)
 
     (void)diag;
     if ((uint64_t)place >= s->count || last >= s->max_events ||
-        s->total + last >= SHORT_TOTAL_MAX)
+        s->total + last >= SIZE(SHORT_STREAMS_EVENTS))
         return STATUS_OK;
     s->streams[place].whole = true;
     if (last < 0)

@@ -1,6 +1,7 @@
 #include "topic/event_tags.h"
 
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "sql_statements.h"
 #include "topic/append_call.h"
 #include "topic/event_store_parts.h"
@@ -247,8 +248,9 @@ enum status event_tags_sweep(struct event_store *store, struct db *db,
     if (status == STATUS_OK)
         status = db_rows_each(
             db, sql_of(store, SQL_TAG_HEADS_SWEEP),
-            (struct db_value[]){db_string(after), db_integer(mark.mark)}, 2,
-            take_last, last, diag);
+            (struct db_value[]){db_string(after), db_integer(mark.mark),
+                                db_integer(SIZE(TAG_SWEEP_ROWS))},
+            3, take_last, last, diag);
     if (status == STATUS_OK)
         status = db_commit(db, NULL, diag);
     db_rollback(db);

@@ -1,16 +1,9 @@
 #include "topic/first_events.h"
 
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "sql_statements.h"
 #include "topic/topic_parts.h"
-
-#define CACHE_BYTES ((size_t)16 << 20)
-
-/* A server may send all rows of a query at once, so the number of streams per
- * query follows the size of the events. */
-#define LOOKUP_BYTES ((size_t)4 << 20)
-#define LOOKUP_FIRST 32
-#define LOOKUP_MAX   2000
 
 /* The streams of one aggregate type. */
 struct first_events_type {
@@ -117,9 +110,13 @@ static enum status read_wanted(struct first_events *cache, struct topic *topic,
         lookup.type->nwanted = 0;
     }
     if (lookup.rows > 0) {
-        size_t fits = LOOKUP_BYTES / (lookup.bytes / lookup.rows + 1) + 1;
+        size_t fits = SIZE(FIRST_EVENTS_LOOKUP_BYTES) /
+                          (lookup.bytes / lookup.rows + 1) +
+                      1;
 
-        cache->lookup_size = fits < LOOKUP_MAX ? fits : LOOKUP_MAX;
+        cache->lookup_size = fits < SIZE(FIRST_EVENTS_LOOKUP_MAX)
+                                 ? fits
+                                 : SIZE(FIRST_EVENTS_LOOKUP_MAX);
     }
     return status;
 }
@@ -129,8 +126,9 @@ static enum status read_wanted(struct first_events *cache, struct topic *topic,
 static size_t link_entries(struct first_events *cache, struct message *messages,
                            size_t count)
 {
-    const size_t limit = cache->lookup_size > 0 ? cache->lookup_size
-                                                : LOOKUP_FIRST;
+    const size_t limit = cache->lookup_size > 0
+                             ? cache->lookup_size
+                             : SIZE(FIRST_EVENTS_LOOKUP_FIRST);
     struct first_events_type *type = NULL;
     size_t wanted = 0, i = 0;
 
@@ -164,11 +162,12 @@ enum status first_events_link(struct first_events *cache, struct topic *topic,
 {
     enum status status = STATUS_OK;
 
-    if (cache->incomplete || cache->arena.used > CACHE_BYTES)
+    if (cache->incomplete || cache->arena.used > SIZE(FIRST_EVENTS_CACHE_BYTES))
         first_events_free(cache);
     *linked = 0;
     while (status == STATUS_OK && *linked < count &&
-           cache->arena.used <= CACHE_BYTES + LOOKUP_BYTES) {
+           cache->arena.used <= SIZE(FIRST_EVENTS_CACHE_BYTES) +
+                                    SIZE(FIRST_EVENTS_LOOKUP_BYTES)) {
         *linked += link_entries(cache, messages + *linked, count - *linked);
         status = read_wanted(cache, topic, db, diag);
     }

@@ -1,6 +1,7 @@
 #include "topic/mark_horizon.h"
 
 #include "base/clock.h"
+#include "base/sizes.h"
 #include "sql_statements.h"
 
 #include <inttypes.h>
@@ -13,8 +14,6 @@
 /* For this long after a poll found nothing blocking the mark, a cycle may skip
  * its first poll. */
 #define FREE_US CLOCK_SECOND
-/* The most positions that mark_follow.sql passes. */
-#define FOLLOW_MAX 1000
 /* Maximum number of lock holders named in a message. */
 #define NAMED_MAX 3
 /* Room for two quoted names of 63 bytes, with a dot between them. */
@@ -283,11 +282,12 @@ static enum status follow(struct db *db, const struct catalog *catalog,
                           struct diag *diag)
 {
     const struct db_value params[] = {db_string(detector->owner),
-                                      db_integer(detector->lease_us)};
+                                      db_integer(detector->lease_us),
+                                      db_integer(SIZE(MARK_FOLLOW_POSITIONS))};
     enum status status = db_begin(db, diag);
 
     if (status == STATUS_OK)
-        status = db_queue(db, catalog_sql(catalog, SQL_MARK_FOLLOW), params, 2,
+        status = db_queue(db, catalog_sql(catalog, SQL_MARK_FOLLOW), params, 3,
                           DB_ANY_ROWS, 0, diag);
     return end(db, catalog, topic, detector, status, diag);
 }
@@ -403,7 +403,7 @@ static enum status move_to_end(struct db *db, const struct catalog *catalog,
         return STATUS_OK;
     if (high_water_mark_kind_of(topic) == HIGH_WATER_MARK_EVENTS &&
         detector->owner != NULL &&
-        seen.mark.end - seen.mark.mark <= FOLLOW_MAX) {
+        seen.mark.end - seen.mark.mark <= SIZE(MARK_FOLLOW_POSITIONS)) {
         /* A gap is usually an append that commits before the next cycle. */
         *target = seen.mark.mark + 1;
         return follow(db, catalog, topic, detector, diag);

@@ -1,11 +1,10 @@
 #include "topic/page_cache.h"
 
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "topic/topic_parts.h"
 
 #include <assert.h>
-
-#define BYTES_MAX ((size_t)12 << 20)
 
 struct cached_page {
     const struct topic *topic;
@@ -182,10 +181,10 @@ static void put(struct page_cache *cache, const struct topic *topic,
 {
     struct cached_page *cached;
 
-    if (size_of(page) > BYTES_MAX)
+    if (size_of(page) > SIZE(PAGE_CACHE_BYTES))
         return;
-    while (cache->count == PAGE_CACHE_PAGES ||
-           cache->bytes + size_of(page) > BYTES_MAX)
+    while (cache->count == SIZE(PAGE_CACHE_PAGES) ||
+           cache->bytes + size_of(page) > SIZE(PAGE_CACHE_BYTES))
         drop_oldest(cache);
     cached = mem_alloc(sizeof(*cached));
     cached->topic = topic;

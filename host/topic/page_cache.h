@@ -7,16 +7,16 @@
 #ifndef HOST_TOPIC_PAGE_CACHE_H
 #define HOST_TOPIC_PAGE_CACHE_H
 
+#include "base/sizes.h"
 #include "topic/event_page.h"
-
-#define PAGE_CACHE_PAGES 16
 
 struct cached_page;
 
 /** All zero at first. Every function accepts NULL as an empty cache. */
 struct page_cache {
     bool enabled; /* set by the owner if it has several consumers */
-    struct cached_page *pages[PAGE_CACHE_PAGES]; /* oldest first */
+    struct cached_page
+        *pages[SIZE_DEFAULT(PAGE_CACHE_PAGES)]; /* oldest first */
     size_t count, bytes;
 };
 

@@ -1,5 +1,6 @@
 #include "topic/read_model_off.h"
 
+#include "base/sizes.h"
 #include "sql_statements.h"
 #include "topic/compaction.h"
 #include "topic/message.h"
@@ -68,7 +69,7 @@ enum status read_model_switch_off(struct db *db, const struct catalog *catalog,
 }
 
 struct left {
-    int64_t positions[READ_MODEL_OFF_BATCH];
+    int64_t positions[SIZE_DEFAULT(READ_MODEL_OFF_BATCH)];
     size_t count;
 };
 
@@ -87,7 +88,7 @@ static enum status empty_some(struct db *db, const struct catalog *catalog,
                               struct diag *diag)
 {
     const struct db_value some[] = {db_string(projection),
-                                    db_integer(READ_MODEL_OFF_BATCH)};
+                                    db_integer(SIZE(READ_MODEL_OFF_BATCH))};
     enum status status = db_rows_each(
         db, catalog_sql(catalog, SQL_READ_MODEL_TOPIC_LEFT), some, 2,
         take_position, left, diag);

@@ -11,9 +11,6 @@
 #include "db/catalog.h"
 #include "db/db.h"
 
-/** Messages deleted per batch. The projection may run between batches. */
-#define READ_MODEL_OFF_BATCH 1000
-
 /**
  * Switches a topic off, in a transaction of its own. *switched is false when it
  * was off already. REFUSED: a consumer is subscribed to it, whether it runs or

@@ -1,19 +1,17 @@
 #include "topic/retention.h"
 
+#include "base/sizes.h"
 #include "sql_statements.h"
 #include "topic/high_water_mark.h"
 #include "topic/message.h"
 
 #include <assert.h>
 
-/* Messages per batch, few enough not to delay other writers. */
-#define BATCH INT64_C(1000)
-
 /* Values chosen while the mark's row is locked. */
 struct choice {
     struct high_water_mark mark;
-    /* The new topic_start that the age and row limits require, at most BATCH
-     * messages past the current one. */
+    /* The new topic_start that the age and row limits require, at most
+     * RETENTION_BATCH messages past the current one. */
     int64_t wanted;
     int64_t slowest; /* lowest checkpoint; INT64_MAX: no subscribers */
 };
@@ -41,7 +39,8 @@ static enum status find_goal(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-/* Finds how many of the oldest BATCH messages exceed the age or row limit. */
+/* Finds how many of the oldest RETENTION_BATCH messages exceed the age or row
+ * limit. */
 static enum status choose(struct db *db, const struct catalog *catalog,
                           const struct retention_policy *policy, int64_t now_us,
                           const struct retention *retention,
@@ -50,7 +49,7 @@ static enum status choose(struct db *db, const struct catalog *catalog,
     const struct db_value params[] = {
         db_integer(choice->mark.start),
         db_integer(choice->mark.mark),
-        db_integer(BATCH),
+        db_integer(SIZE(RETENTION_BATCH)),
         policy->max_age_us > 0 ? db_timestamp(now_us - policy->max_age_us)
                                : db_null(),
         db_integer(retention->goal),
@@ -132,14 +131,14 @@ static enum status sweep(struct db *db, const struct catalog *catalog,
 {
     const struct db_value params[] = {db_integer(retention->swept),
                                       db_integer(report->start),
-                                      db_integer(BATCH)};
+                                      db_integer(SIZE(RETENTION_BATCH))};
     enum status status = db_execute(db,
                                     catalog_sql(catalog, SQL_RETENTION_DELETE),
                                     params, 3, &report->deleted, diag);
 
     if (status != STATUS_OK)
         return status;
-    if (report->deleted < BATCH)
+    if (report->deleted < SIZE(RETENTION_BATCH))
         retention->swept = report->start;
     else
         report->more = true;

@@ -1,16 +1,13 @@
 #include "consumer/batch/page_units.h"
 
 #include "base/hash.h"
+#include "base/sizes.h"
 #include "consumer/batch/alias.h"
 #include "consumer/batch/entries.h"
 #include "consumer/batch/outcome.h"
 #include "consumer/batch/units.h"
 #include "consumer/core/recorded.h"
 #include "topic/previous_messages.h"
-
-/* A page ends early when its number of units reaches this multiple of the batch
- * limit. */
-#define UNITS_PER_MESSAGE 4
 
 struct key_sink {
     struct consumer *consumer;
@@ -216,7 +213,7 @@ enum status page_units(struct consumer *c, const struct poll *poll,
             return diag_set(diag, status, "%s", failure.reason);
         /* Keep the transaction short if the key function is slow or returns
          * many keys. */
-        if (c->batch.nunits >= UNITS_PER_MESSAGE * c->batch.limit ||
+        if (c->batch.nunits >= SIZE(UNITS_PER_MESSAGE) * c->batch.limit ||
             units_time_is_up(c)) {
             *through = m->position;
             return STATUS_OK;

@@ -1,6 +1,7 @@
 #include "consumer/core/consumer.h"
 
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "consumer/core/batch_target.h"
 
 #include <assert.h>
@@ -24,9 +25,6 @@
 
 /* A smaller page would list all parked messages again and be no faster. */
 #define LISTED_PER_MESSAGE 16
-
-/* Size of the first page, before the cost of a message is known. */
-#define FIRST_LIMIT 500
 
 /* Exceeds any clock offset, so that consumer_time is never negative. */
 #define TIME_ORIGIN_US (200 * INT64_C(365) * 24 * 3600 * CLOCK_SECOND)
@@ -61,7 +59,9 @@ void consumer_init(struct consumer *c, const struct consumer_env *env,
         .sources.count = 1,
         .options = *options,
         .applier = *applier,
-        .batch.limit = env->batch < FIRST_LIMIT ? env->batch : FIRST_LIMIT,
+        .batch.limit = env->batch < SIZE(CONSUMER_FIRST_PAGE)
+                           ? env->batch
+                           : SIZE(CONSUMER_FIRST_PAGE),
         .checkpoints.saved_at = consumer_time(env),
         .replay.through = CHECKPOINT_NONE,
     };

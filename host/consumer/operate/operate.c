@@ -1,5 +1,6 @@
 #include "consumer/operate/operate.h"
 
+#include "base/sizes.h"
 #include "consumer/operate/dead_letter_change.h"
 #include "consumer/operate/operation.h"
 #include "consumer/store/archived_replay.h"
@@ -164,8 +165,9 @@ static enum status settle_page(struct operation *op, struct resume *resume,
         .through = INT64_MAX,
     };
     struct letters letters;
-    enum status status = dead_letter_span_cut(
-        env->db, env->catalog, &span, filter.status, OPERATION_ROWS, diag);
+    enum status status = dead_letter_span_cut(env->db, env->catalog, &span,
+                                              filter.status,
+                                              SIZE(OPERATION_ROWS), diag);
 
     if (status == STATUS_OK)
         status = dead_letter_span_read(env->db, env->catalog, &filter, &span,

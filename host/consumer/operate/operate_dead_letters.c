@@ -1,5 +1,6 @@
 #include "consumer/operate/operate_dead_letters.h"
 
+#include "base/sizes.h"
 #include "consumer/operate/dead_letter_change.h"
 #include "consumer/operate/operation.h"
 #include "consumer/store/undelivered.h"
@@ -168,7 +169,7 @@ static enum status read_page(struct operation *op, struct page *page,
     const struct operate_env *env = op->env;
     size_t kept = 0;
     enum status status = dead_letter_span_cut(
-        env->db, env->catalog, &page->span, NULL, OPERATION_ROWS, diag);
+        env->db, env->catalog, &page->span, NULL, SIZE(OPERATION_ROWS), diag);
 
     if (status == STATUS_OK)
         status = dead_letter_span_read(

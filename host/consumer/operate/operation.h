@@ -31,10 +31,6 @@ struct operation {
     size_t nsources;
 };
 
-/* Rows changed per transaction. This bounds memory use and the time that a host
- * waits for the lock. */
-#define OPERATION_ROWS INT64_C(1000)
-
 typedef enum status (*operation_fn)(struct operation *operation, void *arg,
                                     struct diag *diag);
 

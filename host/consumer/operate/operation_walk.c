@@ -1,5 +1,6 @@
 #include "consumer/operate/operation_walk.h"
 
+#include "base/sizes.h"
 #include "base/uuid.h"
 #include "consumer/operate/operation.h"
 
@@ -75,7 +76,7 @@ static enum status read_page(struct operation *op, struct page *page,
     memcpy(params, walk->find, walk->nfind * sizeof(*params));
     params[walk->nfind] = db_string(page->after);
     params[walk->nfind + 1] = db_string(page->last);
-    params[walk->nfind + 2] = db_integer(OPERATION_ROWS);
+    params[walk->nfind + 2] = db_integer(SIZE(OPERATION_ROWS));
     page->op = op;
     page->rows = 0;
     page->ids = NULL;
@@ -83,7 +84,7 @@ static enum status read_page(struct operation *op, struct page *page,
     status = db_rows_each(op->env->db,
                           catalog_sql(op->env->catalog, walk->page), params,
                           walk->nfind + 3, take_row, page, diag);
-    if (page->rows < OPERATION_ROWS)
+    if (page->rows < SIZE(OPERATION_ROWS))
         memcpy(page->through, page->last, sizeof(page->through));
     return status;
 }

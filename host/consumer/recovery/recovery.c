@@ -1,5 +1,6 @@
 #include "consumer/recovery/recovery.h"
 
+#include "base/sizes.h"
 #include "consumer/batch/transaction.h"
 #include "consumer/core/recorded.h"
 #include "consumer/recovery/recovery_count.h"
@@ -8,8 +9,8 @@
 /* The number of suspect messages. */
 static size_t most(const struct consumer *c)
 {
-    return c->env->batch < RECOVERY_MESSAGES ? c->env->batch
-                                             : RECOVERY_MESSAGES;
+    return c->env->batch < SIZE(RECOVERY_MESSAGES) ? c->env->batch
+                                                   : SIZE(RECOVERY_MESSAGES);
 }
 
 bool recovery_is_on(const struct consumer *c)
@@ -42,7 +43,7 @@ bool recovery_take_turn(struct consumer *c, int64_t upto)
 
 void recovery_suspect_parked(struct consumer *c)
 {
-    c->recovery.claims = RECOVERY_MESSAGES;
+    c->recovery.claims = SIZE(RECOVERY_MESSAGES);
 }
 
 void recovery_begin(struct consumer *c, int partition)

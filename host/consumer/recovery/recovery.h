@@ -22,14 +22,6 @@
 #include "consumer/core/consumer.h"
 #include "consumer/core/poll.h"
 
-/*
- * Number of messages after the checkpoint that are suspect after a crash. A
- * page is larger only if a message takes less than 0.4 ms (consumer_adapt), and
- * a process's first page never is. A later message may therefore crash one more
- * process, whose successor then finds it within this limit.
- */
-#define RECOVERY_MESSAGES 500
-
 /* Maximum duration of a step that applies messages one by one. */
 #define RECOVERY_STEP_US (CLOCK_SECOND / 5)
 

@@ -1,5 +1,6 @@
 #include "consumer/recovery/recovery_retry.h"
 
+#include "base/sizes.h"
 #include "consumer/recovery/recovery.h"
 #include "consumer/recovery/recovery_count.h"
 
@@ -23,8 +24,9 @@ static bool has_counted(const struct consumer *c)
 
 size_t recovery_retry_reads(const struct consumer *c, size_t limit)
 {
-    return has_counted(c) && limit < RECOVERY_MESSAGES ? RECOVERY_MESSAGES
-                                                       : limit;
+    return has_counted(c) && limit < SIZE(RECOVERY_MESSAGES)
+               ? SIZE(RECOVERY_MESSAGES)
+               : limit;
 }
 
 bool recovery_retry_peeks(const struct consumer *c)

@@ -1,5 +1,6 @@
 #include "consumer/run/fire.h"
 
+#include "base/sizes.h"
 #include "consumer/batch/entries.h"
 #include "consumer/batch/outcome.h"
 #include "consumer/batch/parked.h"
@@ -18,9 +19,6 @@
 
 /* How long a deadline is postponed if its saga has a blocked message. */
 #define HELD_US (5 * CLOCK_SECOND)
-
-/* Size of the first batch, before the cost of a deadline is known. */
-#define FIRST_LIMIT 500
 
 /* Target duration of a transaction during a backlog. Only messages of the same
  * sagas wait for its locks. */
@@ -324,7 +322,8 @@ static size_t limit_of(const struct consumer *c)
     if (f->one_by_one > 0 || f->recovering > 0)
         return 1;
     if (f->limit == 0)
-        return most < FIRST_LIMIT ? most : FIRST_LIMIT;
+        return most < SIZE(DEADLINE_FIRST_BATCH) ? most
+                                                 : SIZE(DEADLINE_FIRST_BATCH);
     return f->limit < most ? f->limit : most;
 }
 

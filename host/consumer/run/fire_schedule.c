@@ -1,9 +1,7 @@
 #include "consumer/run/fire_schedule.h"
 
+#include "base/sizes.h"
 #include "consumer/run/poll_rest.h"
-
-/* Maximum number of due deadlines to treat as suspect after a crash. */
-#define RECOVERY_MAX 500
 
 /* Maximum time that deadlines wait for the high-water mark to reach the end of
  * the topic. */
@@ -18,7 +16,7 @@ void fire_poll_now(struct consumer *c)
 
 void fire_begin_recovery(struct consumer *c)
 {
-    c->fire.recovering = RECOVERY_MAX;
+    c->fire.recovering = SIZE(RECOVERY_DEADLINES);
 }
 
 void fire_set_next(struct consumer *c, int64_t due_at)

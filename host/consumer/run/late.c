@@ -1,5 +1,6 @@
 #include "consumer/run/late.h"
 
+#include "base/sizes.h"
 #include "consumer/batch/entries.h"
 #include "consumer/batch/page_units.h"
 #include "consumer/batch/pending_commit.h"
@@ -19,8 +20,6 @@
 
 /* Without an index, each search scans the table. */
 #define PAUSE_UNINDEXED_US (30 * CLOCK_SECOND)
-
-#define ROWS_PER_BATCH 100
 
 static struct hole_owner owner_of(const struct consumer *c)
 {
@@ -262,9 +261,10 @@ static enum status end_search(struct consumer *c, struct late_watch *w,
      * The next search finds them again. */
     if (probe != SOURCE_PROBE_DONE || attempt_slot_is_reloading(c->env->slot))
         return STATUS_OK;
-    more = count > ROWS_PER_BATCH;
+    more = count > SIZE(LATE_BATCH_ROWS);
     if (count > 0 || w->expired > 0)
-        status = settle(c, arena, positions, more ? ROWS_PER_BATCH : count,
+        status = settle(c, arena, positions,
+                        more ? SIZE(LATE_BATCH_ROWS) : count,
                         more ? 0 : w->expired, &done, diag);
     *worked = count > 0;
     if (more)

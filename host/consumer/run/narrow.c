@@ -1,6 +1,7 @@
 #include "consumer/run/narrow.h"
 
 #include "base/hash.h"
+#include "base/sizes.h"
 #include "consumer/batch/alias.h"
 #include "consumer/batch/units.h"
 
@@ -40,7 +41,7 @@ static bool may_lag(const struct consumer *c, int64_t now)
     for (size_t i = 0; i < c->leases.count; i++)
         if (c->page.through -
                 c->checkpoints.stored.position[c->leases.mine[i]] >
-            NARROW_KEYED_POSITIONS)
+            SIZE(NARROW_KEYED_POSITIONS))
             return false;
     return keys_repeat(c) && now - c->live.loaded_at >= NARROW_FENCED_US &&
            now - c->live.narrowed_at < KEYED_LAG_US &&

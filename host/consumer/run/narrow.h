@@ -8,9 +8,6 @@
 
 #include "consumer/core/poll.h"
 
-/** With a key function, a checkpoint lags by at most this many positions. */
-#define NARROW_KEYED_POSITIONS 1000
-
 /** With a key function, no checkpoint lags for this long after a fence. A
  * deployment can thereby bring them to one position. */
 #define NARROW_FENCED_US (3 * CLOCK_SECOND)

@@ -1,5 +1,6 @@
 #include "db/mysql/mysql_session.h"
 
+#include "base/sizes.h"
 #include "db/driver_bulk.h"
 
 /* The column that each `?` of the statement stands for, in order. */
@@ -96,7 +97,7 @@ size_t mysql_bulk_fit(const struct db_queued *item, const struct db_value *rows,
                       size_t nrows)
 {
     size_t width = item->table->ncolumns;
-    size_t size = MYSQL_LISTED_MAX;
+    size_t size = SIZE(MYSQL_LISTED_ROWS);
 
     for (size_t i = 0; is_join(item) && i < nrows * width; i++) {
         if (mysql_param_size(&rows[i]) > JOINED_BYTES_MAX)

@@ -1,6 +1,7 @@
 #include "db/mysql/mysql_cell.h"
 
 #include "base/memory.h"
+#include "base/sizes.h"
 
 #include <mysqld_error.h>
 
@@ -42,7 +43,7 @@ bool mysql_cache_matches(const struct mysql_statement *statement,
 static int find(const struct db_session *session, const struct db_sql *sql,
                 const struct db_value *params, size_t nparams)
 {
-    for (int i = 0; i < MYSQL_CACHE_MAX; i++) {
+    for (int i = 0; i < (int)SIZE(MYSQL_STATEMENTS); i++) {
         const struct mysql_statement *at = session->cache[i];
 
         if (at != NULL && mysql_cache_matches(at, sql, params, nparams))
@@ -74,7 +75,7 @@ static void add(struct db_session *session, struct mysql_statement *statement)
 {
     int place = 0;
 
-    for (int i = 0; i < MYSQL_CACHE_MAX; i++) {
+    for (int i = 0; i < (int)SIZE(MYSQL_STATEMENTS); i++) {
         if (session->cache[i] == NULL) {
             place = i;
             break;
@@ -223,7 +224,7 @@ void mysql_cache_give(struct db_session *session,
 void mysql_cache_drop(struct db_session *session,
                       struct mysql_statement *statement)
 {
-    for (int i = 0; i < MYSQL_CACHE_MAX; i++) {
+    for (int i = 0; i < (int)SIZE(MYSQL_STATEMENTS); i++) {
         if (session->cache[i] == statement)
             session->cache[i] = NULL;
     }
@@ -233,7 +234,7 @@ void mysql_cache_drop(struct db_session *session,
 
 void mysql_cache_clear(struct db_session *session)
 {
-    for (int i = 0; i < MYSQL_CACHE_MAX; i++) {
+    for (int i = 0; i < (int)SIZE(MYSQL_STATEMENTS); i++) {
         struct mysql_statement *statement = session->cache[i];
 
         session->cache[i] = NULL;

@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "base/memory.h"
+#include "base/sizes.h"
 
 #include <inttypes.h>
 #include <mysqld_error.h>
@@ -12,10 +13,6 @@
  * must fit into the socket buffers, or server and host would deadlock.
  */
 #define UNANSWERED_MAX 64
-
-/* A bulk statement is sent in parts of this size. */
-#define PART_ROWS  4096
-#define PART_BYTES (4u << 20)
 
 #define ORDER_MAX 1024 /* maximum parameters per row of a bulk statement */
 
@@ -306,9 +303,9 @@ static enum status row_too_large(struct run *run, const struct db_table *table,
 static enum status part_rows(struct run *run, const struct db_queued *item,
                              size_t first, size_t limit, size_t *count)
 {
-    uint64_t most = run->session->packet_max < PART_BYTES
+    uint64_t most = run->session->packet_max < SIZE(MYSQL_PART_BYTES)
                         ? run->session->packet_max
-                        : PART_BYTES;
+                        : SIZE(MYSQL_PART_BYTES);
     uint64_t bytes = 64; /* the header of the packet */
 
     *count = 0;
@@ -460,7 +457,7 @@ static enum status send_rows(struct run *run, size_t index,
     enum status status = STATUS_OK;
     struct db_session *session = run->session;
     bool arrays = session->server->binds_arrays;
-    size_t limit = arrays ? PART_ROWS : MYSQL_LISTED_MAX;
+    size_t limit = arrays ? SIZE(MYSQL_PART_ROWS) : SIZE(MYSQL_LISTED_ROWS);
 
     /* The server reports matched (not just changed) rows only for single
      * executions. After a wrong row count, the retry sends rows one by one,

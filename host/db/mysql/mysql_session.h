@@ -30,6 +30,7 @@
 
 #include "base/arena.h"
 #include "base/buffer.h"
+#include "base/sizes.h"
 #include "db/driver.h"
 #include "db/mysql/mysql_scan.h"
 #include "db/mysql/mysql_server.h"
@@ -41,9 +42,6 @@
 #ifndef LIBMARIADB
 #error "this driver needs MariaDB Connector/C (libmariadb)"
 #endif
-
-#define MYSQL_CACHE_MAX  128 /* prepared statements kept per session */
-#define MYSQL_LISTED_MAX 256 /* rows per statement without array binding */
 
 /* Time limits in seconds. STATEMENT limits a statement's run time. After ANSWER
  * without a reply, the server is considered dead. After the host has been
@@ -121,7 +119,7 @@ struct db_session {
     /* The server's current statement time limit in microseconds; 0: default. */
     int64_t time_limit;
 
-    struct mysql_statement *cache[MYSQL_CACHE_MAX];
+    struct mysql_statement *cache[SIZE_DEFAULT(MYSQL_STATEMENTS)];
     uint64_t uses;
     struct mysql_rows *open;      /* results that hold a statement */
     struct mysql_rows *streaming; /* the result that is still being received */

@@ -1,6 +1,7 @@
 #include "db/postgres/postgres.h"
 
 #include "base/memory.h"
+#include "base/sizes.h"
 
 #include <stdio.h>
 
@@ -44,7 +45,7 @@ void postgres_cache_forget(struct db_session *session, int place)
 
 void postgres_cache_forget_server(struct db_session *session)
 {
-    for (int i = 0; i < POSTGRES_CACHE_MAX; i++) {
+    for (int i = 0; i < (int)SIZE(POSTGRES_STATEMENTS); i++) {
         session->cache.places[i].on_server = false;
         session->cache.places[i].ready = false;
     }
@@ -52,7 +53,7 @@ void postgres_cache_forget_server(struct db_session *session)
 
 void postgres_cache_clear(struct db_session *session)
 {
-    for (int i = 0; i < POSTGRES_CACHE_MAX; i++) {
+    for (int i = 0; i < (int)SIZE(POSTGRES_STATEMENTS); i++) {
         forget_text(&session->cache.places[i]);
         session->cache.places[i].on_server = false;
     }
@@ -91,7 +92,7 @@ static bool same_types(const struct postgres_statement *statement,
 static int find(struct db_session *session, const struct db_sql *sql,
                 const struct postgres_params *params)
 {
-    for (int i = 0; i < POSTGRES_CACHE_MAX; i++) {
+    for (int i = 0; i < (int)SIZE(POSTGRES_STATEMENTS); i++) {
         const struct postgres_statement *at = &session->cache.places[i];
 
         if (at->text != NULL && at->hash == sql->hash &&
@@ -109,7 +110,7 @@ static int oldest(const struct db_session *session)
 {
     int found = -1;
 
-    for (int i = 0; i < POSTGRES_CACHE_MAX; i++) {
+    for (int i = 0; i < (int)SIZE(POSTGRES_STATEMENTS); i++) {
         const struct postgres_statement *at = &session->cache.places[i];
 
         if (at->text == NULL && !at->on_server)

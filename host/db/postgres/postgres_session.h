@@ -6,14 +6,14 @@
 #define HOST_DB_POSTGRES_POSTGRES_SESSION_H
 
 #include "base/buffer.h"
+#include "base/sizes.h"
 #include "db/catalog.h"
 #include "db/driver.h"
 
 #include <libpq-fe.h>
 
-#define POSTGRES_CACHE_MAX    256 /* statements kept */
-#define POSTGRES_STEPS_MAX    32  /* unsent savepoint commands */
-#define POSTGRES_AHEAD_MAX    8   /* results of announced queries */
+#define POSTGRES_STEPS_MAX    32 /* unsent savepoint commands */
+#define POSTGRES_AHEAD_MAX    8  /* results of announced queries */
 #define POSTGRES_AHEAD_PARAMS 16
 
 /* Types by their object ids, which never change (pg_type.dat). */
@@ -71,7 +71,7 @@ struct postgres_statement {
 };
 
 struct postgres_cache {
-    struct postgres_statement places[POSTGRES_CACHE_MAX];
+    struct postgres_statement places[SIZE_DEFAULT(POSTGRES_STATEMENTS)];
     uint64_t clock;
 };
 

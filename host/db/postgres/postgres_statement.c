@@ -1,6 +1,7 @@
 #include "db/postgres/postgres.h"
 
 #include "base/memory.h"
+#include "base/sizes.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -403,7 +404,7 @@ enum status postgres_statement_script(struct db_session *session,
     postgres_columns_forget(session);
     if (origin == DB_SCRIPT && script.len > 0) {
         /* The script may recreate a type that was rolled back. */
-        for (int place = 0; place < POSTGRES_CACHE_MAX; place++)
+        for (int place = 0; place < (int)SIZE(POSTGRES_STATEMENTS); place++)
             postgres_cache_forget(session, place);
         buffer_append_text(&copy, script);
         status = blank_existing_indexes(session, &copy, diag);

@@ -24,7 +24,6 @@
 #include <sqlite3.h>
 #include <sys/types.h>
 
-#define SQLITE_CACHE_MAX     256 /* prepared statements kept */
 #define SQLITE_CACHE_BUCKETS 512 /* a power of two */
 
 struct sqlite_statement {

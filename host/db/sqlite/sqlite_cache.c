@@ -2,6 +2,7 @@
 #include "db/sqlite/sqlite.h"
 
 #include "base/memory.h"
+#include "base/sizes.h"
 
 #define SHOWN_STATEMENT 200 /* bytes of a statement in an error */
 
@@ -189,7 +190,7 @@ static void add(struct sqlite_cache *cache, struct sqlite_statement *statement)
 {
     struct sqlite_statement **bucket = bucket_of(cache, statement->hash);
 
-    if (cache->count == SQLITE_CACHE_MAX)
+    if (cache->count == SIZE(SQLITE_STATEMENTS))
         forget(cache, cache->oldest);
     statement->next = *bucket;
     *bucket = statement;

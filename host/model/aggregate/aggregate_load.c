@@ -1,12 +1,11 @@
 #include "model/aggregate/aggregate_parts.h"
 
+#include "base/sizes.h"
 #include "model/aggregate/snapshot.h"
 #include "model/tags/tag_selection.h"
 #include "topic/event_stream.h"
 
 #include <inttypes.h>
-
-#define PAGE_EVENTS 500 /* events per read */
 
 struct handler_call aggregate_call_of(const struct dispatch *d,
                                       const struct message *message)
@@ -149,7 +148,7 @@ static enum status read_page(struct dispatch *d, int64_t from,
     arena_reset(&a->page);
     return event_stream_read(
         a->options.store, d->db, text_of(d->declaration->name), d->command->id,
-        from, PAGE_EVENTS, &a->page, messages, count, diag);
+        from, SIZE(AGGREGATE_PAGE_EVENTS), &a->page, messages, count, diag);
 }
 
 /* Applies the stream's events, starting at sequence number `from`. */
@@ -191,7 +190,7 @@ static enum status apply_stream(struct dispatch *d, int64_t from,
          * stream */
         *ahead = snapshot->found && d->last < 0;
         from = d->last + 1;
-    } while (count == PAGE_EVENTS && !*ahead);
+    } while (count == SIZE(AGGREGATE_PAGE_EVENTS) && !*ahead);
     if (!d->has_gap || d->closed)
         return STATUS_OK;
     failure_set(d->failure, false, "state",

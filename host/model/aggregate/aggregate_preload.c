@@ -1,10 +1,7 @@
 #include "model/aggregate/aggregate_parts.h"
 
+#include "base/sizes.h"
 #include "sql_statements.h"
-
-/* Maximum events in a preloaded stream. A longer stream is cheaper to read with
- * its own query. */
-#define SHORT_STREAM 100
 
 struct asked {
     struct aggregate_command **commands;
@@ -83,7 +80,7 @@ static enum status preload_streams(struct aggregates *a, struct db *db,
     struct aggregate_command **asked = arena_alloc(&a->arena,
                                                    count * sizeof(void *));
     struct text type = text_of(declaration->name);
-    int64_t max_events = SHORT_STREAM;
+    int64_t max_events = SIZE(AGGREGATE_SHORT_STREAM);
     size_t n = 0;
     enum status status;
 

@@ -1,10 +1,7 @@
 #include "model/projection/projection_replace.h"
 
+#include "base/sizes.h"
 #include "model/projection/projection_delete.h"
-
-/* The limits of one bulk write. */
-#define CHUNK_ROWS  1000
-#define CHUNK_BYTES ((size_t)8 << 20)
 
 struct writer {
     const struct projection_options *options;
@@ -34,10 +31,11 @@ static enum status delete_rows(struct writer *w, bool survivors,
     enum status status = STATUS_OK;
 
     for (size_t at = 0; status == STATUS_OK && at < r->count;) {
-        struct text *keys = arena_alloc(&w->arena, CHUNK_ROWS * sizeof(*keys));
+        struct text *keys = arena_alloc(&w->arena, SIZE(REPLACE_CHUNK_ROWS) *
+                                                       sizeof(*keys));
         size_t count = 0;
 
-        for (; at < r->count && count < CHUNK_ROWS; at++)
+        for (; at < r->count && count < SIZE(REPLACE_CHUNK_ROWS); at++)
             if (r->models[at].present == survivors)
                 keys[count++] = r->models[at].key;
         if (count > 0)
@@ -121,13 +119,14 @@ static enum status insert_rows(struct writer *w, size_t *at, struct diag *diag)
 {
     const struct projection_options *o = w->options;
     const struct projection_replacement *r = w->replacement;
-    struct read_model_row *rows = arena_alloc(&w->arena,
-                                              CHUNK_ROWS * sizeof(*rows));
+    struct read_model_row *rows = arena_alloc(
+        &w->arena, SIZE(REPLACE_CHUNK_ROWS) * sizeof(*rows));
     size_t count = 0, bytes = 0;
     enum status status = STATUS_OK;
 
-    for (; status == STATUS_OK && *at < r->count && count < CHUNK_ROWS &&
-           bytes < CHUNK_BYTES;
+    for (;
+         status == STATUS_OK && *at < r->count &&
+         count < SIZE(REPLACE_CHUNK_ROWS) && bytes < SIZE(REPLACE_CHUNK_BYTES);
          ++*at) {
         bytes += folded_state(&r->models[*at]).len;
         if (r->models[*at].present)

@@ -1,10 +1,8 @@
 #include "model/projection/projection_unique.h"
 
+#include "base/sizes.h"
 #include "db/placeholder.h"
 #include "db/shape.h"
-
-/* Values per query. Shorter lists are padded, so one statement is prepared. */
-#define LIST_SIZE ((size_t)32)
 
 struct search {
     const struct projection_delete *of;
@@ -32,9 +30,10 @@ static enum status take_holder(void *arg, struct db_rows *row,
 
 /* Finds the rows that hold any of the values. `values` has pairs of a value and
  * the key of the row that will receive it. */
-static enum status find_values(struct search *search, const char *field,
-                               struct db_value values[2 * LIST_SIZE],
-                               size_t count, struct diag *diag)
+static enum status
+find_values(struct search *search, const char *field,
+            struct db_value values[2 * SIZE_DEFAULT(UNIQUE_VALUES)],
+            size_t count, struct diag *diag)
 {
     struct buffer text = BUFFER_EMPTY, native = BUFFER_EMPTY;
     enum status status;
@@ -42,7 +41,7 @@ static enum status find_values(struct search *search, const char *field,
     buffer_append_string(&text, "SELECT read_model_id FROM ");
     db_print_name(search->db, search->of->declaration->table, &text);
     buffer_append_string(&text, " WHERE ");
-    for (size_t i = 0; i < LIST_SIZE; i++) {
+    for (size_t i = 0; i < SIZE(UNIQUE_VALUES); i++) {
         buffer_append_string(&text, i == 0 ? "(" : " OR (");
         db_print_name(search->db, field, &text);
         buffer_append_string(&text, " = ? AND read_model_id <> ?)");
@@ -70,7 +69,7 @@ static enum status find_field(struct search *search, size_t field,
 {
     const struct declaration_field *declared = &search->of->declaration
                                                     ->fields[field];
-    struct db_value values[2 * LIST_SIZE];
+    struct db_value values[2 * SIZE_DEFAULT(UNIQUE_VALUES)];
     size_t n = 0;
     enum status status = STATUS_OK;
 
@@ -82,7 +81,7 @@ static enum status find_field(struct search *search, size_t field,
                 rows[i].fields[field], search->of->arena);
             values[2 * n++ + 1] = db_text_value(rows[i].key);
         }
-        if (n == LIST_SIZE || (n > 0 && i + 1 == count)) {
+        if (n == SIZE(UNIQUE_VALUES) || (n > 0 && i + 1 == count)) {
             status = find_values(search, declared->name, values, n, diag);
             n = 0;
         }

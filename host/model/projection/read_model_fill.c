@@ -1,14 +1,10 @@
 #include "model/projection/read_model_fill.h"
 
 #include "base/map.h"
+#include "base/sizes.h"
 #include "sql_statements.h"
 #include "topic/read_model_append.h"
 #include "topic/read_model_switch.h"
-
-/* Approximate limits on a batch's rows and state bytes. The projection waits
- * while a batch runs. */
-#define BATCH_ROWS  500
-#define BATCH_BYTES (4 << 20)
 
 struct batch {
     const struct read_model_fill *fill;
@@ -39,7 +35,8 @@ static enum status take_rows(struct batch *batch, struct db_rows *rows,
         };
         bytes += m->state.len;
         batch->last = false;
-        if (batch->count == BATCH_ROWS || bytes >= BATCH_BYTES)
+        if (batch->count == SIZE(FILL_BATCH_ROWS) ||
+            bytes >= SIZE(FILL_BATCH_BYTES))
             return STATUS_OK;
         batch->last = true;
     }
@@ -56,7 +53,7 @@ static enum status read_rows(struct batch *batch, struct diag *diag)
     enum status status;
 
     batch->found = arena_alloc(&batch->arena,
-                               BATCH_ROWS * sizeof(*batch->found));
+                               SIZE(FILL_BATCH_ROWS) * sizeof(*batch->found));
     buffer_append_string(&text, "SELECT \"read_model_id\", \"message_id\", "
                                 "\"state\" FROM ");
     db_print_name(batch->db, batch->fill->declaration->table, &text);
@@ -64,7 +61,7 @@ static enum status read_rows(struct batch *batch, struct diag *diag)
         params[nparams++] = db_text_value(batch->from.through);
         buffer_append_string(&text, " WHERE \"read_model_id\" > ?1");
     }
-    params[nparams++] = db_integer(BATCH_ROWS);
+    params[nparams++] = db_integer(SIZE(FILL_BATCH_ROWS));
     buffer_printf(&text, " ORDER BY \"read_model_id\" LIMIT ?%zu", nparams);
     sql = db_sql_make(buffer_text(&text), DB_HOST);
     status = db_query(batch->db, &sql, params, nparams, &rows, diag);

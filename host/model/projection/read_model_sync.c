@@ -1,13 +1,10 @@
 #include "model/projection/read_model_sync.h"
 
 #include "base/map.h"
+#include "base/sizes.h"
 #include "db/shape.h"
 #include "sql_statements.h"
 #include "topic/read_model_switch.h"
-
-/* Batches are small, because each one blocks the projection. */
-#define BATCH_KEYS  1000
-#define BATCH_BYTES (4 << 20)
 
 struct entry {
     bool has_row, has_epoch, differs;
@@ -36,7 +33,7 @@ static enum status take_key(void *arg, struct db_rows *row, struct diag *diag)
         .has_epoch = db_get_int64(row, 2) != 0,
         .message = {.key = key, .cascade_depth = 1},
     };
-    b->more = b->count == BATCH_KEYS;
+    b->more = b->count == SIZE(SYNC_BATCH_KEYS);
     return STATUS_OK;
 }
 
@@ -46,7 +43,7 @@ static enum status read_keys(struct batch *b, struct diag *diag)
     const struct shadow *s = b->shadow;
     const struct db_value params[] = {db_string(s->projection),
                                       db_string(s->synced_through),
-                                      db_integer(BATCH_KEYS)};
+                                      db_integer(SIZE(SYNC_BATCH_KEYS))};
     struct buffer text = BUFFER_EMPTY;
     struct db_sql sql;
     enum status status;
@@ -88,7 +85,7 @@ static void keep_state(struct batch *b, struct entry *entry, struct text state)
     entry->differs = true;
     entry->message.state = arena_copy(b->arena, state);
     b->bytes += state.len;
-    if (b->bytes >= BATCH_BYTES) {
+    if (b->bytes >= SIZE(SYNC_BATCH_BYTES)) {
         b->count = (size_t)(entry - b->entries) + 1;
         b->more = true;
     }
@@ -237,7 +234,8 @@ enum status read_model_sync(struct shadow *s,
     enum status status = read_model_switch_read(
         s->db, s->catalog, s->projection, b.arena, &topic, diag);
 
-    b.entries = arena_alloc(b.arena, BATCH_KEYS * sizeof(*b.entries));
+    b.entries = arena_alloc(b.arena,
+                            SIZE(SYNC_BATCH_KEYS) * sizeof(*b.entries));
     if (s->synced_through == NULL)
         s->synced_through = "";
     if (status == STATUS_OK)

@@ -1,9 +1,7 @@
 #include "model/projection/rebuilt_keys.h"
 
 #include "base/memory.h"
-
-/* Maximum number of remembered keys. */
-#define MADE_MAX 200000
+#include "base/sizes.h"
 
 void rebuilt_keys_begin(struct rebuilt_keys *made, int64_t epoch)
 {
@@ -31,7 +29,7 @@ void rebuilt_keys_remember(struct rebuilt_keys *made, struct text key,
 {
     int64_t place = map_get(&made->keys, key);
 
-    if (place == MAP_ABSENT && made->keys.count < MADE_MAX)
+    if (place == MAP_ABSENT && made->keys.count < SIZE(REBUILT_KEYS))
         place = new_place(made, key);
     if (place != MAP_ABSENT)
         made->ids[place] = *message_id;

@@ -1,8 +1,8 @@
 #include "model/projection/state_cache.h"
 
 #include "base/memory.h"
+#include "base/sizes.h"
 
-#define WORKER_BYTES ((size_t)32 << 20)
 #define KEY_OVERHEAD 112 /* bytes per key: map, entry list, malloc header */
 
 /* A full cache is cleared once it has refused this many puts per cached key.
@@ -12,8 +12,6 @@
 /* Limits of state_cache_warm. It waits for several misses, because a projection
  * that rarely gets a message does not need a warm cache. */
 #define WARM_MISSES 3
-#define WARM_ROWS   2048
-#define WARM_BYTES  ((size_t)1 << 20)
 
 /* A cached row. Its state and the text of its fields are stored after
  * `fields`. */
@@ -114,7 +112,7 @@ void state_cache_put(struct state_cache *cache,
         return;
     size = size_of(row, nfields);
     cost = size + (index == MAP_ABSENT ? row->key.len + KEY_OVERHEAD : 0);
-    if (*cache->used + cost > WORKER_BYTES) {
+    if (*cache->used + cost > SIZE(STATE_CACHE_BYTES)) {
         cache->complete = false;
         if (++cache->refused > REFUSALS_PER_KEY * cache->keys.count)
             state_cache_clear(cache);
@@ -137,7 +135,7 @@ static void take_row(void *arg, const struct read_model_row *row)
 
     /* Warming fills only half of the cache, leaving room for rows that are
      * known to be in use. */
-    if (*warming->cache->used < WORKER_BYTES / 2)
+    if (*warming->cache->used < SIZE(STATE_CACHE_BYTES) / 2)
         state_cache_put(warming->cache, row, warming->nfields);
 }
 
@@ -149,12 +147,13 @@ enum status state_cache_warm(struct state_cache *cache,
     size_t rows;
 
     if (cache->warmed || cache->misses < WARM_MISSES || cache->bytes == 0 ||
-        *cache->used >= WORKER_BYTES / 2)
+        *cache->used >= SIZE(STATE_CACHE_BYTES) / 2)
         return STATUS_OK;
     cache->warmed = true;
-    rows = WARM_BYTES * cache->keys.count / cache->bytes;
-    return read_model_table_some(table, db, rows < WARM_ROWS ? rows : WARM_ROWS,
-                                 take_row, &warming, diag);
+    rows = SIZE(STATE_WARM_BYTES) * cache->keys.count / cache->bytes;
+    return read_model_table_some(
+        table, db, rows < SIZE(STATE_WARM_ROWS) ? rows : SIZE(STATE_WARM_ROWS),
+        take_row, &warming, diag);
 }
 
 void state_cache_clear(struct state_cache *cache)

@@ -1,6 +1,7 @@
 #include "model/sql/upsert_plan.h"
 
 #include "base/map.h"
+#include "base/sizes.h"
 #include "db/driver_bulk.h"
 #include "model/sql/upsert_value.h"
 
@@ -8,12 +9,6 @@
 #include <strings.h>
 
 #define NONE SIZE_MAX
-
-/* These limits keep planning linear in the number of calls. */
-#define ROWS_SEARCHED       8
-#define STATEMENTS_SEARCHED 64
-
-#define ROWS_SORTED 100 /* fewer rows rarely share an index page */
 
 struct target {
     struct target *next;
@@ -249,7 +244,7 @@ static bool merge(struct upsert_plan *plan, const struct call *call)
     /* constraints and triggers must see every intermediate value */
     if (target->traits->checked || target->traits->reach != TRAITS_ROW)
         return false;
-    for (int n = 0; at != NONE && n < ROWS_SEARCHED; n++) {
+    for (size_t n = 0; at != NONE && n < SIZE(UPSERT_ROWS_SEARCHED); n++) {
         struct row *row = &plan->rows[at];
         struct statement *statement = &plan->statements[row->statement];
 
@@ -294,8 +289,8 @@ static size_t statement_for(struct upsert_plan *plan, const struct call *call)
     size_t size = shape->ncolumns * sizeof(*shape->columns);
     size_t from = earliest(plan, call);
 
-    if (plan->nstatements > from + STATEMENTS_SEARCHED)
-        from = plan->nstatements - STATEMENTS_SEARCHED;
+    if (plan->nstatements > from + SIZE(UPSERT_STATEMENTS_SEARCHED))
+        from = plan->nstatements - SIZE(UPSERT_STATEMENTS_SEARCHED);
     for (size_t i = from; i < plan->nstatements; i++)
         if (takes(&plan->statements[i], call))
             return i;
@@ -419,8 +414,9 @@ static void sort_rows(const struct statement *statement)
     const struct traits *traits = form->target->traits;
     enum db_type type = statement->columns[0].type;
 
-    if (statement->count >= ROWS_SORTED && traits->reach == TRAITS_ROW &&
-        !traits->sequential && (type == DB_TEXT || type == DB_INT64))
+    if (statement->count >= SIZE(UPSERT_ROWS_SORTED) &&
+        traits->reach == TRAITS_ROW && !traits->sequential &&
+        (type == DB_TEXT || type == DB_INT64))
         qsort(statement->values, statement->count,
               form->shape->ncolumns * sizeof(*statement->values), by_first_key);
 }

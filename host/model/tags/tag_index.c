@@ -2,16 +2,14 @@
 
 #include "base/clock.h"
 #include "base/refusal.h"
+#include "base/sizes.h"
 #include "model/tags/tag_spelling.h"
 #include "model/tags/tag_trigger.h"
 #include "topic/event_page.h"
 
 #include <inttypes.h>
 
-#define PAGE_EVENTS 1000
-#define PAGE_BYTES  ((size_t)8 * 1024 * 1024)
-#define BRIEF_PAGES 3
-#define FIRST_PROBE 64 /* rows that the search for the rarest tag reads */
+#define BRIEF_EVENTS 3000
 
 /* One round of indexing. */
 struct step {
@@ -162,7 +160,8 @@ static enum status scan_page(struct step *s, bool *more, struct diag *diag)
     struct tag_rules behind = {
         .items = arena_alloc(&s->arena,
                              s->rules.count * sizeof(*behind.items) + 1)};
-    struct event_range range = {INT64_MAX, 0, PAGE_EVENTS, PAGE_BYTES};
+    struct event_range range = {INT64_MAX, 0, SIZE(TAG_PAGE_EVENTS),
+                                SIZE(TAG_PAGE_BYTES)};
     struct event_page page = {.arena = ARENA_EMPTY};
     enum status status;
 
@@ -224,7 +223,7 @@ static enum status resolve_rule(struct step *s, const struct tag_rule *rule,
     size_t count = 0, at = 0;
     enum status status = event_tags_page(index->store, index->db,
                                          rule->pending_tag, s->pending_after,
-                                         PAGE_EVENTS, &pending, diag);
+                                         SIZE(TAG_PAGE_EVENTS), &pending, diag);
 
     if (status == STATUS_OK)
         status = read_events(index, &pending, &messages, &count, diag);
@@ -234,7 +233,7 @@ static enum status resolve_rule(struct step *s, const struct tag_rule *rule,
 
         if (!exists || add_tags(s, &messages[at++], &found))
             tag_rows_add(&resolved, rule->pending_tag, position);
-        if (i + 1 == PAGE_EVENTS && position < *through)
+        if (i + 1 == SIZE(TAG_PAGE_EVENTS) && position < *through)
             *through = position;
     }
     if (status == STATUS_OK)
@@ -440,8 +439,9 @@ enum status tag_index_complete(const struct tag_index *index, struct tag *tags,
         status = check_rules(&s, diag);
     for (int pages = 0; status == STATUS_OK && more && s.unreadable == 0;
          pages++) {
-        status = index->brief && pages > BRIEF_PAGES ? refuse_behind(diag)
-                                                     : work(&s, &more, diag);
+        status = index->brief && pages * SIZE(TAG_PAGE_EVENTS) > BRIEF_EVENTS
+                     ? refuse_behind(diag)
+                     : work(&s, &more, diag);
         if (status == STATUS_OK)
             status = check_rules(&s, diag);
     }
@@ -483,7 +483,8 @@ enum status tag_index_rarest(const struct tag_index *index,
     bool found = count == 1;
 
     *rarest = 0;
-    for (size_t limit = FIRST_PROBE; status == STATUS_OK && !found; limit *= 8)
+    for (size_t limit = SIZE(TAG_FIRST_PROBE); status == STATUS_OK && !found;
+         limit *= 8)
         for (size_t i = 0; status == STATUS_OK && !found && i < count; i++) {
             struct tag_rows rows = {.arena = &arena};
 
@@ -517,7 +518,9 @@ enum status tag_index_read(const struct tag_index *index, struct tag *tags,
                            size_t *count, struct diag *diag)
 {
     const struct tag_item item = {.tags = tags, .ntags = ntags};
-    const size_t page_size = limit < PAGE_EVENTS ? limit : PAGE_EVENTS;
+    const size_t page_size = limit < SIZE(TAG_PAGE_EVENTS)
+                                 ? limit
+                                 : SIZE(TAG_PAGE_EVENTS);
     struct arena scratch = ARENA_EMPTY;
     size_t rarest;
     enum status status = tag_index_rarest(index, tags, ntags, &rarest, diag);

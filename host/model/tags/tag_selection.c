@@ -1,8 +1,8 @@
 #include "model/tags/tag_selection.h"
 
-#include <stdlib.h>
+#include "base/sizes.h"
 
-#define PAGE_EVENTS 500 /* also in sql/postgres/statement/tag_positions.sql */
+#include <stdlib.h>
 
 struct texts {
     struct text *items;
@@ -186,7 +186,7 @@ static enum status find(struct opening *o, struct tag_selection **selections,
                             wanted.count, &rows, &loaded, &nloaded, diag);
     if (status != STATUS_OK || rows.count == 0)
         return status;
-    if (loaded == NULL && count > 1 && rows.count <= PAGE_EVENTS)
+    if (loaded == NULL && count > 1 && rows.count <= SIZE(DECISION_PAGE_EVENTS))
         status = load(o->index, &rows, &loaded, &nloaded, diag);
     qsort(rows.items, rows.count, sizeof(*rows.items), by_text);
     for (size_t i = 0; i < count; i++) {
@@ -236,8 +236,8 @@ enum status tag_selection_read(const struct tag_index *index,
     const int64_t *positions = selection->positions + *next;
     size_t n = selection->count - *next, at = 0;
 
-    if (n > PAGE_EVENTS)
-        n = PAGE_EVENTS;
+    if (n > SIZE(DECISION_PAGE_EVENTS))
+        n = SIZE(DECISION_PAGE_EVENTS);
     *next += n;
     if (selection->loaded == NULL)
         return event_tags_events(index->store, index->db, positions, n, arena,

@@ -1,5 +1,6 @@
 #include "model/typed/job_store.h"
 
+#include "base/sizes.h"
 #include "consumer/store/deadline.h"
 #include "sql_statements.h"
 
@@ -180,7 +181,7 @@ static enum status read_after(const struct typed_env *env,
 enum status job_store_page(const struct typed_env *env, const struct job *after,
                            struct jobs *jobs, struct diag *diag)
 {
-    return read_after(env, after, TYPED_PAGE_MAX, jobs, diag);
+    return read_after(env, after, SIZE(TYPED_PAGE_ROWS), jobs, diag);
 }
 
 /* Reads the first job of each priority that is in use. */

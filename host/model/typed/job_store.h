@@ -119,7 +119,7 @@ enum status job_store_read(const struct typed_env *env,
 enum status job_store_take(const struct typed_env *env, const char *listener,
                            enum job_status status, int64_t until, int64_t limit,
                            struct jobs *jobs, struct diag *diag) MUST_CHECK;
-/** Appends up to TYPED_PAGE_MAX jobs that follow `after` in its listener and
+/** Appends up to TYPED_PAGE_ROWS jobs that follow `after` in its listener and
  * status. */
 enum status job_store_page(const struct typed_env *env, const struct job *after,
                            struct jobs *jobs, struct diag *diag) MUST_CHECK;

@@ -1,5 +1,6 @@
 #include "model/typed/typed_history.h"
 
+#include "base/sizes.h"
 #include "model/typed/typed_schema.h"
 
 enum status typed_history_read(const struct typed_env *env,
@@ -33,7 +34,7 @@ enum status typed_history_read(const struct typed_env *env,
             status = typed_store_load(env, history->events + first,
                                       history->count - first, diag);
         history->more = first + page.count > limit;
-        continues = page.count == TYPED_PAGE_MAX && !history->more;
+        continues = page.count == SIZE(TYPED_PAGE_ROWS) && !history->more;
     }
     return status;
 }

@@ -1,6 +1,7 @@
 #include "model/typed/typed_store.h"
 
 #include "base/map.h"
+#include "base/sizes.h"
 #include "sql_statements.h"
 
 #include <stdio.h>
@@ -274,13 +275,14 @@ enum status typed_store_page(const struct typed_env *env,
     const struct db_sql sql = statement(env, SQL_TYPED_PAGE, type->layout, 0);
     const struct db_value params[] = {
         db_timestamp(page->after.stored_at), db_uuid(page->after.id),
-        db_timestamp(until), db_integer(TYPED_PAGE_MAX)};
+        db_timestamp(until), db_integer(SIZE(TYPED_PAGE_ROWS))};
     struct paging paging = {env->arena, page};
 
     page->count = 0;
     page->entries = arena_alloc(env->arena,
-                                TYPED_PAGE_MAX * sizeof(*page->entries));
-    page->ids = arena_alloc(env->arena, TYPED_PAGE_MAX * sizeof(*page->ids));
+                                SIZE(TYPED_PAGE_ROWS) * sizeof(*page->entries));
+    page->ids = arena_alloc(env->arena,
+                            SIZE(TYPED_PAGE_ROWS) * sizeof(*page->ids));
     return db_rows_each(env->db, &sql, params, 4, take_entry, &paging, diag);
 }
 

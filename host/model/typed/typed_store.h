@@ -66,8 +66,6 @@ struct typed_page {
     size_t count;
 };
 
-#define TYPED_PAGE_MAX 1000
-
 struct db_shape typed_store_shape(const struct typed_env *env,
                                   const struct typed_table *table);
 struct text typed_store_id(struct arena *arena, const struct uuid *id);

@@ -1,6 +1,7 @@
 #include "ops/status/status_lag.h"
 
 #include "app/key_progress.h"
+#include "base/sizes.h"
 #include "topic/event_census.h"
 
 /* An estimate from fewer matches than this is too rough, so the messages are
@@ -9,7 +10,6 @@
 
 /* Limits of the search that refines an estimate. */
 #define SEARCH_PAGES 12
-#define SEARCH_BYTES ((size_t)4 << 20)
 
 struct known_time {
     int64_t position, occurred_at;
@@ -91,7 +91,7 @@ static enum status search(struct application *app, struct status_lag *lag,
     const struct event_front from = front_of(lag, lag->from);
     const bool rare = tally->sampled < SAMPLED_MIN;
     struct event_range range = {from.rest, lag->upto, rare ? 1000 : 100,
-                                SEARCH_BYTES};
+                                SIZE(LAG_SEARCH_BYTES)};
     struct event_page page = {.fits = range.limit};
     int64_t count = 0;
     enum status status = STATUS_OK;

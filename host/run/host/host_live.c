@@ -1,14 +1,10 @@
 #include "run/host/host_live.h"
 
+#include "base/sizes.h"
 #include "consumer/core/poll.h"
 #include "consumer/run/shared.h"
 #include "run/host/host_parts.h"
 #include "topic/filter_union.h"
-
-/* A mark that has moved further than this leaves a backlog, which pipelined
- * pages apply faster. */
-#define TAIL_POSITIONS 1000
-#define TAIL_BYTES     ((size_t)1 << 20)
 
 /* For this duration after a consumer that has caught up gets a message,
  * projections with a backlog keep their batches short. */
@@ -63,8 +59,8 @@ static enum status read_tail(const struct readers *readers, bool *any,
     const struct event_range range = {
         .after = readers->after,
         .upto = readers->shared.mark->mark,
-        .limit = TAIL_POSITIONS,
-        .byte_limit = TAIL_BYTES,
+        .limit = SIZE(LIVE_TAIL_POSITIONS),
+        .byte_limit = SIZE(LIVE_TAIL_BYTES),
     };
     struct filter_union sum = {.count = 0};
     struct event_filter filter;
@@ -92,7 +88,8 @@ static enum status serve(struct readers *readers, bool *worked,
     bool any = false, applied = false, undone;
     enum status status;
 
-    if (readers->shared.mark->mark - readers->after > TAIL_POSITIONS ||
+    if (readers->shared.mark->mark - readers->after >
+            SIZE(LIVE_TAIL_POSITIONS) ||
         !has_work(readers))
         return STATUS_OK;
     /* A member needs checkpoints that are known to be committed. */

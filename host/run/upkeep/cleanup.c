@@ -5,15 +5,13 @@
 #include "app/typed_events.h"
 #include "base/backoff.h"
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "job/job_upkeep.h"
 #include "model/aggregate/command_digest.h"
 #include "model/aggregate/command_results.h"
 #include "model/saga/saga_retention.h"
 
 #include <stdlib.h>
-
-#define BATCH      1000
-#define SAGA_BATCH 200
 
 /* One batch of one kind. */
 struct batch {
@@ -39,8 +37,8 @@ static enum status command_digests(struct batch *b, int64_t before,
 
     if (optional_tables_can_read(b->app, TABLE_COMMAND_DIGESTS))
         status = command_digests_expire(b->app->db, b->app->catalog, before,
-                                        BATCH, &deleted, diag);
-    b->more |= deleted >= BATCH;
+                                        SIZE(CLEANUP_BATCH), &deleted, diag);
+    b->more |= deleted >= SIZE(CLEANUP_BATCH);
     /* Only a strict application needs privileges on the table. */
     return status == STATUS_PERMANENT && diag->denied ? STATUS_OK : status;
 }
@@ -53,8 +51,8 @@ static enum status command_results(struct batch *b, struct diag *diag)
     if (status == STATUS_OK)
         status = command_results_expire(b->app->db, b->app->catalog,
                                         clock - b->settings->commands_keep_us,
-                                        BATCH, &deleted, diag);
-    b->more = deleted >= BATCH;
+                                        SIZE(CLEANUP_BATCH), &deleted, diag);
+    b->more = deleted >= SIZE(CLEANUP_BATCH);
     return status == STATUS_OK
                ? command_digests(b, clock - b->settings->commands_keep_us, diag)
                : status;
@@ -70,13 +68,14 @@ static enum status completed_sagas(struct batch *b, struct diag *diag)
     if (status == STATUS_OK)
         status = application_clock(app, &clock, diag);
     if (status == STATUS_OK)
-        status = saga_retention_delete(
-            app->db, app->catalog, &b->settings->names,
-            clock - b->settings->sagas_keep_us, SAGA_BATCH, &count, diag);
+        status = saga_retention_delete(app->db, app->catalog,
+                                       &b->settings->names,
+                                       clock - b->settings->sagas_keep_us,
+                                       SIZE(CLEANUP_SAGA_BATCH), &count, diag);
     if (status == STATUS_OK)
         status = db_commit(app->db, NULL, diag);
     db_rollback(app->db);
-    b->more = count == SAGA_BATCH;
+    b->more = count == SIZE(CLEANUP_SAGA_BATCH);
     /* Only an application with sagas needs privileges on their tables. */
     return status == STATUS_PERMANENT && diag->denied && count == 0 ? STATUS_OK
                                                                     : status;
@@ -99,8 +98,8 @@ static enum status stack_traces(struct batch *b, struct diag *diag)
         enum trace_owner owner = sweep->owner;
 
         if (optional_tables_can_read(app, failure_trace_owner_table(owner)))
-            status = failure_trace_sweep(app->db, app->catalog, sweep, BATCH,
-                                         diag);
+            status = failure_trace_sweep(app->db, app->catalog, sweep,
+                                         SIZE(CLEANUP_BATCH), diag);
         else
             *sweep = (struct trace_sweep){.owner = owner + 1};
         if (sweep->owner == owner)
@@ -120,8 +119,8 @@ static enum status inbox_ids(struct batch *b, struct diag *diag)
     /* The limit exceeds the number of messages that one step can receive, so
      * that message ids expire faster than they arrive. */
     return inbox_expire(&env, b->settings->inbox_keep_us,
-                        BATCH + count * b->settings->inbox_batch, &b->more,
-                        diag);
+                        SIZE(CLEANUP_BATCH) + count * b->settings->inbox_batch,
+                        &b->more, diag);
 }
 
 static enum status expire_jobs(struct batch *b, const struct typed_env *env,

@@ -1,6 +1,7 @@
 #include "run/upkeep/compactor.h"
 
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "topic/high_water_mark.h"
 
 /* Longest delay before the first run, whatever the schedule. */
@@ -13,9 +14,6 @@
 #define SHARE      10
 #define PAUSE_US   (CLOCK_SECOND / 1000)
 #define LONGEST_US CLOCK_SECOND
-#define FEWEST     100
-#define FIRST_SIZE 1000
-#define MOST       5000
 
 /* The position through which a topic's tombstones were swept; not stored. */
 struct compactor_swept {
@@ -95,9 +93,11 @@ static void adapt(struct compactor *compactor,
         messages /= 2;
     else if (report->work_us < BATCH_US / 2)
         messages += messages / 4;
-    if (messages < FEWEST)
-        messages = FEWEST;
-    compactor->messages = messages < MOST ? messages : MOST;
+    if (messages < SIZE(COMPACTION_BATCH_MIN))
+        messages = SIZE(COMPACTION_BATCH_MIN);
+    compactor->messages = messages < SIZE(COMPACTION_BATCH_MAX)
+                              ? messages
+                              : SIZE(COMPACTION_BATCH_MAX);
 }
 
 /* --- one batch ----------------------------------------------------------- */
@@ -248,7 +248,7 @@ enum status compactor_step(struct compactor *compactor, struct application *app,
     enum status status;
 
     if (compactor->messages == 0)
-        compactor->messages = FIRST_SIZE;
+        compactor->messages = SIZE(COMPACTION_BATCH_FIRST);
     if (compactor->phase == COMPACTOR_RESTS) {
         compactor->phase = COMPACTOR_BEGINS;
         compactor->run_at = now;

@@ -2,11 +2,10 @@
 
 #include "base/buffer.h"
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "db/placeholder.h"
 
 #include <strings.h>
-
-#define KEPT_MAX 512 /* most statements that stay cached after a batch */
 
 /* Allocates one block for the statement, its original text and its rewritten
  * text. */
@@ -299,7 +298,7 @@ static void forget(struct sql_texts *texts)
 
 void sql_text_trim(struct sql_texts *texts)
 {
-    if (texts->count > KEPT_MAX)
+    if (texts->count > SIZE(HANDLER_STATEMENTS))
         forget(texts);
 }
 

@@ -4,7 +4,7 @@
 -- as in mark_own.
 -- not for: sqlite mysql
 -- ?1 the owner that takes the lease, or NULL to ignore the lease
--- ?2 lease duration in microseconds
+-- ?2 lease duration in microseconds  ?3 the most positions to pass
 UPDATE ${high_water_mark_store_table} AS m
    SET high_water_mark = run.last,
        lease_owner = coalesce(?1::text, m.lease_owner),
@@ -23,7 +23,7 @@ UPDATE ${high_water_mark_store_table} AS m
                                row_number() OVER (ORDER BY global_position) AS n
                           FROM ${event_store_table}
                          WHERE global_position > held.mark
-                           AND global_position <= held.mark + 1000) AS next
+                           AND global_position <= held.mark + ?3::bigint) AS next
                  WHERE position = held.mark + n) AS run
  WHERE m.topic_name = 'event-store'
    AND run.last <= pg_sequence_last_value('${event_store_global_position_table}')

@@ -1,10 +1,10 @@
 -- Deletes the heads without events from one page, and returns the page's last
 -- tag. No writer can still have a position below the mark.
--- ?1 after tag  ?2 high-water mark
+-- ?1 after tag  ?2 high-water mark  ?3 page size
 -- not for: sqlite mysql
 WITH page AS MATERIALIZED (
     SELECT tag FROM ${tag_heads_table}
-     WHERE tag > ?1::text ORDER BY tag LIMIT 1000),
+     WHERE tag > ?1::text ORDER BY tag LIMIT ?3::bigint),
 unused AS MATERIALIZED (
     SELECT h.tag
       FROM page,
