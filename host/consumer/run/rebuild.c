@@ -1,5 +1,6 @@
 #include "consumer/run/rebuild.h"
 
+#include "base/sizes.h"
 #include "consumer/core/declared.h"
 #include "consumer/core/sources.h"
 #include "consumer/run/checkpoint_cache.h"
@@ -292,7 +293,7 @@ static enum status drop_all(struct consumer *c, int64_t epoch,
                             struct diag *diag)
 {
     const struct applier_stale stale = {.epoch = epoch,
-                                        .limit = REBUILD_SWEEP_LIMIT};
+                                        .limit = SIZE(REBUILD_SWEEP_ROWS)};
     enum status status = STATUS_OK;
     bool more = c->applier.ops->sweep != NULL;
 

@@ -10,12 +10,8 @@
 #ifndef HOST_CONSUMER_RUN_REBUILD_H
 #define HOST_CONSUMER_RUN_REBUILD_H
 
-#include "base/sizes.h"
 #include "consumer/core/consumer.h"
 #include "consumer/store/lost_history.h"
-
-/* The number of old read models that one transaction deletes. */
-#define REBUILD_SWEEP_LIMIT SIZE(REBUILD_SWEEP_ROWS)
 
 struct rebuild_result {
     /* false: the consumer was already in the requested state */

@@ -1,5 +1,6 @@
 #include "consumer/run/rebuild_finish.h"
 
+#include "base/sizes.h"
 #include "consumer/core/sources.h"
 #include "consumer/run/checkpoint_cache.h"
 #include "consumer/run/rebuild.h"
@@ -30,7 +31,7 @@ static enum status sweep(struct consumer *c, bool *more, struct diag *diag)
 {
     struct applier_stale stale = {
         .epoch = c->row.epoch,
-        .limit = REBUILD_SWEEP_LIMIT,
+        .limit = SIZE(REBUILD_SWEEP_ROWS),
     };
 
     *more = false;
