@@ -73,6 +73,7 @@ class Tick:
 class Application:
     """The host runs before the first tick and after the last one."""
 
+    number: int  # with the seed, it selects the sizes
     batch: int
     partitions: int
     live: bool  # the host works as under `moontide run`, with shared transactions

@@ -17,9 +17,9 @@ LABELS = "CREATE TABLE IF NOT EXISTS labels (customer VARCHAR(9) PRIMARY KEY, na
 
 def violations(target: product.Target, steps: list[erasures.Step]) -> list[str]:
     """Returns the violations of the first run that has any, and its reports."""
-    environment = product.variables(target)
     with tempfile.TemporaryDirectory(prefix="moontide-model-", dir=MEMORY) as name:
         folder = pathlib.Path(name)
+        environment = product.variables(target, folder)
         environment["DATABASE_URL"] = target.server or f"sqlite:{name}/model.db"
         (folder / "handlers").mkdir()
         (folder / "labels.sql").write_text(LABELS)
@@ -47,6 +47,7 @@ def violations(target: product.Target, steps: list[erasures.Step]) -> list[str]:
 
 def check(target: product.Target, seed: int, number: int, shrinks: bool) -> list[str]:
     """Returns the lines that describe a failure."""
+    target = target.sized(f"{seed}/erasures", number)
     steps = erasures.history(f"{seed}/{number}", LENGTH)
     lines = violations(target, steps)
     if not lines or not shrinks:

@@ -271,7 +271,7 @@ def application(seed: int, number: int, areas: list[str], swaps: bool = True) ->
     strict = number % 2 == 1
     cases = (Generator(f"{seed}/{number}/{case}", f"c{case}", areas, strict, swaps).case()
              for case in range(CASES))
-    return Application(chooser.choice([1, 2, 3, 7, 5000, 5000, 5000]),
+    return Application(number, chooser.choice([1, 2, 3, 7, 5000, 5000, 5000]),
                        chooser.choice([1, 2, 5, 16]), number % 3 != 2, strict, timeline,
                        tuple(without_races(deployments.with_new_keys(case, deployer), timeline)
                              for case in cases))

@@ -21,6 +21,7 @@ from application import Application
 PROGRAM = pathlib.Path(__file__).resolve().parents[2] / "build/release/moontide"
 CONSUMERS = 600
 STREAMS = 6
+BACKLOGS = 6
 ERASURES = 8
 SERVERS = {"sqlite": "", "postgres": "POSTGRES_URL", "mysql": "MARIADB_URL", "h2": "H2_URL",
            "hsqldb": "HSQLDB_URL"}
@@ -38,11 +39,15 @@ def parse(description: str | None) -> argparse.Namespace:
            help="the kinds of consumers; default all")
     option("--streams", type=int, nargs="+", metavar="N",
            help="check only these histories of closed streams: N, or FIRST LAST")
+    option("--backlogs", type=int, nargs="+", metavar="N",
+           help="check only these histories with many rows: N, or FIRST LAST")
     option("--erasures", type=int, nargs="+", metavar="N",
            help="check only these histories with erasures: N, or FIRST LAST")
     option("--jobs", type=int, default=1, metavar="N",
            help="check N applications at once; default 1")
-    option("--program", metavar="FILE", help="default build/release/moontide")
+    option("--program", metavar="FILE", help="default build/release/moontide; runs FILE-model")
+    option("--plain", action="store_true",
+           help="run FILE itself, with its default sizes and the real clock")
     option("--shrink", type=int, default=1, metavar="N",
            help="shrink the first N failures; default 1")
     option("--application", type=int, metavar="N", help="check only this application")
@@ -56,7 +61,14 @@ def parse(description: str | None) -> argparse.Namespace:
         parser.error(f"{variable} is not set; see scripts/servers")
     if arguments.application is None and (arguments.cases or arguments.parts or arguments.write):
         parser.error("--cases, --parts and --write need --application")
+    if not os.access(program_of(arguments), os.X_OK):
+        parser.error(f"{program_of(arguments)} is missing; build the CMake target `moontide-model`,"
+                     " or use --plain for a release")
     return arguments
+
+
+def program_of(arguments: argparse.Namespace) -> str:
+    return os.path.abspath(arguments.program or PROGRAM) + ("" if arguments.plain else "-model")
 
 
 def only(application: Application, names: list[str]) -> Application:
@@ -67,23 +79,27 @@ def only(application: Application, names: list[str]) -> Application:
 class Session:
     def __init__(self, arguments: argparse.Namespace) -> None:
         self.arguments = arguments
-        self.target = product.Target(os.path.abspath(arguments.program or PROGRAM),
-                                     arguments.database,
+        self.target = product.Target(program_of(arguments), arguments.database,
                                      os.environ.get(SERVERS[arguments.database], ""))
         self.passed = self.failed = self.consumers = self.undefined = self.shrunk = 0
         self.counts: collections.Counter[str] = collections.Counter()
 
-    def differences(self, application: Application, case: str) -> list[str]:
-        return product.check(application, self.target).differences.get(case, [])
+    def check(self, application: Application) -> product.Verdict:
+        return product.check(application,
+                             self.target.sized(self.arguments.seed, application.number))
 
-    def command(self, number: int, *options: str) -> str:
+    def differences(self, application: Application, case: str) -> list[str]:
+        return self.check(application).differences.get(case, [])
+
+    def command(self, *options: str) -> str:
         words = ["scripts/model", "--seed", str(self.arguments.seed)]
         if self.arguments.database != "sqlite":
             words += ["--database", self.arguments.database]
-        words += ["--areas", *self.arguments.areas]
+        if self.arguments.areas != generate.AREAS:
+            words += ["--areas", *self.arguments.areas]
         if self.arguments.program:
             words += ["--program", self.arguments.program]
-        return shlex.join([*words, "--application", str(number), *options])
+        return shlex.join([*words, *["--plain"] * self.arguments.plain, *options])
 
     def reduce(self, application: Application, case: str) -> tuple[Application, list[str]]:
         """Returns a small application in which the case still fails, and its options."""
@@ -110,7 +126,7 @@ class Session:
             application, options = self.reduce(application, case)
             lines = self.differences(application, case) or lines
         print(f"FAIL application {number} {case}".rstrip(), *lines, sep="\n  ")
-        print("  repeat:", self.command(number, *options), flush=True)
+        print("  repeat:", self.command("--application", str(number), *options), flush=True)
 
     def application(self, number: int) -> Application:
         application = generate.application(self.arguments.seed, number, self.arguments.areas,
@@ -131,8 +147,7 @@ class Session:
             for number in itertools.count(chosen or 0):
                 application = self.application(number)
                 self.consumers += len(application.consumers())
-                started.append((number, application,
-                                pool.submit(product.check, application, self.target)))
+                started.append((number, application, pool.submit(self.check, application)))
                 last = chosen is not None or self.consumers >= self.arguments.consumers
                 while len(started) > (0 if last else 2 * jobs):
                     number, application, future = started.pop(0)
@@ -152,17 +167,16 @@ class Session:
             print(f"pass application {number}: {count} consumers, batch {application.batch}, "
                   f"{application.partitions} partitions{', live' * application.live}", flush=True)
 
-    def check_streams(self, first: int, last: int) -> None:
+    def check_steps(self, model: str, first: int, last: int) -> None:
         for number in range(first, last + 1):
-            lines = streams_check.check(self.target, self.arguments.seed, number)
+            lines = streams_check.check(self.target, model, self.arguments.seed, number)
             self.passed += not lines
             self.failed += bool(lines)
             if lines:
-                print(f"FAIL streams {number}", *lines, f"repeat: scripts/model --seed "
-                      f"{self.arguments.seed} --database {self.target.dialect} --streams {number}",
-                      sep="\n  ", flush=True)
+                print(f"FAIL {model} {number}", *lines,
+                      "repeat: " + self.command(f"--{model}", str(number)), sep="\n  ", flush=True)
             else:
-                print(f"pass streams {number}", flush=True)
+                print(f"pass {model} {number}", flush=True)
 
     def check_erasures(self, first: int, last: int) -> None:
         seed, numbers = self.arguments.seed, range(first, last + 1)
@@ -176,8 +190,8 @@ class Session:
                 self.passed += not lines
                 self.failed += bool(lines)
                 if lines:
-                    print(f"FAIL erasures {number}", *lines, f"repeat: scripts/model --seed "
-                          f"{seed} --database {self.target.dialect} --erasures {number}",
+                    print(f"FAIL erasures {number}", *lines,
+                          "repeat: " + self.command("--erasures", str(number)),
                           sep="\n  ", flush=True)
                 else:
                     print(f"pass erasures {number}", flush=True)
@@ -210,13 +224,16 @@ def main(description: str | None) -> None:
     arguments = parse(description)
     session = Session(arguments)
     if arguments.streams:
-        session.check_streams(arguments.streams[0], arguments.streams[-1])
+        session.check_steps("streams", arguments.streams[0], arguments.streams[-1])
+    elif arguments.backlogs:
+        session.check_steps("backlogs", arguments.backlogs[0], arguments.backlogs[-1])
     elif arguments.erasures:
         session.check_erasures(arguments.erasures[0], arguments.erasures[-1])
     else:
         check_consumers(session)
         if arguments.areas == generate.AREAS and arguments.application is None:
-            session.check_streams(1, STREAMS)
+            session.check_steps("streams", 1, STREAMS)
+            session.check_steps("backlogs", 1, BACKLOGS)
             session.check_erasures(1, ERASURES)
     print(f"{session.passed} passed, {session.failed} failed")
     sys.exit(1 if session.failed else 0)

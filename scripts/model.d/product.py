@@ -9,12 +9,13 @@ import tempfile
 
 import history
 import observation
+import sizes
 from application import Application
 from facts import Facts, Tables
 
 HERE = pathlib.Path(__file__).resolve().parent
-TIME_LIMIT = 300
-# Slow machines must not change a result, and completed sagas must outlast the history.
+TIME_LIMIT = 300  # seconds; ends a driver that hangs
+# A slow server must not change a result, and completed sagas must outlast the history.
 SETTINGS = ('limits = { time = "1m" }, lease = { duration = "1h" }, reload = { watch = false }, '
             'http = { allow = { "service.test" } }')
 DROP = 'require("moontide.core").drop_scratch(io.open(arg[1]):read "*a")'
@@ -25,6 +26,13 @@ class Target:
     program: str
     dialect: str = "sqlite"
     server: str = ""  # the URL of the server on which the driver makes a private database
+    small_sizes: dict[str, str] = dataclasses.field(default_factory=dict)  # as variables
+
+    def sized(self, seed: int | str, number: int) -> "Target":
+        """Job requests keep their page size, because jobs race with requests of later pages."""
+        return dataclasses.replace(self, small_sizes={
+            name: value for name, value in sizes.variables(seed, number).items()
+            if "REQUEST_PAGE" not in name})
 
 
 @dataclasses.dataclass
@@ -52,16 +60,20 @@ def write(application: Application, dialect: str, folder: pathlib.Path) -> histo
     return prediction
 
 
-def variables(target: Target) -> dict[str, str]:
+def variables(target: Target, folder: pathlib.Path) -> dict[str, str]:
     """The environment of a driver. All drivers share one JDBC bridge."""
     kept = {name: value for name, value in os.environ.items()
             if not name.startswith("MOONTIDE_") or name.endswith("_JAR")}
-    return kept | {"DATABASE_URL": target.server, "MOONTIDE_JDBC_OWNER": str(os.getpid())}
+    if not target.server:
+        (folder / "clock").write_bytes(bytes(8))
+        kept["TEST_CLOCK"] = str(folder / "clock")
+    return target.small_sizes | kept | {"DATABASE_URL": target.server,
+                                        "MOONTIDE_JDBC_OWNER": str(os.getpid())}
 
 
 def drive(target: Target, folder: pathlib.Path, *database: str) -> tuple[list[Tables], str]:
     """Returns the observations, and the end of the log if the driver failed."""
-    environment = variables(target)
+    environment = variables(target, folder)
     command = [target.program, "lua", str(HERE / "driver.lua"), str(folder), *database]
     try:
         done = subprocess.run(command, capture_output=True, text=True, env=environment,

@@ -1,4 +1,4 @@
-"""Runs a history of the streams model on the product, and finds the first result that differs."""
+"""Runs a history of streams.py or backlogs.py on the product, and finds the first difference."""
 
 import json
 import pathlib
@@ -7,32 +7,36 @@ import tempfile
 
 import product
 from archive_readers import ArchiveReaders
+from backlogs import Backlogs
 from streams import Check
 
 LENGTH = 200
 
 
-def drive(target: product.Target, checks: list[Check], batch: int) -> tuple[list[object], str]:
-    environment = product.variables(target)
+def drive(target: product.Target, model: str, checks: list[Check],
+          batch: int) -> tuple[list[object], str]:
     with tempfile.TemporaryDirectory(prefix="moontide-model-") as name:
         folder = pathlib.Path(name)
+        environment = product.variables(target, folder)
         (folder / "handlers").mkdir()
-        (folder / "handlers/app.lua").write_text((product.HERE / "streams_app.lua").read_text())
+        (folder / "handlers/app.lua").write_text((product.HERE / f"{model}_app.lua").read_text())
         (folder / "plan.json").write_text(json.dumps([step for step, _ in checks]))
         (folder / "moontide.conf.lua").write_text(
             f"return {{ batch = {batch}, partitions = 3, {product.SETTINGS}, schema = {{ "
             'aggregates = { cart = { events = "cart_events", snapshots = "cart_states" } } } }')
         done = subprocess.run(
-            [target.program, "lua", str(product.HERE / "streams_driver.lua"), name], cwd=folder,
+            [target.program, "lua", str(product.HERE / f"{model}_driver.lua"), name], cwd=folder,
             capture_output=True, text=True, env=environment, timeout=product.TIME_LIMIT)
     return [json.loads(line)[0] for line in done.stdout.splitlines()], done.stderr[-1500:]
 
 
-def check(target: product.Target, seed: int, number: int) -> list[str]:
+def check(target: product.Target, model: str, seed: int, number: int) -> list[str]:
     """Returns the lines that describe the first difference."""
     swaps = not target.server.startswith("jdbc:")
-    checks = ArchiveReaders(f"{seed}/{number}", swaps).history(LENGTH)
-    seen, log = drive(target, checks, (1, 3, 5000)[number % 3])
+    checks = (Backlogs(f"{seed}/{number}", swaps).history() if model == "backlogs"
+              else ArchiveReaders(f"{seed}/{number}", swaps).history(LENGTH))
+    seen, log = drive(target.sized(f"{seed}/{model}", number), model, checks,
+                      (1, 3, 5000)[number % 3])
     for index, ((step, expected), result) in enumerate(zip(checks, seen)):
         if result == expected:
             continue

@@ -144,7 +144,14 @@ end
 
 ---@param key string
 ---@return integer
-function steps.history(key) return #host:history("balances", key, { limit = 1000 }).entries end
+function steps.history(key)
+  local count, after = 0, nil
+  repeat
+    local page = host:history("balances", key, { after = after })
+    for _, entry in ipairs(page.entries) do count, after = count + 1, entry.event.position end
+  until not page.more
+  return count
+end
 
 ---@return number?
 function steps.claims() return tonumber(host:decide("claims").reason) end

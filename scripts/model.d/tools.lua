@@ -45,8 +45,12 @@ end
 ---@param name string
 ---@return table
 function Tools:history(_, key, name)
-  local page, outcomes = self.host:history(name, key), moontide.array()
-  for i, entry in ipairs(page.entries) do outcomes[i] = entry.outcome end
+  local outcomes = moontide.array()
+  local page, after
+  repeat
+    page = self.host:history(name, key, { after = after })
+    for _, entry in ipairs(page.entries) do outcomes[#outcomes + 1], after = entry.outcome, entry.event.position end
+  until not page.more
   return { outcomes, page.state or moontide.null }
 end
 

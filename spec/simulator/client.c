@@ -4,13 +4,13 @@
 #include "broker.h"
 #include "chance.h"
 #include "command/append_batch.h"
-#include "command/command_run.h"
+#include "command/command_group.h"
 #include "observer.h"
 #include "refusal.h"
 #include "trace.h"
 
-#define KEYS       5
-#define EVENTS_MAX 24
+#define GROUP_COMMANDS 4
+#define EVENTS_MAX     24
 
 struct draft {
     int n;
@@ -25,7 +25,8 @@ static void draft_event(struct client *client, struct draft *draft)
     bool poison = client->plan->deploys && chance_one_in(8);
 
     draft->n = ++client->numbers;
-    (void)snprintf(draft->key, sizeof(draft->key), "k%d", chance_below(KEYS));
+    (void)snprintf(draft->key, sizeof(draft->key), "k%d",
+                   chance_below(CLIENT_KEYS));
     (void)snprintf(draft->payload, sizeof(draft->payload),
                    "{\"n\":%d,\"flaky\":%s,\"needs\":%d}", draft->n,
                    chance_one_in(5) ? "true" : "false",
@@ -89,6 +90,16 @@ static void send_parcel(struct client *client)
     append(client, early ? "Packed" : "Scanned", 1);
 }
 
+static struct aggregate_command deposit_of(const struct draft *draft)
+{
+    return (struct aggregate_command){
+        .aggregate = TEXT_LITERAL("account"),
+        .id = text_of(draft->key),
+        .name = TEXT_LITERAL("deposit"),
+        .args = text_of(draft->payload),
+    };
+}
+
 static void send_command(struct client *client)
 {
     struct aggregate_outcome outcome;
@@ -96,17 +107,50 @@ static void send_command(struct client *client)
     struct diag diag;
 
     draft_event(client, &draft);
-    const struct aggregate_command command = {
-        .aggregate = TEXT_LITERAL("account"),
-        .id = text_of(draft.key),
-        .name = TEXT_LITERAL("deposit"),
-        .args = text_of(draft.payload),
-    };
+    const struct aggregate_command command = deposit_of(&draft);
 
     note_result(client,
                 command_run(&client->app, client->aggregates, &command,
                             &outcome, &diag),
                 &draft, 1, &diag);
+}
+
+static void keep_result(void *arg, size_t index,
+                        const struct aggregate_outcome *outcome,
+                        const struct diag *diag)
+{
+    struct diag *results = arg;
+
+    (void)outcome;
+    results[index] = diag != NULL ? *diag : (struct diag){.status = STATUS_OK};
+}
+
+/* The HTTP server runs concurrent commands in this way. */
+static void send_group(struct client *client)
+{
+    struct aggregate_command commands[GROUP_COMMANDS];
+    struct draft drafts[GROUP_COMMANDS];
+    struct diag results[GROUP_COMMANDS];
+    int accounts[GROUP_COMMANDS];
+
+    for (int i = 0; i < GROUP_COMMANDS; i++) {
+        struct draft *draft = &drafts[i];
+
+        accounts[i] = chance_below(CLIENT_KEYS);
+        draft->n = ++client->numbers;
+        (void)snprintf(draft->key, sizeof(draft->key), "k%d", accounts[i]);
+        (void)snprintf(draft->payload, sizeof(draft->payload),
+                       "{\"n\":%d,\"confirmed\":%d}", draft->n,
+                       client->deposits[accounts[i]]);
+        commands[i] = deposit_of(draft);
+    }
+    trace_count("command group");
+    command_group_run(&client->app, commands, GROUP_COMMANDS, keep_result,
+                      results);
+    for (int i = 0; i < GROUP_COMMANDS; i++) {
+        client->deposits[accounts[i]] += results[i].status == STATUS_OK;
+        note_result(client, results[i].status, &drafts[i], 1, &results[i]);
+    }
 }
 
 static void offer_message(struct client *client)
@@ -135,6 +179,8 @@ static void send_request(struct client *client)
         (kinds[kind] == place_order || kinds[kind] == send_parcel))
         kind = 0;
     kinds[kind](client);
+    if (client->plan->groups && client->requests % 4 == 0)
+        send_group(client);
 }
 
 /* A failover may have cut the connection, and the events must be stored. */

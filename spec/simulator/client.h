@@ -8,6 +8,8 @@
 #include "app/application.h"
 #include "node.h"
 
+#define CLIENT_KEYS 5
+
 struct client {
     const struct plan *plan;
     struct node *nodes;
@@ -16,6 +18,7 @@ struct client {
     struct task *task; /* a signal makes it append many events at once */
     int numbers;       /* the last `n` */
     int requests;
+    int deposits[CLIENT_KEYS]; /* confirmed ones of groups, by account */
     bool stop, stopped;
 };
 

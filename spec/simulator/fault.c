@@ -36,6 +36,8 @@ enum fault fault_named(const char *name)
 
 void fault_follow(struct fault_plan plan)
 {
+    if (plan.fatal == 0)
+        plan.fatal = current.fatal;
     current = plan;
 }
 
@@ -115,6 +117,16 @@ static bool is_aimed_at(const char *call)
         return false;
     target = NULL;
     return true;
+}
+
+void fault_handling(int n, int attempt)
+{
+    if (n != current.fatal || attempt > 1)
+        return;
+    trace_count("fatal event");
+    trace_log("FAULT in the handler of event %d", n);
+    observer_record("INSERT INTO faults VALUES ('fatal')");
+    task_kill_process(task_process());
 }
 
 void fault_lease_taken(const char *instance)

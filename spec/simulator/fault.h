@@ -27,12 +27,14 @@ struct fault_plan {
     /* A host that has read this column meets `kind` in its next transaction. */
     const char *after;
     bool thaws; /* a freeze ends just as another host takes a lease */
+    int fatal;  /* if not 0: the number of an event that kills its host */
 };
 
 /** FAULT_NONE for an unknown name. */
 enum fault fault_named(const char *name);
 
-/** Replaces the plan. A zeroed plan ends all faults. */
+/** Replaces the plan. A zeroed plan ends all faults, but an event stays fatal.
+ */
 void fault_follow(struct fault_plan plan);
 
 /** Lets other tasks run, and returns the fault of the next call. It does not
@@ -49,6 +51,10 @@ bool fault_is_calm(void);
 /** Waits briefly until a host has read messages and is about to begin a
  * transaction. That host then sleeps for `us`. Returns false if none did. */
 bool fault_stall_reader(int64_t us);
+
+/** Reports a handler call. The fatal event kills the process until a crash has
+ * been counted as an attempt. */
+void fault_handling(int n, int attempt);
 
 /** Reports that a lease of the instance is being taken. */
 void fault_lease_taken(const char *instance);

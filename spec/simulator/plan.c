@@ -30,6 +30,9 @@ enum aim { AIM_MARKS, AIM_LEASES, AIM_CLAIMS, AIM_REBUILDS, AIM_OUTAGES, AIMS };
 #define ERASURE_SEEDS_FIRST 71
 #define ERASURE_SEEDS_AIMED 73
 #define ERASURE_SEEDS_LAST  75
+/* These seeds, and every twentieth one after them, have a fatal event. */
+#define FATAL_SEEDS_FIRST 76
+#define FATAL_SEEDS_LAST  77
 
 static void take_aim(struct plan *plan, enum aim aim)
 {
@@ -104,6 +107,17 @@ static void plan_erasures(struct plan *plan, bool aimed)
     plan->faults.kinds = 0;
 }
 
+/* Without a supervisor, only the next owner of the lease can count a crash. */
+static void plan_fatal_event(struct plan *plan)
+{
+    plan->nodes = 1 + chance_below(2);
+    plan->workers[0] = plan->workers[1] = plan->actions = plan->failovers = 0;
+    plan->deploys = false;
+    plan->groups = true;
+    plan->parts = 0;
+    plan->faults = (struct fault_plan){.fatal = 1};
+}
+
 void plan_draw(struct plan *plan, uint64_t seed)
 {
     static const int batches[] = {1, 3, 8, 500};
@@ -135,8 +149,13 @@ void plan_draw(struct plan *plan, uint64_t seed)
     else if (seed >= ERASURE_SEEDS_FIRST &&
              (seed <= ERASURE_SEEDS_LAST || seed % 10 == 5))
         plan_erasures(plan, seed <= ERASURE_SEEDS_AIMED || seed % 50 == 5);
+    else if (seed >= FATAL_SEEDS_FIRST &&
+             (seed <= FATAL_SEEDS_LAST || seed % 20 == 17))
+        plan_fatal_event(plan);
     else if (seed <= AIMED_SEEDS || chance_one_in(10))
         take_aim(plan, (enum aim)(seed % AIMS));
+    else /* A failover may lose the deposits that a group relies on. */
+        plan->groups = plan->failovers == 0;
 }
 
 void plan_short(struct plan *plan, int call, enum fault kind)

@@ -7,3 +7,4 @@ find_library(SIMULATOR_SQLITE NAMES libsqlite3.a sqlite3)
 target_link_libraries(simulator PRIVATE ${SIMULATOR_SQLITE} ${BELOW} ${SIMULATOR_SQLITE} m)
 # Each run is a new process, and unused client libraries would slow its start.
 target_link_options(simulator PRIVATE LINKER:--as-needed)
+include(${CMAKE_CURRENT_LIST_DIR}/../harness/harness.cmake)

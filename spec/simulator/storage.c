@@ -60,6 +60,12 @@ static void lease_taken(sqlite3_context *context, int count,
     fault_lease_taken((const char *)sqlite3_value_text(args[0]));
 }
 
+static void handling(sqlite3_context *context, int count, sqlite3_value **args)
+{
+    (void)context, (void)count;
+    fault_handling(sqlite3_value_int(args[0]), sqlite3_value_int(args[1]));
+}
+
 static void is_calm(sqlite3_context *context, int count, sqlite3_value **args)
 {
     (void)count, (void)args;
@@ -73,6 +79,8 @@ static int add_functions(sqlite3 *db, char **error,
     (void)error, (void)api;
     if (sqlite3_create_function(db, "lease_taken", 1, SQLITE_UTF8, NULL,
                                 lease_taken, NULL, NULL) != SQLITE_OK ||
+        sqlite3_create_function(db, "handling", 2, SQLITE_UTF8, NULL, handling,
+                                NULL, NULL) != SQLITE_OK ||
         sqlite3_create_function(db, "is_calm", 0, SQLITE_UTF8, NULL, is_calm,
                                 NULL, NULL) != SQLITE_OK ||
         sqlite3_create_function(db, "is_reloading", 0, SQLITE_UTF8, NULL,

@@ -4,7 +4,10 @@ local moontide = require "moontide"
 ---@param event_type string
 ---@return function
 local function counted(event_type)
-  return function(state, args) return moontide.event(event_type, { n = args.n, before = state.count }) end
+  return function(state, args)
+    assert(state.count >= (args.confirmed or 0), "the state lacks confirmed events")
+    return moontide.event(event_type, { n = args.n, before = state.count })
+  end
 end
 
 ---@param state { count: integer }

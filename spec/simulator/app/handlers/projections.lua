@@ -31,7 +31,8 @@ return {
   moontide.sql_projection "journal" { tables = "journal.sql", on_error = "halt",
     reset = function(ctx) ctx:execute("DELETE FROM journal") end,
     on = { Added = function(event, ctx)
-      local place = ctx:query("SELECT count(*) AS rows FROM journal WHERE key = ?", event.key)[1].rows
+      local place = ctx:query("SELECT count(*) AS rows, handling(?, ?) AS fault FROM journal WHERE key = ?",
+        event.payload.n, ctx.attempt, event.key)[1].rows
       ctx:execute("INSERT INTO journal VALUES (?, ?, ?)", event.key, place, event.payload.n)
       common.stumble(event, ctx)
     end } },
