@@ -392,6 +392,7 @@ static enum status take_due(struct job_lane *lane, const struct job_head *head,
     static const enum job_status timed[] = {JOB_RUNNING, JOB_DELAYED,
                                             JOB_SCHEDULED};
     bool pending = head->due_at[JOB_PENDING] != JOB_NEVER;
+    bool more_due = false;
     int64_t now = 0;
     enum status status = job_store_now(&lane->env, &now, diag);
 
@@ -409,6 +410,12 @@ static enum status take_due(struct job_lane *lane, const struct job_head *head,
         else if (status != STATUS_CONFLICT)
             job_grace_restart(&lane->grace);
         pending |= changed.count > 0;
+        more_due |= changed.count == SIZE(TYPED_PAGE_ROWS);
+    }
+    /* The next page may have a more urgent job. */
+    if (status == STATUS_OK && more_due) {
+        progress->worked = true;
+        return STATUS_OK;
     }
     if (status == STATUS_OK && head->due_at[JOB_FAILING] <= now) {
         size_t before = lane->count;
