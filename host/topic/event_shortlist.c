@@ -92,10 +92,12 @@ static enum status read_type(struct lookup *lookup, struct text type,
         return db_rows_each(lookup->db, &lookup->positions, params,
                             key.data != NULL ? 3 : 2, take_position, lookup,
                             diag);
-    for (size_t at = 0; status == STATUS_OK && at < lookup->nkeys;
+    for (size_t at = 0;
+         status == STATUS_OK && at < lookup->nkeys && lookup->left > 0;
          at += SIZE(SHORTLIST_KEYS)) {
         size_t rest = lookup->nkeys - at;
 
+        params[1] = db_integer(lookup->left);
         params[2] = db_texts(lookup->keys + at, rest < SIZE(SHORTLIST_KEYS)
                                                     ? rest
                                                     : SIZE(SHORTLIST_KEYS));
