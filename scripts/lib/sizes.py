@@ -29,20 +29,23 @@ AT_LEAST = {"RECOVERY_MESSAGES": "CONSUMER_FIRST_PAGE",
             "RECOVERY_DEADLINES": "DEADLINE_FIRST_BATCH"}
 # A decision waits after three full-size pages of new tags, however few events the pages had.
 ALWAYS_SMALL = {"TAG_PAGE_EVENTS"}
+# One small limit hides the next, so the runs take turns in which sizes they lower.
+TURNS = ("none", "bytes", "rows", "some", "some", "some", "some")
 
 
-def draw(seed: str, name: str) -> int | None:
-    """Some sizes keep their defaults, because one small limit hides the next."""
+def draw(seed: str, turn: str, name: str) -> int | None:
+    """None keeps the default."""
     chooser = random.Random(f"{seed}/{AT_LEAST.get(name, name)}")
-    in_bytes = name.endswith("_BYTES")
-    if chooser.random() < (0.5 if in_bytes else 0.3) and name not in ALWAYS_SMALL:
-        return None
-    return chooser.choice(SPECIAL.get(name, BYTES if in_bytes else ROWS))
+    unit = "bytes" if name.endswith("_BYTES") else "rows"
+    values = SPECIAL.get(name, BYTES if unit == "bytes" else ROWS)
+    if turn == unit:
+        return 2 if values == ROWS else min(values)
+    drawn = turn == "some" and chooser.random() >= (0.5 if unit == "bytes" else 0.3)
+    return chooser.choice(values) if drawn or name in ALWAYS_SMALL else None
 
 
 def variables(seed: int | str, number: int) -> dict[str, str]:
-    """The environment of a seed's run with this number. Every seventh run keeps all defaults."""
-    if number % 7 == 0:
-        return {}
+    """The environment of a seed's run with this number."""
+    turn = TURNS[number % len(TURNS)]
     return {f"TEST_SIZE_{name}": str(value) for name in NAMES
-            if (value := draw(f"{seed}/{number}", name))}
+            if turn != "none" and (value := draw(f"{seed}/{number}", turn, name))}

@@ -36,7 +36,7 @@ class Backlogs:
             stream, family = self.random.choice(STREAMS), f"f{n % 4}"
             events.append([stream, "Added", {"n": n, "family": family}])
             keys = {"items": [stream], "families": [self.family.setdefault(stream, family)],
-                    "spread": [f"a{n % 2}", f"b{n % 3}", f"c{n % 5}"]}
+                    "spread": [f"k{(n + i) % 10}" for i in range(1, 8)]}
             for name in keys:
                 for key in keys[name]:
                     self.tables[name].setdefault(key, []).append(n)

@@ -28,8 +28,9 @@ return {
   moontide.projection "items" { on = ON },
   moontide.projection "families" { key = moontide.by_first "family", on = ON },
   moontide.projection "spread" { on = ON, key = function(event)
-    local n = event.payload.n
-    return "a" .. n % 2, "b" .. n % 3, "c" .. n % 5
+    local keys = {}
+    for i = 1, 7 do keys[i] = "k" .. (event.payload.n + i) % 10 end
+    return unpack(keys)
   end },
 
   moontide.event_type "Wanted" { store = "typed", fields = { n = moontide.types.integer() } },

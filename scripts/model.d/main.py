@@ -21,7 +21,7 @@ from application import Application
 PROGRAM = pathlib.Path(__file__).resolve().parents[2] / "build/release/moontide"
 CONSUMERS = 600
 STREAMS = 6
-BACKLOGS = 6
+BACKLOGS = 7
 ERASURES = 8
 SERVERS = {"sqlite": "", "postgres": "POSTGRES_URL", "mysql": "MARIADB_URL", "h2": "H2_URL",
            "hsqldb": "HSQLDB_URL"}
