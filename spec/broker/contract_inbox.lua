@@ -49,6 +49,7 @@ return function(t, traits)
   end)
 
   it("receives the messages of a killed reader before newer ones", function()
+    t.app:shorten_leases()
     t.app:configure(t.server:config(nil, traits.quick_handover) .. 'limits = { time = "5m" }')
     t.sender:say "a1 a2"
     t.sender:run()

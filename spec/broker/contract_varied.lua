@@ -60,6 +60,7 @@ end
 return function(t, traits)
   local function exercise()
     local draw, inbox = seeded.new(), t.inbox
+    t.app:shorten_leases()
     local payloads, order, letters, valid, repeats = {}, {}, {}, {}, 0
     t.app:configure(t.server:config(nil, traits.quick_handover) .. "inbox = { batch = 4 }")
     inbox:declare 'aggregate = "received"'

@@ -129,6 +129,7 @@ describe("a MongoDB outbox #conda", function()
   end)
 
   it("continues after the server crashes during a send #slow", function()
+    app:shorten_leases()
     insert 'doc("a1"), doc("a2")'
     sink:answer { a1 = "hang" }
     local host = app:start "run"

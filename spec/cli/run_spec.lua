@@ -142,6 +142,7 @@ dialect.each(function(database)
     end)
 
     it("killed at any moment has applied each event once, or not yet", function()
+      app:shorten_leases()
       -- each kill counts as a failed attempt of the current message
       app:configure 'partitions = 12, batch = 7, retry = { attempts = 100, delay = "10ms", factor = 1 }'
       app:append(events(160, "thing.Slow"))

@@ -207,6 +207,7 @@ dialect.each(function(database)
       -- SQLite has only one write lock, for the whole file
       it("that another session has locked are not waited for indefinitely", function()
         start(ALONE)
+        app:shorten_leases()
         app:write("handlers/spec.lua", BOTH)
         local held = app.db:hold(HELD[database.name])
         local host = app:start "run"

@@ -156,6 +156,7 @@ dialect.each(function(database)
 
     it("applies nothing while another program locks its checkpoints past the timeout, then continues #wide", function()
       start(nil, "batch = 4")
+      app:shorten_leases()
       append(5)
       local host = app:start("run")
       process.wait_until(function() return value "SELECT count(*) FROM ledger" == "5" end, 20, said(host))

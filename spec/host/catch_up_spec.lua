@@ -32,6 +32,7 @@ dialect.each(function(database)
     it("never passes an unprocessed event, and finally applies each one once", function()
       app = application.new { database = database, config = ("partitions = 12, workers = %d, batch = 50, "):format(
         database.one_writer and 1 or 2) .. "retry = { attempts = 1000, delay = '10ms', factor = 1, jitter = 0 }" }
+      app:shorten_leases()
       ledger.add(app)
       app:write("handlers/ledger.lua", HANDLER)
       app:ok("run", "--until-idle")

@@ -107,6 +107,7 @@ dialect.each(function(database)
 
     it("are delivered in order, each state once, although hosts are killed", function()
       start(EVERY, "workers = 0, batch = 20, compaction = { schedule = 'none' }", 2)
+      app:shorten_leases()
       for round = 1, 6 do
         append(60)
         local killed = 1 + round % 2
@@ -123,6 +124,7 @@ dialect.each(function(database)
 
     it("are filled in completely although the host that does it is killed", function()
       start(ONE)
+      app:shorten_leases()
       local list = {}
       for i = 1, 3000 do list[i] = { aggregate_id = "key-" .. i, type = "spec.Put", payload = "{}" } end
       app:append(list)

@@ -18,6 +18,7 @@ dialect.servers(function(database)
 
     -- Starts the hosts with one worker each, and returns the survivors.
     local function start()
+      app:shorten_leases()
       local hosts = {}
       for i = 1, HOSTS do hosts[i] = app:start "run" end
       for i = 1, KILLED do

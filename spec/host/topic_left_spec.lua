@@ -84,6 +84,7 @@ dialect.each(function(database)
 
     it("are deleted alongside other work, however the host is stopped meanwhile", function()
       start()
+      app:shorten_leases()
       add { "A", "B" }
       assert.matches(NOTE, app:ok "status")
       assert.matches(NOTE, table.concat(app:json("status").notes, "\n"))

@@ -141,6 +141,7 @@ dialect.each(function(database)
     end)
 
     it("that was stopped for a while does no harm when it continues", function()
+      app:shorten_leases()
       -- time spent stopped does not count against a handler's limit
       app:configure(PATIENT .. 'batch = 20, limits = { time = "60s" }')
       local host = start(several and 2 or 1)
@@ -226,6 +227,7 @@ dialect.each(function(database)
 
   describe("a supervisor", function()
     it("that is killed ends its workers at once, and nothing is lost or applied twice", function()
+      app:shorten_leases()
       local workers = several and 3 or 1
       local total = 0
       for _ = 1, 2 do

@@ -263,6 +263,7 @@ dialect.each(function(database)
 
     it("stores and projects each write once through kill -9 of the whole host #slow", function()
       api:stop()
+      app:shorten_leases()
       app:configure 'retry = { attempts = 100, delay = "1ms" }' -- repeated kills use up attempts
       api = http.serve(app)
       local sent = write_through_kills(function()

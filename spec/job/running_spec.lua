@@ -135,6 +135,7 @@ dialect.each(function(database)
   end)
 
   it("renews a lease, and repeats the call with the same key after a crash", function()
+    app:shorten_leases()
     declare 'listen("mail", {}, call)'
     say "a"
     local host = app:start("run", "--workers", "0")
@@ -173,6 +174,7 @@ dialect.each(function(database)
   end
 
   it("sends each call of a topic's listener once while it recovers from a crash", function()
+    app:shorten_leases()
     declare [[listen("log", { type = "Log", source = "event-capture", start = "beginning", concurrency = 2,
       retry = { attempts = 3 } }, function(event, ctx) for _ = 1, 4 do call(event, ctx) end end)]]
     say("a1 b1 a2 c1 a3", "Log")
@@ -253,6 +255,7 @@ dialect.each(function(database)
   end)
 
   it("records a failure although on_failed kills its worker, and runs the other jobs' on_failed once #slow", function()
+    app:shorten_leases()
     app:configure(CONFIG .. 'grants = { "os" },')
     declare [[listen("a", { on_failed = function(event, _, ctx)
       note("failed", event, ctx)
@@ -285,6 +288,7 @@ dialect.each(function(database)
 
   -- Runs hosts until the row exists, and returns the number of crashes.
   local function crashes_until(rows)
+    app:shorten_leases()
     local crashes = 0
     process.wait_until(function()
       -- os.exit leaves the Lua state open, and LeakSanitizer cannot see the buffers that it owns.
@@ -325,6 +329,7 @@ dialect.each(function(database)
   end)
 
   it("fails only the job that kills its worker", function()
+    app:shorten_leases()
     app:configure(CONFIG .. 'grants = { "os" },')
     declare 'listen("a", { retry = { attempts = 2 } }, function(_, _, n) if n == "b" then os.exit(9) end end)'
     say "a b c"

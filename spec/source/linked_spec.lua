@@ -147,6 +147,7 @@ for _, kind in ipairs(KINDS) do
     end)
 
     it("applies each committed event once, while writers overlap and the host is killed", function()
+      app:shorten_leases()
       local host, writers, expected = app:start "run", {}, {}
       for w = 1, 3 do
         local script, numbers = {}, {}

@@ -11,6 +11,7 @@ dialect.only("postgres", function(database)
   it("applies every committed row once and in order, while writers overlap and hosts are killed #slow", function()
     local app = source.new(database, { host = database, config = "workers = 2, batch = 7" })
     finally(function() app:close() end)
+    app:shorten_leases()
     local writers = {}
     for w = 1, WRITERS do
       local lines = {}

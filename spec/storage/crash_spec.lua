@@ -53,6 +53,7 @@ dialect.servers(function(database)
   end
 
   it("a crash of the server under load loses no commit, and assigns no position twice", function()
+    app:shorten_leases()
     app:append(many(20))
     app:ok("run", "--until-idle")
     local at = {}

@@ -120,6 +120,7 @@ describe("a SQLite file", function()
     end)
 
     it("makes a run until idle give up with 75", function()
+      app:shorten_leases()
       app:ok("run", "--until-idle")
       app:append { {} }
       local lock = app.db:lock_for_writers()
@@ -220,6 +221,7 @@ describe("a SQLite file", function()
     end)
 
     it("fails a run without losing or repeating a message, and recovers", function()
+      app:shorten_leases()
       app:write("bulk.ndjson", bulk(1500, 600))
       local result, mounted = fault.on_small_disk(app, [[
         run() { "$MOONTIDE" --database "sqlite:$DISK/e.db" "$@"; }

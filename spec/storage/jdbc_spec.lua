@@ -254,6 +254,7 @@ dialect.jdbc(function(database)
   end)
 
   it("ends the transaction of a suspended host", function()
+    app:shorten_leases()
     append "a"
     local session = jdbc_session.open(app.db.url, 2)
     finally(function() session:close() end)
@@ -287,6 +288,7 @@ dialect.jdbc(function(database)
   end)
 
   it("reports a server that hangs as an outage #slow", function()
+    app:shorten_leases()
     append "a"
     local host = app:start "run"
     await_notes "a"

@@ -135,6 +135,7 @@ dialect.each(function(database)
 
     it("are deleted by force past a consumer with unsaved progress, which saves it and is not halted #wide", function()
       start [[capture = { max_rows = 10, force = true }, poll = { max_interval = "20ms" }]]
+      app:shorten_leases()
       app:write("handlers/others.lua", [[return require("moontide").projection "others" { source = "event-capture",
         on = { ["thing.Other"] = function(state) state.n = 1 end } }]])
       emit(15)
