@@ -234,7 +234,7 @@ dialect.each(function(database)
       assert.equal(78, (folder:run("run", "--until-idle")))
     end)
 
-    it("finishes and exits with 0 when it is asked to stop", function()
+    it("finishes and exits with 0 when it is asked to stop #wide", function()
       folder:run("append", "events.ndjson")
       local code, out = folder:shell [[
         "$MOONTIDE" run & pid=$!

@@ -254,7 +254,6 @@ dialect.jdbc(function(database)
   end)
 
   it("ends the transaction of a suspended host", function()
-    app:shorten_leases()
     append "a"
     local session = jdbc_session.open(app.db.url, 2)
     finally(function() session:close() end)
