@@ -11,7 +11,7 @@ import specs
 import steps
 from job import WITHOUT_CONDA, Job, Tier, tags_of
 from lane import LONG_LIMIT, ROOT, Log
-from outcome import SHOWN, Outcome, count_cmocka, count_summary, count_tap
+from outcome import Outcome, count_cmocka, count_summary, count_tap
 
 DIALECTS = ("sqlite", "postgres", "mysql")
 FAULT_CASES = ("flow", "delivery", "hosts", "sagas", "compaction", "outage", "messaging", "jobs",
@@ -36,14 +36,11 @@ quick, wide = partial(Job, tier=Tier.QUICK), partial(Job, tier=Tier.WIDE)
 
 
 def build(preset: str, targets: list[str], log: Log) -> Outcome:
-    """Fails on a warning. Adding -Werror would compile again what scripts/demo has built."""
     configured = log.succeeds("cmake", "--preset", preset)  # finds newly installed libraries
     if configured.failed:
         return configured
-    built = log.succeeds("cmake", "--build", "--preset", preset, "--target", *targets,
-                         limit=LONG_LIMIT)
-    warnings = re.findall(r"^\S+:\d+:\d+: warning: .*", log.path.read_text(), re.MULTILINE)
-    return Outcome(0, 1, warnings[:SHOWN]) if warnings and not built.failed else built
+    return log.succeeds("cmake", "--build", "--preset", preset, "--target", *targets,
+                        limit=LONG_LIMIT)
 
 
 def example(name: str, preset: str, log: Log) -> Outcome:

@@ -2,8 +2,6 @@
 
 #include "base/module.h"
 
-#include <amqp_ssl_socket.h>
-#include <amqp_tcp_socket.h>
 #include <fcntl.h>
 #include <poll.h>
 #include <sys/socket.h>
@@ -136,8 +134,10 @@ static enum status open_socket(struct rabbit *rabbit, struct diag *diag)
     amqp_socket_t *socket = NULL;
     int code;
 
+#if AMQP_VERSION < AMQP_VERSION_CODE(0, 13, 0, 0)
     /* OpenSSL initializes itself, and the database drivers share it. */
     amqp_set_initialize_ssl_library(0);
+#endif
     rabbit->connection = amqp_new_connection();
     if (rabbit->connection != NULL)
         socket = e->tls ? amqp_ssl_socket_new(rabbit->connection)

@@ -8,8 +8,17 @@
 #include "connector/module/tls_trust.h"
 #include "connector/transport.h"
 
-#include <amqp.h>
 #include <pthread.h>
+
+#if __has_include(<rabbitmq-c/amqp.h>)
+#include <rabbitmq-c/amqp.h>
+#include <rabbitmq-c/ssl_socket.h>
+#include <rabbitmq-c/tcp_socket.h>
+#else /* before 0.12 */
+#include <amqp.h>
+#include <amqp_ssl_socket.h>
+#include <amqp_tcp_socket.h>
+#endif
 
 #define RABBIT_CHANNEL   1
 #define RABBIT_SHORT_MAX 255 /* maximum bytes of a name or a property */
