@@ -6,6 +6,7 @@ import signal
 import sqlite3
 import subprocess
 import threading
+import time
 from typing import Any
 
 from campaigns import Host, Process, Readiness, end_well, kill
@@ -98,10 +99,14 @@ class Folder(Host):
                 (self.folder / path).write_text(text)
 
     def call(self, *words: str) -> int:
-        done = subprocess.run(self.command(*words), stdout=subprocess.PIPE, text=True,
-                              stderr=subprocess.STDOUT, timeout=DEADLINE, check=False)
-        self.said = done.stdout.strip()
-        return done.returncode
+        """Repeats a reload that asks for it, because a busy machine holds locks for longer."""
+        deadline = time.monotonic() + DEADLINE
+        while True:
+            done = subprocess.run(self.command(*words), stdout=subprocess.PIPE, text=True,
+                                  stderr=subprocess.STDOUT, timeout=DEADLINE, check=False)
+            self.said = done.stdout.strip()
+            if "reload again later" not in self.said or time.monotonic() > deadline:
+                return done.returncode
 
 
 class Member(Folder):
