@@ -45,19 +45,19 @@ function Application:configure(fields)
   local once = fields:find "retry" and "" or "retry = { attempts = 1 },\n  "
   -- A busy machine must not cost a host its leases.
   local lease = fields:find "lease" and ""
-    or (' lease = { duration = %q, heartbeat = "200ms", rebalance = "200ms" },'):format(self.lease or "30s")
+    or (' lease = { duration = %q, heartbeat = "200ms", rebalance = "200ms" },'):format(self.lease_duration or "30s")
   -- An idle host should notice changes soon.
   local poll = fields:find "poll" and "" or ' poll = { max_interval = "20ms" },'
   -- The current batch may take long on a busy machine.
   local stop = fields:find "stop_timeout" and "" or ' stop_timeout = "2m",'
   self:write("moontide.conf.lua", ("return {%s%s%s\n  %s%s%s\n}\n"):format(lease, poll, stop, database, once, fields))
-  self.fields = fields
+  self.configured = fields
 end
 
 --- shorten_leases(): for a spec that awaits the expiry of a lease, or a timeout that is derived from it.
 function Application:shorten_leases()
-  self.lease = "1s"
-  self:configure(self.fields)
+  self.lease_duration = "1s"
+  self:configure(self.configured)
 end
 
 local function show(words, result)
