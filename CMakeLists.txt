@@ -25,6 +25,7 @@ find_package(PkgConfig REQUIRED)
 find_package(Threads REQUIRED)
 find_program(PYTHON python3 REQUIRED)
 pkg_check_modules(LUAJIT REQUIRED IMPORTED_TARGET luajit)
+pkg_check_modules(CURL REQUIRED IMPORTED_TARGET libcurl)
 pkg_check_modules(MD REQUIRED IMPORTED_TARGET libmd)
 pkg_check_modules(SODIUM REQUIRED IMPORTED_TARGET libsodium)
 pkg_check_modules(SQLITE REQUIRED IMPORTED_TARGET sqlite3)
@@ -102,106 +103,82 @@ file(STRINGS host/layers.txt MOONTIDE_LAYERS REGEX "^[a-z]")
 list(TRANSFORM MOONTIDE_LAYERS REPLACE "/.*" "")
 list(REMOVE_DUPLICATES MOONTIDE_LAYERS)
 foreach(LAYER ${MOONTIDE_LAYERS})
-  if(LAYER STREQUAL cli)
-    continue()
-  endif()
-  file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS
-    ${CMAKE_SOURCE_DIR}/host/${LAYER}/*.c)
-  list(FILTER SOURCES EXCLUDE REGEX "/host/(connector/module|db/odbc)/")
-  if(NOT SOURCES)
-    continue()
-  endif()
-  if(LAYER STREQUAL db)
-    list(APPEND SOURCES ${GENERATED}/sql_files.c)
-    if(MOONTIDE_COVERAGE)
-      list(APPEND SOURCES spec/coverage/statements.c)
-    endif()
-  elseif(LAYER STREQUAL script)
-    list(APPEND SOURCES ${GENERATED}/lua_files.c)
-  endif()
+  file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS host/${LAYER}/*.c)
+  list(FILTER SOURCES EXCLUDE REGEX "/host/(driver/net/module|driver/db/odbc|front/cli)/")
   add_library(moontide_${LAYER} STATIC ${SOURCES})
-  target_include_directories(moontide_${LAYER} PUBLIC
-    ${CMAKE_SOURCE_DIR}/host ${GENERATED})
+  target_include_directories(moontide_${LAYER} PUBLIC host ${GENERATED})
   target_link_libraries(moontide_${LAYER} PUBLIC ${BELOW})
-  if(NOT LAYER STREQUAL base)
-    add_dependencies(moontide_${LAYER} generated_sql)
-  endif()
-  if(LAYER STREQUAL base)
-    target_link_libraries(moontide_base PUBLIC PkgConfig::SODIUM PkgConfig::MD
-      ${CMAKE_DL_LIBS})
-  elseif(LAYER STREQUAL db)
-    target_link_libraries(moontide_db PUBLIC PkgConfig::SQLITE
-      PkgConfig::POSTGRES PkgConfig::MYSQL)
-  elseif(LAYER STREQUAL input)
-    target_link_libraries(moontide_input PUBLIC PkgConfig::ZLIB)
-  elseif(LAYER STREQUAL script)
-    target_link_libraries(moontide_script PUBLIC PkgConfig::LUAJIT m)
-  elseif(LAYER STREQUAL admin)
-    target_link_libraries(moontide_admin PUBLIC PkgConfig::MHD)
-  elseif(LAYER STREQUAL ipc)
-    target_link_libraries(moontide_ipc PUBLIC PkgConfig::UV Threads::Threads)
-  endif()
   set(BELOW moontide_${LAYER})
 endforeach()
-include(host/connector/modules.cmake)
-include(host/db/jdbc/bridge/bridge.cmake)
-target_link_libraries(moontide_telemetry PUBLIC PkgConfig::CURL Threads::Threads)
-include(host/admin/page/embed.cmake)
+target_link_libraries(moontide_model PUBLIC moontide_front)
+set_target_properties(moontide_model PROPERTIES LINK_INTERFACE_MULTIPLICITY 4)
+add_dependencies(moontide_driver generated_sql)
+target_sources(moontide_driver PRIVATE ${GENERATED}/sql_files.c
+  $<$<BOOL:${MOONTIDE_COVERAGE}>:${CMAKE_SOURCE_DIR}/spec/coverage/statements.c>)
+target_sources(moontide_script PRIVATE ${GENERATED}/lua_files.c)
+target_link_libraries(moontide_base PUBLIC PkgConfig::SODIUM PkgConfig::MD PkgConfig::CURL
+  Threads::Threads ${CMAKE_DL_LIBS})
+target_link_libraries(moontide_driver PUBLIC PkgConfig::SQLITE PkgConfig::POSTGRES PkgConfig::MYSQL)
+target_link_libraries(moontide_store PUBLIC PkgConfig::ZLIB)
+target_link_libraries(moontide_script PUBLIC PkgConfig::LUAJIT m)
+target_link_libraries(moontide_app PUBLIC PkgConfig::UV)
+target_link_libraries(moontide_front PUBLIC PkgConfig::MHD)
+include(host/driver/net/modules.cmake)
+include(host/driver/db/jdbc/bridge/bridge.cmake)
+include(host/front/console/embed.cmake)
 
 # Only these files see the version, so that changing it does not recompile the rest.
-file(GLOB CONNECTOR_SOURCES CONFIGURE_DEPENDS host/connector/module/*.c
-  host/db/odbc/*.c)
+file(GLOB CONNECTOR_SOURCES CONFIGURE_DEPENDS host/driver/net/module/*.c
+  host/driver/db/odbc/*.c)
 set_property(SOURCE ${CONNECTOR_SOURCES}
-  host/admin/openapi.c host/cli/help.c host/base/module.c
-  host/connector/transport_http.c host/ops/status/status_metrics.c
-  host/outcall/http_client.c host/telemetry/tracer.c
+  host/front/http/openapi.c host/front/cli/help.c host/base/module.c
+  host/driver/net/transport_http.c host/app/status/status_metrics.c
+  host/driver/net/http_client.c host/base/telemetry/tracer.c
   APPEND PROPERTY COMPILE_DEFINITIONS MOONTIDE_VERSION="${PROJECT_VERSION}")
 
-if(cli IN_LIST MOONTIDE_LAYERS)
-  file(GLOB_RECURSE CLI_SOURCES CONFIGURE_DEPENDS
-    ${CMAKE_SOURCE_DIR}/host/cli/*.c)
-  add_executable(moontide ${CLI_SOURCES})
-  target_link_libraries(moontide PRIVATE ${BELOW})
-  target_link_options(moontide PRIVATE -rdynamic)
-  install(TARGETS moontide RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
+file(GLOB_RECURSE CLI_SOURCES CONFIGURE_DEPENDS
+  ${CMAKE_SOURCE_DIR}/host/front/cli/*.c)
+add_executable(moontide ${CLI_SOURCES})
+target_link_libraries(moontide PRIVATE ${BELOW})
+target_link_options(moontide PRIVATE -rdynamic)
+install(TARGETS moontide RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 
-  # The program prints its own completions.
-  set(COMPLETIONS "")
-  foreach(SHELL bash zsh fish)
-    add_custom_command(
-      OUTPUT ${GENERATED}/completion.${SHELL}
-      COMMAND moontide completion ${SHELL} > ${GENERATED}/completion.${SHELL}
-      DEPENDS moontide
-      VERBATIM)
-    list(APPEND COMPLETIONS ${GENERATED}/completion.${SHELL})
-  endforeach()
-  add_custom_target(completions ALL DEPENDS ${COMPLETIONS})
-  install(FILES ${GENERATED}/completion.bash RENAME moontide
-    DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions)
-  install(FILES ${GENERATED}/completion.zsh RENAME _moontide
-    DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/site-functions)
-  install(FILES ${GENERATED}/completion.fish RENAME moontide.fish
-    DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d)
-
-  set(MANUAL_PAGE ${CMAKE_SOURCE_DIR}/scripts/package.d/manual_page.py)
+# The program prints its own completions.
+set(COMPLETIONS "")
+foreach(SHELL bash zsh fish)
   add_custom_command(
-    OUTPUT ${GENERATED}/moontide.1
-    COMMAND ${PYTHON} ${MANUAL_PAGE} $<TARGET_FILE:moontide> ${GENERATED}/moontide.1
-    DEPENDS moontide ${MANUAL_PAGE}
+    OUTPUT ${GENERATED}/completion.${SHELL}
+    COMMAND moontide completion ${SHELL} > ${GENERATED}/completion.${SHELL}
+    DEPENDS moontide
     VERBATIM)
-  add_custom_target(manual_page ALL DEPENDS ${GENERATED}/moontide.1)
-  install(FILES ${GENERATED}/moontide.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
+  list(APPEND COMPLETIONS ${GENERATED}/completion.${SHELL})
+endforeach()
+add_custom_target(completions ALL DEPENDS ${COMPLETIONS})
+install(FILES ${GENERATED}/completion.bash RENAME moontide
+  DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions)
+install(FILES ${GENERATED}/completion.zsh RENAME _moontide
+  DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/site-functions)
+install(FILES ${GENERATED}/completion.fish RENAME moontide.fish
+  DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d)
 
-  # The same core as a Lua module, for busted under a plain luajit.
-  add_library(moontide_core MODULE host/kit/core_module.c)
-  target_link_libraries(moontide_core PRIVATE ${BELOW})
-  set_target_properties(moontide_core PROPERTIES PREFIX "" OUTPUT_NAME core
-    LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib/moontide)
+set(MANUAL_PAGE ${CMAKE_SOURCE_DIR}/scripts/package.d/manual_page.py)
+add_custom_command(
+  OUTPUT ${GENERATED}/moontide.1
+  COMMAND ${PYTHON} ${MANUAL_PAGE} $<TARGET_FILE:moontide> ${GENERATED}/moontide.1
+  DEPENDS moontide ${MANUAL_PAGE}
+  VERBATIM)
+add_custom_target(manual_page ALL DEPENDS ${GENERATED}/moontide.1)
+install(FILES ${GENERATED}/moontide.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
 
-  # Everything that is installed, without the tests.
-  add_custom_target(product)
-  add_dependencies(product moontide moontide_core completions manual_page)
-endif()
+# The same core as a Lua module, for busted under a plain luajit.
+add_library(moontide_core MODULE host/front/kit/core_module.c)
+target_link_libraries(moontide_core PRIVATE ${BELOW})
+set_target_properties(moontide_core PROPERTIES PREFIX "" OUTPUT_NAME core
+  LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib/moontide)
+
+# Everything that is installed, without the tests.
+add_custom_target(product)
+add_dependencies(product moontide moontide_core completions manual_page)
 
 if(MOONTIDE_TESTS)
   enable_testing()
@@ -234,7 +211,7 @@ if(MOONTIDE_FUZZ)
     target_link_options(${FUZZ_NAME} PRIVATE -fsanitize=fuzzer)
   endforeach()
   target_sources(nats_protocol_fuzz PRIVATE
-    host/connector/module/nats_protocol.c)
+    host/driver/net/module/nats_protocol.c)
 elseif(MOONTIDE_TESTS)
   # This lists them for scripts/check, so that CI notices one that no longer compiles.
   add_library(fuzz_objects OBJECT ${FUZZ_TARGETS})
@@ -243,10 +220,8 @@ endif()
 
 # An installation works under any prefix, because the program embeds its SQL and Lua. These files
 # are for users, migration tools, and busted under a plain luajit.
-if(TARGET moontide_core)
-  install(TARGETS moontide_core
-    LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR}/lua/5.1/moontide)
-endif()
+install(TARGETS moontide_core
+  LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR}/lua/5.1/moontide)
 install(DIRECTORY lua/ DESTINATION ${CMAKE_INSTALL_DATADIR}/lua/5.1
   FILES_MATCHING PATTERN "*.lua" PATTERN "meta" EXCLUDE)
 install(DIRECTORY lua/moontide/meta/

@@ -132,7 +132,7 @@ class Sources:
         return standard.finish(name, dialect.expand(text))
 
     def touch(self, dialect: Dialect, name: str) -> str:
-        """Returns the comment from which host/db/mysql/mysql_galera.c reads a touch."""
+        """Returns the comment from which host/driver/db/mysql/mysql_galera.c reads a touch."""
         text = re.sub(r"--.*", "", self.touches.get(name, {}).get(dialect.name, ""))
         return f"/*touch {' '.join(dialect.expand(text).split())}*/" if text else ""
 
@@ -185,7 +185,7 @@ def c_row(name: str, text: str | None) -> str:
 
 
 def c_tables(sources: Sources) -> list[str]:
-    lines = ['#include "db/sql_files.h"', '#pragma GCC diagnostic ignored "-Woverlength-strings"']
+    lines = ['#include "driver/db/sql_files.h"', '#pragma GCC diagnostic ignored "-Woverlength-strings"']
     for dialect in sources.dialects:
         lines.append(f"static const struct sql_file {dialect.name}_statements[] = {{")
         lines += [c_row(name, sources.statement(dialect, name)) for name in sources.statements]
@@ -203,7 +203,7 @@ def c_tables(sources: Sources) -> list[str]:
 def c_header(sources: Sources) -> list[str]:
     names = [f"#define SQL_{name.upper()} ((enum sql_statement){number})"
              for number, name in enumerate(sources.statements)]
-    return ["#ifndef SQL_STATEMENTS_H", "#define SQL_STATEMENTS_H", '#include "db/catalog.h"',
+    return ["#ifndef SQL_STATEMENTS_H", "#define SQL_STATEMENTS_H", '#include "driver/db/catalog.h"',
             *names, f"#define SQL_COUNT {len(names)}", "#endif"]
 
 

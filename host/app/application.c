@@ -1,13 +1,13 @@
 #include "app/application.h"
 
 #include "app/tagging.h"
-#include "consumer/store/deadline.h"
-#include "db/url.h"
+#include "driver/db/url.h"
+#include "driver/net/http_client.h"
+#include "engine/rows/deadline.h"
 #include "model/saga/saga_table.h"
-#include "outcall/http_client.h"
-#include "schema/routines.h"
-#include "schema/schema.h"
 #include "script/vm/probe.h"
+#include "store/schema/routines.h"
+#include "store/schema/schema.h"
 
 #include "app/table_sources.h"
 #include "base/log_limit.h"

@@ -5,19 +5,19 @@
 #ifndef HOST_APP_APPLICATION_H
 #define HOST_APP_APPLICATION_H
 
+#include "app/config/settings.h"
 #include "app/typed_names.h"
-#include "config/settings.h"
-#include "db/catalog.h"
-#include "db/db.h"
+#include "base/telemetry/telemetry.h"
+#include "driver/db/catalog.h"
+#include "driver/db/db.h"
+#include "model/publish/outbox.h"
 #include "model/typed/typed_store.h"
-#include "outbox/outbox.h"
 #include "script/script.h"
-#include "telemetry/telemetry.h"
-#include "topic/capture.h"
-#include "topic/event_store.h"
-#include "topic/read_model_topic.h"
+#include "store/topic/events/capture.h"
+#include "store/topic/events/event_store.h"
+#include "store/topic/read_model_topic.h"
 
-struct sender_function; /* outbox/sender.h */
+struct sender_function; /* feature/outbox/sender.h */
 
 enum application_need {
     APPLICATION_DATABASE = 1 << 0,  /* connect; schema_prepare */

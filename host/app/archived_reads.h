@@ -5,7 +5,7 @@
 #define HOST_APP_ARCHIVED_READS_H
 
 #include "app/application.h"
-#include "consumer/store/archived_replay.h"
+#include "engine/rows/archived_replay.h"
 #include "model/tags/tag_rules.h"
 
 /** The result borrows from the application. */

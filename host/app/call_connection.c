@@ -1,6 +1,6 @@
 #include "app/call_connection.h"
 
-#include "db/url.h"
+#include "driver/db/url.h"
 
 /* Ends in ".db", so that the usual patterns of .gitignore match it. */
 #define SUFFIX ".calls.db"

@@ -1,7 +1,7 @@
 /*
  * Call connection -- where the keys of a blocking HTTP call are stored while
- * the handler's transaction is open (outcall/call_store.h). A server takes them
- * on a second connection. A database file has one writer, so they go to a
+ * the handler's transaction is open (model/http/call_store.h). A server takes
+ * them on a second connection. A database file has one writer, so they go to a
  * second file beside it.
  */
 #ifndef HOST_APP_CALL_CONNECTION_H

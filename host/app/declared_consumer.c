@@ -5,14 +5,14 @@
 #include "app/typed_events.h"
 #include "base/memory.h"
 #include "base/sizes.h"
-#include "consumer/core/sources.h"
-#include "consumer/store/delivery_name.h"
+#include "engine/core/sources.h"
+#include "engine/rows/delivery_name.h"
+#include "feature/outbox/route.h"
 #include "model/effect/listener.h"
+#include "model/http/caller.h"
 #include "model/projection/projection.h"
 #include "model/projection/sql_projection.h"
 #include "model/saga/saga.h"
-#include "outbox/route.h"
-#include "outcall/caller.h"
 
 struct consumer_env declared_consumer_env(const struct application *app)
 {

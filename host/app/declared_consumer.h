@@ -7,7 +7,7 @@
 #define HOST_APP_DECLARED_CONSUMER_H
 
 #include "app/application.h"
-#include "consumer/core/consumer.h"
+#include "engine/core/consumer.h"
 #include "model/aggregate/aggregate.h"
 #include "model/effect/effects.h"
 #include "model/projection/projection.h"

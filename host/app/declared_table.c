@@ -1,7 +1,7 @@
 #include "app/declared_table.h"
 
 #include "base/memory.h"
-#include "consumer/store/registry.h"
+#include "engine/rows/registry.h"
 
 /* Converts the declaration for the schema layer. The caller frees `fields`. */
 static struct query_table table_of(const struct declaration *declaration)

@@ -7,7 +7,7 @@
 #define HOST_APP_DECLARED_TABLE_H
 
 #include "app/application.h"
-#include "schema/query_table_change.h"
+#include "store/schema/query_table_change.h"
 
 /** Creates or checks the query table; see query_table_prepare. */
 enum status declared_table_prepare(struct application *app,

@@ -2,7 +2,7 @@
 
 #include "base/hash.h"
 #include "base/sizes.h"
-#include "consumer/run/narrow.h"
+#include "engine/step/narrow.h"
 #include "model/handler_unit.h"
 
 struct walk {

@@ -1,7 +1,7 @@
 /*
  * Key progress -- finds how far the partitions of a consumer with a key
  * function really are. A busy host does not write the checkpoints of partitions
- * that had no key (consumer/run/narrow.h).
+ * that had no key (engine/step/narrow.h).
  */
 #ifndef HOST_APP_KEY_PROGRESS_H
 #define HOST_APP_KEY_PROGRESS_H

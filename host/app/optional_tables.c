@@ -1,9 +1,9 @@
 #include "app/optional_tables.h"
 
 #include "base/backoff.h"
-#include "schema/keys.h"
-#include "schema/rights.h"
-#include "schema/schema.h"
+#include "store/schema/keys.h"
+#include "store/schema/rights.h"
+#include "store/schema/schema.h"
 
 #define READ_WRITE (RIGHT_SELECT | RIGHT_INSERT | RIGHT_UPDATE | RIGHT_DELETE)
 

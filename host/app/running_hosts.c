@@ -1,7 +1,7 @@
 #include "app/running_hosts.h"
 
-#include "schema/state_table.h"
 #include "sql_statements.h"
+#include "store/schema/state_table.h"
 
 #define KIND "host-release"
 #define RELEASE                                                                \

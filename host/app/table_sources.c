@@ -1,9 +1,9 @@
 #include "app/table_sources.h"
 
-#include "config/settings_databases.h"
-#include "db/url.h"
-#include "source/source.h"
-#include "source/source_linked.h"
+#include "app/config/settings_databases.h"
+#include "driver/db/url.h"
+#include "store/source/source.h"
+#include "store/source/source_linked.h"
 
 static const struct source_declaration *find(void *arg, const char *name)
 {

@@ -1,6 +1,6 @@
 /*
- * Table sources -- connects source/source.h to an application's settings and
- * scripts.
+ * Table sources -- connects store/source/source.h to an application's settings
+ * and scripts.
  */
 #ifndef HOST_APP_TABLE_SOURCES_H
 #define HOST_APP_TABLE_SOURCES_H

@@ -4,7 +4,7 @@
 #include "base/sizes.h"
 #include "model/tags/tag_spelling.h"
 #include "script/call/tag_call.h"
-#include "topic/event_page.h"
+#include "store/topic/event_page.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

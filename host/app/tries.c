@@ -3,8 +3,8 @@
 #include "base/backoff.h"
 #include "base/clock.h"
 #include "base/system.h"
-#include "consumer/operate/operation.h"
-#include "db/db_yield.h"
+#include "driver/db/db_yield.h"
+#include "engine/operate/operation.h"
 
 #define TRY_FOR (10 * CLOCK_SECOND)
 /* Retry time for a read-only server. It is short, because the server may stay

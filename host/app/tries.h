@@ -22,8 +22,9 @@ typedef enum status tries_fn(void *arg, struct diag *diag);
  * last status. A try that ended in LOST may have committed, so `once` must
  * detect the writes of an earlier try.
  *
- * On a connection that yields (db/db_yield.h), a try that waited for a lock is
- * not repeated: it returns BUSY with nothing stored, and shortens later waits.
+ * On a connection that yields (driver/db/db_yield.h), a try that waited for a
+ * lock is not repeated: it returns BUSY with nothing stored, and shortens later
+ * waits.
  */
 enum status tries_run(struct db *db, tries_fn *once, void *arg,
                       struct diag *diag) MUST_CHECK;

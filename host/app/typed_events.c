@@ -2,8 +2,8 @@
 
 #include "app/declared_table.h"
 #include "app/optional_tables.h"
-#include "job/job_upkeep.h"
-#include "job/job_view.h"
+#include "feature/jobs/job_upkeep.h"
+#include "feature/jobs/job_view.h"
 #include "model/typed/typed_schema.h"
 
 #include <inttypes.h>

@@ -1,7 +1,7 @@
 /*
  * Result -- describes the members of a JSON object once. A type's function
  * lists them with the calls below. With a value, it writes the JSON. With a
- * zeroed value, it writes the shape for OpenAPI (admin/shape.h).
+ * zeroed value, it writes the shape for OpenAPI (front/http/shape.h).
  *
  * A key can end with "?" if the member may be absent, then with "|null". An
  * empty value (NULL, TEXT_NONE or the time 0) is written as null if the key

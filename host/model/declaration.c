@@ -1,9 +1,9 @@
 #include "model/declaration.h"
 
 #include "base/json.h"
-#include "consumer/store/registry.h"
-#include "topic/event_page.h"
-#include "topic/read_model_topic.h"
+#include "engine/rows/registry.h"
+#include "store/topic/event_page.h"
+#include "store/topic/read_model_topic.h"
 
 bool declaration_reads(const struct declaration *declaration, struct text type)
 {

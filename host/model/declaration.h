@@ -7,11 +7,11 @@
 #define HOST_MODEL_DECLARATION_H
 
 #include "base/text.h"
-#include "consumer/store/fingerprint.h"
-#include "consumer/store/policy.h"
-#include "db/shape.h"
-#include "schema/query_table.h"
-#include "topic/message.h"
+#include "driver/db/shape.h"
+#include "engine/rows/fingerprint.h"
+#include "engine/rows/policy.h"
+#include "store/schema/query_table.h"
+#include "store/topic/message.h"
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -97,7 +97,7 @@ struct declaration_association {
     bool ignores_unknown; /* unknown = "ignore" */
 };
 
-struct event_filter;   /* topic/event_page.h */
+struct event_filter;   /* store/topic/event_page.h */
 struct publisher;      /* model/publisher.h */
 struct saga_step_rule; /* model/saga/saga_steps.h */
 
@@ -178,9 +178,9 @@ struct declaration {
     const struct publisher *publisher;
     bool maps;                      /* has a map function */
     struct fingerprint fingerprint; /* projections only */
-    char version[DIGEST_LEN + 1];   /* see consumer/store/owner.h */
+    char version[DIGEST_LEN + 1];   /* see engine/rows/owner.h */
     /* Digest of all that the key function can read, or "". It is in no
-     * fingerprint; see deploy/manifest.h. */
+     * fingerprint; see app/deploy/manifest.h. */
     const char *key_reach;
     /* The key function reads only its message. Other keys therefore need a new
      * text or upcast step, which a deployment notices. */
@@ -245,7 +245,7 @@ declaration_error_policy(const struct declaration *declaration,
 const char *declaration_kind_word(enum declaration_kind kind);
 
 /** The consumer type that the declaration runs as
- * (consumer/store/registry.h). */
+ * (engine/rows/registry.h). */
 const char *declaration_consumer_type(const struct declaration *declaration);
 
 /** Whether the declaration is a projection: its fingerprint is checked and its

@@ -11,7 +11,7 @@
 #define HOST_MODEL_EVENT_TYPES_H
 
 #include "base/canonical.h"
-#include "consumer/store/failure.h"
+#include "engine/rows/failure.h"
 #include "model/declaration.h"
 #include "model/event_personal.h"
 

@@ -8,7 +8,7 @@
 
 #include "base/arena.h"
 #include "base/canonical.h"
-#include "db/value.h"
+#include "driver/db/value.h"
 #include "model/declaration.h"
 
 #define FIELD_VALUE_TEXT_MAX 255 /* characters in a text column */

@@ -11,15 +11,15 @@
 #include "base/arena.h"
 #include "base/buffer.h"
 #include "base/status.h"
-#include "consumer/store/failure.h"
-#include "consumer/store/policy.h"
-#include "db/value.h"
+#include "driver/db/value.h"
+#include "engine/rows/failure.h"
+#include "engine/rows/policy.h"
 #include "model/declaration.h"
 #include "model/tag.h"
-#include "topic/append.h"
-#include "topic/message.h"
+#include "store/topic/events/append.h"
+#include "store/topic/message.h"
 
-struct append_event; /* topic/append.h */
+struct append_event; /* store/topic/events/append.h */
 struct effects;      /* model/effect/effects.h */
 struct saga_steps;   /* model/saga/saga_steps.h */
 struct handler_sql;  /* model/sql/handler_sql.h */

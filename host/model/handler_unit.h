@@ -5,7 +5,7 @@
 #ifndef HOST_MODEL_HANDLER_UNIT_H
 #define HOST_MODEL_HANDLER_UNIT_H
 
-#include "consumer/core/applier.h"
+#include "engine/core/applier.h"
 #include "model/handler.h"
 
 /** Implements applier_ops.keys by calling the key function. */

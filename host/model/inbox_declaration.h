@@ -6,8 +6,8 @@
 
 #include "base/text.h"
 
-struct cloudevent;   /* connector/cloudevent.h */
-struct wire_message; /* connector/wire.h */
+struct cloudevent;   /* driver/net/cloudevent.h */
+struct wire_message; /* driver/net/wire.h */
 
 /** Owned by the script. Optional strings are NULL. */
 struct inbox_declaration {

@@ -2,7 +2,7 @@
 
 #include "base/json.h"
 #include "base/json_member.h"
-#include "telemetry/traceparent.h"
+#include "base/telemetry/traceparent.h"
 
 #include <string.h>
 

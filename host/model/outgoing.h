@@ -11,8 +11,8 @@
 #include "base/json.h"
 #include "base/status.h"
 #include "base/uuid.h"
-#include "topic/append_job.h"
-#include "topic/message.h"
+#include "store/topic/events/append_job.h"
+#include "store/topic/message.h"
 
 /** Maximum characters in a route, type or ordering key. */
 #define OUTGOING_TEXT_MAX 255

@@ -6,7 +6,7 @@
 #define HOST_MODEL_PUBLISHER_H
 
 #include "base/text.h"
-#include "consumer/store/policy.h"
+#include "engine/rows/policy.h"
 
 /** The source and headers that a declaration adds to its messages. */
 struct envelope {

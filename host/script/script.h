@@ -10,7 +10,7 @@
 
 #include "base/clock.h"
 #include "base/log.h"
-#include "connector/connector.h"
+#include "driver/net/connector.h"
 #include "model/event_types.h"
 #include "model/handler.h"
 #include "model/inbox_declaration.h"
@@ -18,10 +18,10 @@
 #include "model/schedule_declaration.h"
 #include "script/vm/script_inputs.h"
 #include "script/vm/source_set.h"
-#include "source/source_row.h"
-#include "topic/append.h"
+#include "store/source/source_row.h"
+#include "store/topic/events/append.h"
 
-struct attempt_slot; /* consumer/core/attempt_slot.h */
+struct attempt_slot; /* engine/core/attempt_slot.h */
 struct script;       /* script/script.c */
 
 struct script_limits {

@@ -1,4 +1,4 @@
---- Finds the event store for `moontide new --from`. host/cli/new_from.c calls this module.
+--- Finds the event store for `moontide new --from`. host/front/cli/develop/new_from.c calls this module.
 local declare_source = require "moontide.declare_source"
 local files = require "moontide.adopt_files"
 local guess = require "moontide.adopt_guess"
@@ -13,7 +13,7 @@ local take = require "moontide.declare_take"
 
 ---@class AdoptSample
 ---@field types table<string, AdoptType>
----@field findings string[] see host/source/source_inspect.h
+---@field findings string[] see host/store/source/source_inspect.h
 ---@field no_rule? string why no rule for gaps applies by default
 ---@field blocks boolean writers draw positions in blocks, which `settle` cannot make up for
 ---@field omitted? string a table that has further events of this Moontide store

@@ -1,5 +1,5 @@
 --- The debugger's prompt. It runs in the stopped Lua state, which may be a
--- sandbox; host/kit/debugger_prompt.c provides `native`.
+-- sandbox; host/front/kit/debugger_prompt.c provides `native`.
 local _, native = ...
 
 local HELP = [[

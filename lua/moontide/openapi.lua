@@ -1,4 +1,4 @@
---- Builds the OpenAPI document from the routes and declarations that host/admin/openapi.c describes.
+--- Builds the OpenAPI document from the routes and declarations that host/front/http/openapi.c describes.
 local json = require "moontide.openapi_json"
 local schemas = require "moontide.openapi_schema"
 

@@ -22,7 +22,7 @@ function M.ref(name) return { ["$ref"] = "#/components/schemas/" .. name } end
 ---@return table
 local function or_null(schema) return { anyOf = { schema, { type = "null" } } } end
 
---- Converts the notation of host/admin/shape.h. An object lists its keys in order.
+--- Converts the notation of host/front/http/shape.h. An object lists its keys in order.
 ---@param shape string|table
 ---@return table
 function M.shape(shape)

@@ -1,4 +1,4 @@
---- Prints the JSON result of an operation as text. host/cli/printer.c calls `run`, which selects the function of a
+--- Prints the JSON result of an operation as text. host/front/cli/printer.c calls `run`, which selects the function of a
 -- module print_SUBJECT. Not part of the interface for scripts or specs.
 
 ---@class moontide.print.Native

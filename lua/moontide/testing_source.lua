@@ -1,4 +1,4 @@
---- Fills the table that stands in for a source; see host/kit/test_source.c.
+--- Fills the table that stands in for a source; see host/front/kit/test_source.c.
 local NAME_BYTES = 24
 
 ---@param source string

@@ -8,7 +8,8 @@
 
 #include <sqlite3.h>
 
-/* The session of host/db/sqlite, so that both pay for the same safety. */
+/* The session of host/driver/db/sqlite, so that both pay for the same safety.
+ */
 static const char *const bare_pragmas = "PRAGMA journal_mode = WAL;"
                                         "PRAGMA synchronous = FULL;"
                                         "PRAGMA foreign_keys = ON;"

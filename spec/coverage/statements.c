@@ -3,7 +3,7 @@
  * The coverage build links these wrappers around the catalog. Each first use
  * adds the line "DIALECT NAME" to the file that SPEC_STATEMENTS names.
  */
-#include "db/sql_files.h"
+#include "driver/db/sql_files.h"
 #include "sql_statements.h"
 
 #include <pthread.h>

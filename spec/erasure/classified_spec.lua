@@ -1,7 +1,7 @@
 -- Every text column of the host's tables needs a decision on what an erasure does with it.
 local process = require "spec.support.process"
 
--- erased: host/erasure rewrites, redacts, deletes or reports it. Add the column there first.
+-- erased: host/feature/erasure rewrites, redacts, deletes or reports it. Add the column there first.
 -- key:    the id of a stream, read model, saga or row. It cannot be erased, and is reported at the row that it names.
 -- host:   only the host and the scripts supply it: names, states, positions, code locations and digests.
 local TABLES = {

@@ -1,6 +1,6 @@
 /* Reads any bytes as an archive. The events before the first error must survive
  * being written and read again, and a changed byte must then be noticed. */
-#include "archive/archive_file.h"
+#include "feature/archive/archive_file.h"
 
 #include <stdlib.h>
 

@@ -3,7 +3,7 @@
  * either refused or give an attempt within its bounds, with a valid retry time.
  */
 #include "base/clock.h"
-#include "consumer/core/attempt_slot.h"
+#include "engine/core/attempt_slot.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -2,7 +2,7 @@
  * The stored idempotency keys under libFuzzer: parsed keys survive printing,
  * and a new call still gets a valid number.
  */
-#include "outcall/call_keys.h"
+#include "model/http/call_keys.h"
 
 #include <stdlib.h>
 

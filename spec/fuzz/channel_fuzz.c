@@ -3,7 +3,7 @@
  * that a worker may send or are refused. A message that is written again reads
  * back the same.
  */
-#include "ipc/channel.h"
+#include "app/ipc/channel.h"
 
 #include <stdlib.h>
 

@@ -1,7 +1,7 @@
 /* Checked header templates must expand to JSON without control characters. */
 #undef NDEBUG
 #include "base/json.h"
-#include "connector/headers.h"
+#include "driver/net/headers.h"
 
 #include <assert.h>
 #include <ctype.h>

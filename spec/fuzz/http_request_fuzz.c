@@ -3,9 +3,9 @@
  * of NAME=VALUE that serve as headers (capitalized) or as the query, then an
  * empty line and the body of a POST.
  */
-#include "admin/access.h"
 #include "base/json.h"
 #include "base/memory.h"
+#include "front/http/access.h"
 
 #include <stdlib.h>
 

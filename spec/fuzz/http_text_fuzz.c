@@ -1,7 +1,7 @@
 /* The input is read as a list's cursor, and as an error with script paths. */
-#include "admin/problem.h"
+#include "app/ops/op_list.h"
 #include "base/memory.h"
-#include "ops/op_list.h"
+#include "front/http/problem.h"
 
 #include <stdlib.h>
 

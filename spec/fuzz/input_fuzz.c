@@ -2,7 +2,7 @@
  * Fuzzes event input. No input makes the reader leave its buffer. Accepted
  * events pass the event store's checks, or fail only its rules for names.
  */
-#include "input/input.h"
+#include "store/input/input.h"
 
 #include "base/json.h"
 

@@ -2,7 +2,7 @@
  * Any input is parsed into values that lie within it, and each value is encoded
  * with the length that it had. No E frame counts as a success.
  */
-#include "db/jdbc/jdbc_wire.h"
+#include "driver/db/jdbc/jdbc_wire.h"
 
 #include <stdlib.h>
 

@@ -3,7 +3,7 @@
  * links. Valid text must survive each round trip.
  */
 #include "base/encoding.h"
-#include "db/link/link_text.h"
+#include "driver/db/link/link_text.h"
 
 #include <stdint.h>
 #include <stdlib.h>

@@ -2,7 +2,7 @@
  * Any input is parsed into frames that lie within it, and a frame is parsed the
  * same way whatever follows it.
  */
-#include "connector/module/nats_protocol.h"
+#include "driver/net/module/nats_protocol.h"
 
 #include <stdlib.h>
 

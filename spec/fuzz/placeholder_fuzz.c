@@ -2,7 +2,7 @@
  * Any bytes through the placeholder scanner of every dialect. What is not a
  * parameter must come out as it went in.
  */
-#include "db/placeholder.h"
+#include "driver/db/placeholder.h"
 
 #include <stdint.h>
 #include <stdlib.h>

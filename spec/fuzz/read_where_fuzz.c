@@ -1,8 +1,8 @@
 /* Any text is a condition or a usage error, and text in a JSON array is read
  * back as one value. */
 #undef NDEBUG
+#include "app/ops/read/read_where.h"
 #include "base/json.h"
-#include "ops/read_where.h"
 
 #include <assert.h>
 

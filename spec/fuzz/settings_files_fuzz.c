@@ -2,7 +2,7 @@
  * The copy of the configuration under libFuzzer: reading stays within the
  * input, and writing the files again gives the same bytes.
  */
-#include "config/settings_files.h"
+#include "app/config/settings_files.h"
 
 #include <stdlib.h>
 

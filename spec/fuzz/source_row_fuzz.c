@@ -3,7 +3,7 @@
 #undef NDEBUG
 #include "base/clock.h"
 #include "base/json.h"
-#include "source/source_row.h"
+#include "store/source/source_row.h"
 
 #include <assert.h>
 

@@ -2,7 +2,7 @@
  * The scalar scanner stays within any input. The exported literal is a Lua
  * string that equals the input, unless a secret was masked.
  */
-#include "ops/spec_text.h"
+#include "app/ops/letters/spec_text.h"
 
 #include "base/arena.h"
 #include "base/buffer.h"

@@ -1,8 +1,8 @@
 /*
  * The parsers of `tables` files advance on any input and stay within it.
  */
-#include "db/placeholder.h"
-#include "schema/table_definition.h"
+#include "driver/db/placeholder.h"
+#include "store/schema/table_definition.h"
 
 #include <stdint.h>
 #include <stdlib.h>

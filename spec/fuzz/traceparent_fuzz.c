@@ -1,8 +1,8 @@
 /* Any bytes as a header, metadata and OTEL_* pairs must yield valid JSON. */
 #undef NDEBUG
 #include "base/json.h"
-#include "telemetry/traceparent.h"
-#include "telemetry/tracer_settings.h"
+#include "base/telemetry/traceparent.h"
+#include "base/telemetry/tracer_settings.h"
 
 #include <assert.h>
 #include <stdlib.h>

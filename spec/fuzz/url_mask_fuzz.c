@@ -1,6 +1,6 @@
 /* Any bytes are safe to mask, and a password with any bytes stays hidden. */
 #undef NDEBUG
-#include "db/url.h"
+#include "driver/db/url.h"
 
 #include <assert.h>
 #include <string.h>

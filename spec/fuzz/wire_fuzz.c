@@ -4,8 +4,8 @@
  * broker URL. In each further line, the first byte selects a header.
  */
 #include "base/json.h"
-#include "connector/endpoint.h"
-#include "connector/webhook.h"
+#include "driver/net/endpoint.h"
+#include "driver/net/webhook.h"
 
 #include <stdlib.h>
 

@@ -3,7 +3,7 @@
 #include "base/memory.h"
 #include "base/module.h"
 #include "chance.h"
-#include "connector/transport.h"
+#include "driver/net/transport.h"
 #include "fault.h"
 #include "observer.h"
 #include "task.h"

@@ -1,10 +1,10 @@
 #include "client.h"
 
+#include "app/command/append_batch.h"
+#include "app/command/command_group.h"
 #include "base/backoff.h"
 #include "broker.h"
 #include "chance.h"
-#include "command/append_batch.h"
-#include "command/command_group.h"
 #include "observer.h"
 #include "refusal.h"
 #include "trace.h"

@@ -2,7 +2,7 @@
 
 #include "base/memory.h"
 #include "chance.h"
-#include "db/driver_list.h"
+#include "driver/db/driver_list.h"
 #include "fault.h"
 #include "observer.h"
 #include "refusal.h"
@@ -99,8 +99,8 @@ static enum status begin(struct db_session *session, bool write,
     struct call call;
 
     if (enter(&call, session, "BEGIN", diag)) {
-        /* As in db/postgres/postgres_pipe.c, only a transaction that writes
-         * notices another server behind a pooler. */
+        /* As in driver/db/postgres/postgres_pipe.c, only a transaction that
+         * writes notices another server behind a pooler. */
         call.status = write && call.connection->server != server.id
                           ? lose(call.connection, diag)
                           : real->begin(session, write, diag);

@@ -1,6 +1,6 @@
 /*
  * Database -- SQLite behind a driver that fails as a server does. It replaces
- * db/driver_list.c.
+ * driver/db/driver_list.c.
  */
 #ifndef SPEC_SIMULATOR_DATABASE_H
 #define SPEC_SIMULATOR_DATABASE_H

@@ -2,7 +2,7 @@
 
 #include "base/backoff.h"
 #include "chance.h"
-#include "erasure/erasure.h"
+#include "feature/erasure/erasure.h"
 #include "observer.h"
 #include "refusal.h"
 #include "trace.h"

@@ -2,8 +2,8 @@
 
 #include "base/memory.h"
 #include "chance.h"
+#include "engine/partition/instance.h"
 #include "observer.h"
-#include "partition/instance.h"
 #include "refusal.h"
 #include "run/host/host_parts.h"
 #include "run/host/reload.h"

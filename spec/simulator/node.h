@@ -5,7 +5,7 @@
 #ifndef SPEC_SIMULATOR_NODE_H
 #define SPEC_SIMULATOR_NODE_H
 
-#include "consumer/core/attempt_slot.h"
+#include "engine/core/attempt_slot.h"
 #include "plan.h"
 #include "task.h"
 

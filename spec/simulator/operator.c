@@ -1,9 +1,9 @@
 #include "operator.h"
 
+#include "app/ops/ops.h"
 #include "base/backoff.h"
 #include "chance.h"
 #include "observer.h"
-#include "ops/ops.h"
 #include "refusal.h"
 #include "trace.h"
 

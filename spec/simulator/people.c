@@ -1,9 +1,9 @@
 #include "people.h"
 
+#include "app/command/append_batch.h"
+#include "app/command/command_run.h"
 #include "base/backoff.h"
 #include "chance.h"
-#include "command/append_batch.h"
-#include "command/command_run.h"
 #include "observer.h"
 #include "refusal.h"
 #include "trace.h"

@@ -6,7 +6,7 @@
 #ifndef SPEC_SIMULATOR_PLAN_H
 #define SPEC_SIMULATOR_PLAN_H
 
-#include "config/settings.h"
+#include "app/config/settings.h"
 #include "fault.h"
 
 #define PLAN_NODES    3

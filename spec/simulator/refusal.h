@@ -5,7 +5,7 @@
 #ifndef SPEC_SIMULATOR_REFUSAL_H
 #define SPEC_SIMULATOR_REFUSAL_H
 
-#include "db/driver.h"
+#include "driver/db/driver.h"
 #include "fault.h"
 
 /** Starts `fault` if it is of these kinds. FAULT_DENY applies to one of the

@@ -1,7 +1,7 @@
 #include "reuse.h"
 
-#include "db/catalog.h"
-#include "db/sqlite/sqlite.h"
+#include "driver/db/catalog.h"
+#include "driver/db/sqlite/sqlite.h"
 #include "sql_statements.h"
 #include "trace.h"
 

@@ -1,11 +1,11 @@
 /*
  * Reuse -- keeps the work that SQLite would repeat at each start of a process.
- * The functions have the contracts of db/driver.h.
+ * The functions have the contracts of driver/db/driver.h.
  */
 #ifndef SPEC_SIMULATOR_REUSE_H
 #define SPEC_SIMULATOR_REUSE_H
 
-#include "db/driver.h"
+#include "driver/db/driver.h"
 
 /** A closed connection serves the next process, with its prepared statements.
  */

@@ -1,5 +1,5 @@
 # The simulator's own files define every function of base/system.c, base/module.c,
-# db/driver_list.c and connector/connector_thread.c, so the linker leaves those out.
+# driver/db/driver_list.c and driver/net/connector_thread.c, so the linker leaves those out.
 file(GLOB SIMULATOR_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/*.c)
 add_executable(simulator ${SIMULATOR_SOURCES})
 # The static SQLite is faster, because its functions call each other directly.

@@ -2,10 +2,10 @@
 
 #include "app/declared_consumer.h"
 #include "base/backoff.h"
-#include "consumer/recovery/crash_record.h"
+#include "engine/partition/instance.h"
+#include "engine/recovery/crash_record.h"
 #include "node.h"
 #include "observer.h"
-#include "partition/instance.h"
 #include "refusal.h"
 #include "run/upkeep/compactor.h"
 #include "run/upkeep/mark_keeper.h"

@@ -1,6 +1,6 @@
-/* Replaces connector/connector_thread.c, so that outbox senders and inbox
+/* Replaces driver/net/connector_thread.c, so that outbox senders and inbox
  * readers run as tasks. */
-#include "connector/connector_thread.h"
+#include "driver/net/connector_thread.h"
 
 #include "base/memory.h"
 #include "task.h"

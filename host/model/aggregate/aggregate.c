@@ -3,10 +3,10 @@
 #include "base/json.h"
 #include "base/memory.h"
 #include "base/refusal.h"
+#include "base/telemetry/span.h"
 #include "model/aggregate/snapshot.h"
-#include "telemetry/span.h"
-#include "topic/append.h"
-#include "topic/closed_streams.h"
+#include "store/topic/events/append.h"
+#include "store/topic/events/closed_streams.h"
 
 enum status aggregates_open(const struct aggregates_options *options,
                             struct aggregates **aggregates, struct diag *diag)

@@ -5,19 +5,19 @@
  * same way, but loads the events that its query selects.
  *
  * This module never begins, commits or rolls back. `moontide command` gives a
- * command its own transaction (command/command_run.c). Listeners and sagas call
- * aggregate_dispatch in theirs.
+ * command its own transaction (app/command/command_run.c). Listeners and sagas
+ * call aggregate_dispatch in theirs.
  */
 #ifndef HOST_MODEL_AGGREGATE_AGGREGATE_H
 #define HOST_MODEL_AGGREGATE_AGGREGATE_H
 
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/telemetry/telemetry.h"
 #include "model/event_types.h"
 #include "model/handler.h"
-#include "schema/names.h"
-#include "telemetry/telemetry.h"
-#include "topic/event_stream.h"
+#include "store/schema/names.h"
+#include "store/topic/events/event_stream.h"
 
 struct tag_selection; /* model/tags/tag_selection.h */
 struct aggregates;    /* model/aggregate/aggregate.c */

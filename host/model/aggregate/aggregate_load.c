@@ -3,7 +3,7 @@
 #include "base/sizes.h"
 #include "model/aggregate/snapshot.h"
 #include "model/tags/tag_selection.h"
-#include "topic/event_stream.h"
+#include "store/topic/events/event_stream.h"
 
 #include <inttypes.h>
 

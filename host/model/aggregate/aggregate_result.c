@@ -3,10 +3,10 @@
 #include "base/json.h"
 #include "base/json_member.h"
 #include "base/refusal.h"
-#include "consumer/store/deadline.h"
+#include "engine/rows/deadline.h"
 #include "model/aggregate/command_digest.h"
 #include "model/aggregate/command_results.h"
-#include "topic/event_stream.h"
+#include "store/topic/events/event_stream.h"
 
 #include <inttypes.h>
 

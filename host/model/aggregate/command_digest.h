@@ -10,10 +10,10 @@
 #define HOST_MODEL_AGGREGATE_COMMAND_DIGEST_H
 
 #include "base/digest.h"
-#include "db/catalog.h"
-#include "db/db.h"
+#include "driver/db/catalog.h"
+#include "driver/db/db.h"
 #include "model/declaration.h"
-#include "schema/names.h"
+#include "store/schema/names.h"
 
 struct command_digest {
     struct uuid id;

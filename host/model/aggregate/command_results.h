@@ -7,9 +7,9 @@
 #define HOST_MODEL_AGGREGATE_COMMAND_RESULTS_H
 
 #include "base/arena.h"
-#include "db/catalog.h"
-#include "db/db.h"
-#include "schema/names.h"
+#include "driver/db/catalog.h"
+#include "driver/db/db.h"
+#include "store/schema/names.h"
 
 /**
  * A stored command result. Texts are borrowed when writing, and live in the

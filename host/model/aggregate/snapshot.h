@@ -7,9 +7,9 @@
 #define HOST_MODEL_AGGREGATE_SNAPSHOT_H
 
 #include "base/arena.h"
-#include "db/catalog.h"
-#include "db/db.h"
-#include "schema/names.h"
+#include "driver/db/catalog.h"
+#include "driver/db/db.h"
+#include "store/schema/names.h"
 
 struct snapshots; /* model/aggregate/snapshot.c: the tables and their statements
                    */

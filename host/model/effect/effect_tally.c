@@ -1,6 +1,6 @@
 #include "model/effect/effect_tally.h"
 
-#include "telemetry/metrics.h"
+#include "base/telemetry/metrics.h"
 
 void effect_tally_add(struct effect_tally *tally, const char *source,
                       const char *kind, struct text target)

@@ -3,11 +3,11 @@
 #include "base/map.h"
 #include "base/memory.h"
 #include "base/refusal.h"
-#include "consumer/store/deadline.h"
-#include "consumer/store/delivery_name.h"
+#include "engine/rows/deadline.h"
+#include "engine/rows/delivery_name.h"
 #include "model/effect/effect_tally.h"
 #include "model/typed/typed_emit.h"
-#include "topic/notify.h"
+#include "store/topic/notify.h"
 
 #include <assert.h>
 #include <inttypes.h>

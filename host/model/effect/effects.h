@@ -14,7 +14,7 @@
 #include "model/aggregate/aggregate.h"
 #include "model/outgoing.h"
 #include "model/typed/typed_store.h"
-#include "topic/capture.h"
+#include "store/topic/events/capture.h"
 
 struct effects; /* model/effect/effects.c */
 
@@ -33,7 +33,7 @@ struct effects_connection {
 };
 
 struct effects_options {
-    /* Name used in delivery ids (consumer/store/delivery_name.h). If it is NULL
+    /* Name used in delivery ids (engine/rows/delivery_name.h). If it is NULL
      * or empty, the declared name is used. */
     const struct delivery_name *delivery_name;
     struct capture *capture;
@@ -46,14 +46,14 @@ struct effects_options {
     struct db *db;
     struct effects_connection second;
     struct typed_env typed;   /* its arena is not set */
-    struct http_client *http; /* outcall/http_client.h */
+    struct http_client *http; /* driver/net/http_client.h */
     struct metrics *metrics;  /* may be NULL */
 };
 
 /** The state of one run of a listener's handler. */
 struct effects_scope {
     struct journal
-        *journal; /* outcall/journal.h; NULL: the run cannot be suspended */
+        *journal; /* model/http/journal.h; NULL: the run cannot be suspended */
     const struct uuid *delivery_id; /* NULL: derived from the message */
     int calls;                      /* number of ctx:http calls */
     int depth;                      /* nesting depth of synchronous listeners */
@@ -96,7 +96,7 @@ enum status effects_cancel_jobs(struct effects *effects, struct text unique,
 
 /**
  * Buffers a copy of an event for the current call. INVALID if a field is
- * invalid (topic/capture.h).
+ * invalid (store/topic/events/capture.h).
  */
 enum status effects_emit(struct effects *effects,
                          const struct append_event *event,

@@ -1,6 +1,6 @@
 #include "model/effect/effects_unit.h"
 
-#include "consumer/core/applier.h"
+#include "engine/core/applier.h"
 
 enum status effects_unit_check(struct effects *effects,
                                const struct handler *handler,

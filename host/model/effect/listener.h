@@ -7,7 +7,7 @@
 #ifndef HOST_MODEL_EFFECT_LISTENER_H
 #define HOST_MODEL_EFFECT_LISTENER_H
 
-#include "consumer/core/applier.h"
+#include "engine/core/applier.h"
 #include "model/effect/effects.h"
 #include "model/handler.h"
 
@@ -32,7 +32,7 @@ bool listener_may_lock(const struct listener *listener);
 /** Sets the scope in which the next unit runs. */
 void listener_set_scope(struct listener *listener, struct effects_scope scope);
 
-/** Callbacks that run before and after each unit; see outcall/caller.h. A
+/** Callbacks that run before and after each unit; see model/http/caller.h. A
  * suspended batch returns BUSY. */
 struct listener_gate {
     bool (*admit)(void *self, const struct unit *unit);

@@ -10,9 +10,9 @@
 #define HOST_MODEL_PROJECTION_PROJECTION_H
 
 #include "base/clock.h"
-#include "consumer/core/applier.h"
+#include "engine/core/applier.h"
 #include "model/handler.h"
-#include "schema/names.h"
+#include "store/schema/names.h"
 
 struct projection; /* model/projection/projection.c */
 

@@ -1,7 +1,7 @@
 #include "model/projection/projection_delete.h"
 
 #include "sql_statements.h"
-#include "topic/read_model_switch.h"
+#include "store/topic/models/read_model_switch.h"
 
 struct finding {
     const struct projection_delete *delete;

@@ -5,7 +5,7 @@
 #ifndef HOST_MODEL_PROJECTION_PROJECTION_FOLD_H
 #define HOST_MODEL_PROJECTION_PROJECTION_FOLD_H
 
-#include "consumer/core/applier.h"
+#include "engine/core/applier.h"
 #include "model/handler.h"
 
 /** The read model of one key, after the messages that were applied so far. */

@@ -9,10 +9,10 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
-#include "consumer/store/failure.h"
+#include "engine/rows/failure.h"
 #include "model/declaration.h"
-#include "topic/message.h"
-#include "topic/read_model_append.h"
+#include "store/topic/message.h"
+#include "store/topic/models/read_model_append.h"
 
 /** An index that means "no entry" or "no unit". */
 #define PROJECTION_TOPIC_NONE SIZE_MAX

@@ -1,8 +1,8 @@
 #include "model/projection/projection_unique.h"
 
 #include "base/sizes.h"
-#include "db/placeholder.h"
-#include "db/shape.h"
+#include "driver/db/placeholder.h"
+#include "driver/db/shape.h"
 
 struct search {
     const struct projection_delete *of;

@@ -2,8 +2,8 @@
 
 #include "base/buffer.h"
 #include "base/memory.h"
-#include "db/placeholder.h"
-#include "db/shape.h"
+#include "driver/db/placeholder.h"
+#include "driver/db/shape.h"
 #include "model/field_value.h"
 
 #define WHERE_MAX  32

@@ -5,7 +5,7 @@
 #ifndef HOST_MODEL_PROJECTION_READ_MODEL_H
 #define HOST_MODEL_PROJECTION_READ_MODEL_H
 
-#include "db/db.h"
+#include "driver/db/db.h"
 #include "model/declaration.h"
 
 #define READ_MODEL_IN     "in"

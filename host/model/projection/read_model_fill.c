@@ -3,8 +3,8 @@
 #include "base/map.h"
 #include "base/sizes.h"
 #include "sql_statements.h"
-#include "topic/read_model_append.h"
-#include "topic/read_model_switch.h"
+#include "store/topic/models/read_model_append.h"
+#include "store/topic/models/read_model_switch.h"
 
 struct batch {
     const struct read_model_fill *fill;

@@ -8,9 +8,9 @@
 #define HOST_MODEL_PROJECTION_READ_MODEL_FILL_H
 
 #include "base/clock.h"
-#include "db/catalog.h"
+#include "driver/db/catalog.h"
 #include "model/declaration.h"
-#include "schema/names.h"
+#include "store/schema/names.h"
 
 struct read_model_fill {
     const struct declaration *declaration; /* the keyed projection */

@@ -2,9 +2,9 @@
 
 #include "base/map.h"
 #include "base/sizes.h"
-#include "db/shape.h"
+#include "driver/db/shape.h"
 #include "sql_statements.h"
-#include "topic/read_model_switch.h"
+#include "store/topic/models/read_model_switch.h"
 
 struct entry {
     bool has_row, has_epoch, differs;

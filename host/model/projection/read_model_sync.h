@@ -6,8 +6,8 @@
 #ifndef HOST_MODEL_PROJECTION_READ_MODEL_SYNC_H
 #define HOST_MODEL_PROJECTION_READ_MODEL_SYNC_H
 
-#include "consumer/store/shadow.h"
-#include "topic/read_model_append.h"
+#include "engine/rows/shadow.h"
+#include "store/topic/models/read_model_append.h"
 
 /** Syncs the next batch of keys under shadow_lock. Advances
  * shadow->synced_through in memory, and sets it to NULL after the last key. */

@@ -1,6 +1,6 @@
 #include "model/projection/read_model_table.h"
 
-#include "db/shape.h"
+#include "driver/db/shape.h"
 #include "sql_statements.h"
 
 enum { ID, MESSAGE, STATE, FIXED };

@@ -6,10 +6,10 @@
 #define HOST_MODEL_PROJECTION_READ_MODEL_TABLE_H
 
 #include "base/arena.h"
-#include "consumer/core/applier.h"
-#include "db/db.h"
+#include "driver/db/db.h"
+#include "engine/core/applier.h"
 #include "model/declaration.h"
-#include "schema/names.h"
+#include "store/schema/names.h"
 
 struct read_model_update; /* model/projection/read_model_table.c */
 

@@ -6,8 +6,8 @@
 #ifndef HOST_MODEL_PROJECTION_SQL_PROJECTION_H
 #define HOST_MODEL_PROJECTION_SQL_PROJECTION_H
 
-#include "consumer/core/applier.h"
-#include "db/catalog.h"
+#include "driver/db/catalog.h"
+#include "engine/core/applier.h"
 #include "model/handler.h"
 #include "model/sql/sql_redirect.h"
 

@@ -1,7 +1,7 @@
 #include "model/saga/saga.h"
 
 #include "base/memory.h"
-#include "consumer/store/deadline.h"
+#include "engine/rows/deadline.h"
 #include "model/handler_unit.h"
 #include "model/saga/saga_association_store.h"
 #include "model/saga/saga_declared.h"

@@ -1,6 +1,6 @@
 #include "model/saga/saga_association.h"
 
-#include "consumer/batch/rival.h"
+#include "engine/batch/rival.h"
 #include "model/saga/saga_batch.h"
 #include "sql_statements.h"
 

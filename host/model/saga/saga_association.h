@@ -1,7 +1,7 @@
 /*
  * Saga association -- the second ids of the sagas in one transaction, and their
  * rows in MOONTIDE_SAGA_ASSOCIATIONS. The engine knows an association as the
- * alias "association:NAME=VALUE" (consumer/batch/alias.h).
+ * alias "association:NAME=VALUE" (engine/batch/alias.h).
  *
  * A value has at most one owner. A saga owns it until it dissociates the value
  * or completes. A saga with steps still handles replies after its end, so
@@ -11,10 +11,10 @@
 #define HOST_MODEL_SAGA_SAGA_ASSOCIATION_H
 
 #include "base/map.h"
-#include "consumer/core/applier.h"
-#include "db/catalog.h"
+#include "driver/db/catalog.h"
+#include "engine/core/applier.h"
 #include "model/handler.h"
-#include "schema/names.h"
+#include "store/schema/names.h"
 
 struct saga_batch; /* model/saga/saga_batch.h */
 

@@ -1,7 +1,7 @@
 #include "model/saga/saga_association_store.h"
 
-#include "schema/schema.h"
 #include "sql_statements.h"
+#include "store/schema/schema.h"
 
 static enum status refuse_row(void *arg, struct db_rows *row, struct diag *diag)
 {

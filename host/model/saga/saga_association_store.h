@@ -6,9 +6,9 @@
 #define HOST_MODEL_SAGA_SAGA_ASSOCIATION_STORE_H
 
 #include "base/arena.h"
-#include "db/catalog.h"
+#include "driver/db/catalog.h"
 #include "model/declaration.h"
-#include "schema/names.h"
+#include "store/schema/names.h"
 
 struct saga_association_listed {
     struct text name, value;

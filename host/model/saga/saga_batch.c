@@ -1,7 +1,7 @@
 #include "model/saga/saga_batch.h"
 
 #include "base/memory.h"
-#include "consumer/store/deadline.h"
+#include "engine/rows/deadline.h"
 #include "model/effect/effects_unit.h"
 #include "model/saga/saga_flow.h"
 

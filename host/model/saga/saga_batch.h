@@ -13,7 +13,7 @@
 
 #include "base/log.h"
 #include "base/map.h"
-#include "consumer/core/applier.h"
+#include "engine/core/applier.h"
 #include "model/effect/effects.h"
 #include "model/handler.h"
 #include "model/saga/saga_association.h"

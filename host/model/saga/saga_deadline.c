@@ -4,7 +4,7 @@
 #include "base/buffer.h"
 #include "base/map.h"
 #include "base/memory.h"
-#include "consumer/store/deadline.h"
+#include "engine/rows/deadline.h"
 #include "sql_statements.h"
 
 #include <string.h>

@@ -18,16 +18,16 @@
 #include "base/clock.h"
 #include "base/status.h"
 #include "base/uuid.h"
-#include "db/catalog.h"
-#include "db/db.h"
-#include "schema/names.h"
+#include "driver/db/catalog.h"
+#include "driver/db/db.h"
+#include "store/schema/names.h"
 
 struct saga_deadlines; /* model/saga/saga_deadline.c */
 
 /** All pointers are borrowed. */
 struct saga_deadlines_options {
     const char *saga_type; /* the consumer's name */
-    struct db *db; /* supplies the clock; see consumer/store/deadline.h */
+    struct db *db;         /* supplies the clock; see engine/rows/deadline.h */
     const struct catalog *catalog;
     const struct names *names;
     struct uuid_source *ids;

@@ -6,8 +6,8 @@
 #ifndef HOST_MODEL_SAGA_SAGA_DECLARED_H
 #define HOST_MODEL_SAGA_SAGA_DECLARED_H
 
-#include "db/catalog.h"
-#include "db/db.h"
+#include "driver/db/catalog.h"
+#include "driver/db/db.h"
 #include "model/declaration.h"
 #include "model/saga/saga_steps.h"
 

@@ -1,6 +1,6 @@
 #include "model/saga/saga_delete.h"
 
-#include "consumer/operate/operate_deadlines.h"
+#include "engine/operate/operate_deadlines.h"
 #include "model/saga/saga_association_store.h"
 #include "model/saga/saga_deadline.h"
 #include "model/saga/saga_step_store.h"

@@ -7,9 +7,9 @@
 #define HOST_MODEL_SAGA_SAGA_DELETE_H
 
 #include "base/arena.h"
-#include "consumer/operate/operate.h"
+#include "engine/operate/operate.h"
 #include "model/saga/saga_step_operate.h"
-#include "schema/names.h"
+#include "store/schema/names.h"
 
 /** A row of SAGA_INSTANCES. */
 struct saga_deleted {

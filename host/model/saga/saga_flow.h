@@ -7,7 +7,7 @@
 #ifndef HOST_MODEL_SAGA_SAGA_FLOW_H
 #define HOST_MODEL_SAGA_SAGA_FLOW_H
 
-#include "consumer/store/deadline.h"
+#include "engine/rows/deadline.h"
 #include "model/saga/saga_batch.h"
 
 /** Name of the deadline for step timeouts. Scripts may not use its prefix. */

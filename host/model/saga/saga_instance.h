@@ -10,9 +10,9 @@
 #define HOST_MODEL_SAGA_SAGA_INSTANCE_H
 
 #include "base/arena.h"
-#include "db/catalog.h"
-#include "db/db.h"
-#include "schema/names.h"
+#include "driver/db/catalog.h"
+#include "driver/db/db.h"
+#include "store/schema/names.h"
 
 /** A saga's row. Its texts are borrowed. */
 struct saga_instance {

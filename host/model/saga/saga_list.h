@@ -5,7 +5,7 @@
 #ifndef HOST_MODEL_SAGA_SAGA_LIST_H
 #define HOST_MODEL_SAGA_SAGA_LIST_H
 
-#include "db/search.h"
+#include "driver/db/search.h"
 #include "model/saga/saga_instance.h"
 
 /** Selects sagas. Borrowed. */

@@ -1,7 +1,7 @@
 #include "model/saga/saga_request.h"
 
 #include "base/json_member.h"
-#include "consumer/store/deadline.h"
+#include "engine/rows/deadline.h"
 #include "model/saga/saga_batch.h"
 
 #define SEAL_AT    10 /* the digest replaces random bytes of a UUIDv7 */

@@ -12,7 +12,7 @@
 #ifndef HOST_MODEL_SAGA_SAGA_REQUEST_H
 #define HOST_MODEL_SAGA_SAGA_REQUEST_H
 
-#include "consumer/core/applier.h"
+#include "engine/core/applier.h"
 #include "model/handler.h"
 #include "model/outgoing.h"
 

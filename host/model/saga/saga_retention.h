@@ -5,9 +5,9 @@
 #ifndef HOST_MODEL_SAGA_SAGA_RETENTION_H
 #define HOST_MODEL_SAGA_SAGA_RETENTION_H
 
-#include "db/catalog.h"
-#include "db/db.h"
-#include "schema/names.h"
+#include "driver/db/catalog.h"
+#include "driver/db/db.h"
+#include "store/schema/names.h"
 
 /** Deletes up to `limit` sagas of any type that completed before the time
  * `before_us`, oldest first, and sets *count. CONFLICT if one of these sagas is

@@ -3,7 +3,7 @@
 #include "base/hash.h"
 #include "base/json.h"
 #include "base/json_member.h"
-#include "consumer/store/deadline.h"
+#include "engine/rows/deadline.h"
 #include "model/saga/saga_flow.h"
 #include "model/saga/saga_step_store.h"
 #include "sql_statements.h"

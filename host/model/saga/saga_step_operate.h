@@ -7,7 +7,7 @@
 #ifndef HOST_MODEL_SAGA_SAGA_STEP_OPERATE_H
 #define HOST_MODEL_SAGA_SAGA_STEP_OPERATE_H
 
-#include "consumer/operate/operate.h"
+#include "engine/operate/operate.h"
 #include "model/saga/saga_steps.h"
 
 /** Identifies a saga. */

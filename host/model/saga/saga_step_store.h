@@ -5,10 +5,10 @@
 #ifndef HOST_MODEL_SAGA_SAGA_STEP_STORE_H
 #define HOST_MODEL_SAGA_SAGA_STEP_STORE_H
 
-#include "db/catalog.h"
-#include "db/db.h"
+#include "driver/db/catalog.h"
+#include "driver/db/db.h"
 #include "model/saga/saga_steps.h"
-#include "schema/names.h"
+#include "store/schema/names.h"
 
 /** The statements of one saga type. The fields are private. */
 struct saga_step_store {

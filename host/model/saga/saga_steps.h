@@ -14,7 +14,7 @@
 
 #include "base/arena.h"
 #include "base/uuid.h"
-#include "consumer/store/policy.h"
+#include "engine/rows/policy.h"
 
 /** A command to send, and the replies that complete it. */
 struct saga_step_message {

@@ -1,7 +1,7 @@
 #include "model/saga/saga_table.h"
 
-#include "consumer/store/checkpoint.h"
-#include "consumer/store/registry.h"
+#include "engine/rows/checkpoint.h"
+#include "engine/rows/registry.h"
 #include "sql_statements.h"
 
 struct placement {

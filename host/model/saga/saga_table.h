@@ -8,7 +8,7 @@
 #ifndef HOST_MODEL_SAGA_SAGA_TABLE_H
 #define HOST_MODEL_SAGA_SAGA_TABLE_H
 
-#include "schema/names.h"
+#include "store/schema/names.h"
 
 /** Adds a catalog variant, keyed by saga type, for each saga with its own
  * table. */

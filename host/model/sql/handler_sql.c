@@ -1,7 +1,7 @@
 #include "model/sql/handler_sql.h"
 
 #include "base/memory.h"
-#include "db/shape.h"
+#include "driver/db/shape.h"
 #include "model/sql/sql_redirect.h"
 #include "model/sql/upsert_plan.h"
 #include "model/sql/upsert_shape.h"

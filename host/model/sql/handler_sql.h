@@ -10,7 +10,7 @@
 #ifndef HOST_MODEL_SQL_HANDLER_SQL_H
 #define HOST_MODEL_SQL_HANDLER_SQL_H
 
-#include "db/db.h"
+#include "driver/db/db.h"
 
 struct handler_sql;
 struct sql_redirect; /* model/sql/sql_redirect.h */

@@ -1,6 +1,6 @@
 #include "model/sql/sql_redirect.h"
 
-#include "db/placeholder.h"
+#include "driver/db/placeholder.h"
 
 #include <ctype.h>
 #include <strings.h>

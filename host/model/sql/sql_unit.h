@@ -6,7 +6,7 @@
 #ifndef HOST_MODEL_SQL_SQL_UNIT_H
 #define HOST_MODEL_SQL_SQL_UNIT_H
 
-#include "consumer/core/applier.h"
+#include "engine/core/applier.h"
 #include "model/sql/handler_sql.h"
 
 struct sql_unit {

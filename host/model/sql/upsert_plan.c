@@ -2,7 +2,7 @@
 
 #include "base/map.h"
 #include "base/sizes.h"
-#include "db/driver_bulk.h"
+#include "driver/db/driver_bulk.h"
 #include "model/sql/upsert_value.h"
 
 #include <stdlib.h>

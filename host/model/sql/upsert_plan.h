@@ -7,7 +7,7 @@
 #ifndef HOST_MODEL_SQL_UPSERT_PLAN_H
 #define HOST_MODEL_SQL_UPSERT_PLAN_H
 
-#include "db/db.h"
+#include "driver/db/db.h"
 
 struct upsert_plan;
 

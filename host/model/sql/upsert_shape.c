@@ -1,6 +1,6 @@
 #include "model/sql/upsert_shape.h"
 
-#include "schema/names.h"
+#include "store/schema/names.h"
 
 static enum status check_columns(const struct handler_value *keys, size_t nkeys,
                                  const struct handler_value *values,

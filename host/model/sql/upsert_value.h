@@ -5,7 +5,7 @@
 #ifndef HOST_MODEL_SQL_UPSERT_VALUE_H
 #define HOST_MODEL_SQL_UPSERT_VALUE_H
 
-#include "db/traits.h"
+#include "driver/db/traits.h"
 
 /** Converts the value to the column's type where that loses nothing. New text
  * is allocated in `arena`. The functions below take converted values. */

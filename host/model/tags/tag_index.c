@@ -5,7 +5,7 @@
 #include "base/sizes.h"
 #include "model/tags/tag_spelling.h"
 #include "model/tags/tag_trigger.h"
-#include "topic/event_page.h"
+#include "store/topic/event_page.h"
 
 #include <inttypes.h>
 

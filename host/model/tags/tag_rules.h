@@ -8,7 +8,7 @@
 
 #include "model/event_types.h"
 #include "model/handler.h"
-#include "topic/event_tags.h"
+#include "store/topic/events/event_tags.h"
 
 /** What the functions of this folder work with. All pointers are borrowed. */
 struct tag_index {

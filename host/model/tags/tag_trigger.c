@@ -1,8 +1,8 @@
 #include "model/tags/tag_trigger.h"
 
 #include "base/refusal.h"
-#include "schema/state_table.h"
-#include "topic/high_water_mark.h"
+#include "store/schema/state_table.h"
+#include "store/topic/high_water_mark.h"
 
 #include <inttypes.h>
 #include <stdio.h>

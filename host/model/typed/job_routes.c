@@ -1,8 +1,8 @@
 #include "model/typed/job_routes.h"
 
 #include "model/typed/job_store.h"
-#include "schema/state_table.h"
 #include "sql_statements.h"
+#include "store/schema/state_table.h"
 
 #define KIND     "job-route"
 #define RETRY_US (2 * CLOCK_SECOND)

@@ -1,7 +1,7 @@
 #include "model/typed/job_store.h"
 
 #include "base/sizes.h"
-#include "consumer/store/deadline.h"
+#include "engine/rows/deadline.h"
 #include "sql_statements.h"
 
 static const char *const STATUSES[] = {"pending",   "delayed", "held",

@@ -34,7 +34,7 @@ struct job {
     int attempts;
     struct uuid token; /* stored only while the job is running */
     const char *error;
-    const char *trace; /* of `error`; see consumer/store/failure_trace.h */
+    const char *trace; /* of `error`; see engine/rows/failure_trace.h */
     int64_t attempted_at, retried_at;
     enum job_status read_as;
     /* The following members are stored by job_detail.h. */

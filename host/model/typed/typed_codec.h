@@ -5,7 +5,7 @@
 #ifndef HOST_MODEL_TYPED_TYPED_CODEC_H
 #define HOST_MODEL_TYPED_TYPED_CODEC_H
 
-#include "db/value.h"
+#include "driver/db/value.h"
 #include "model/typed/typed_layout.h"
 
 /** The rows of one event in one table. */

@@ -4,9 +4,9 @@
 #include "model/typed/job_detail.h"
 #include "model/typed/job_routes.h"
 #include "model/typed/job_unique.h"
-#include "topic/capture.h"
-#include "topic/erased_events.h"
-#include "topic/notify.h"
+#include "store/topic/events/capture.h"
+#include "store/topic/events/erased_events.h"
+#include "store/topic/notify.h"
 
 static enum status check_job(const struct typed_env *env,
                              const struct event_type *type,

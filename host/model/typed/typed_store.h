@@ -9,9 +9,9 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "model/typed/typed_codec.h"
-#include "schema/names.h"
-#include "topic/append.h"
-#include "topic/message.h"
+#include "store/schema/names.h"
+#include "store/topic/events/append.h"
+#include "store/topic/message.h"
 
 /** Whether the table of job_routes.h can be used. */
 struct job_routes_access {
@@ -34,7 +34,7 @@ struct typed_env {
     struct job_routes_access *routes; /* or NULL */
     const struct log *log;
     const char *version;      /* of the scripts */
-    const bool *keeps_traces; /* see consumer/store/failure_trace.h */
+    const bool *keeps_traces; /* see engine/rows/failure_trace.h */
     struct arena *arena;
 };
 

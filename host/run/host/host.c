@@ -1,11 +1,11 @@
 #include "run/host/host.h"
 
+#include "app/deploy/deploy_tables.h"
+#include "app/deploy/deployment.h"
 #include "base/memory.h"
-#include "consumer/batch/pending_commit.h"
-#include "consumer/recovery/recovery.h"
-#include "consumer/run/checkpoint_cache.h"
-#include "deploy/deploy_tables.h"
-#include "deploy/deployment.h"
+#include "engine/batch/pending_commit.h"
+#include "engine/recovery/recovery.h"
+#include "engine/step/checkpoint_cache.h"
 #include "run/host/host_parts.h"
 
 /* The first wait after a conflict or a lost connection. It is independent of

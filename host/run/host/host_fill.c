@@ -1,8 +1,8 @@
 #include "base/memory.h"
 #include "model/projection/read_model_fill.h"
 #include "run/host/host_parts.h"
-#include "topic/read_model_off.h"
-#include "topic/read_model_switch.h"
+#include "store/topic/models/read_model_off.h"
+#include "store/topic/models/read_model_switch.h"
 
 /* How long switching a topic on is retried after conflicts. */
 #define SWITCH_FOR_US (2 * CLOCK_SECOND)

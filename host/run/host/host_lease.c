@@ -1,9 +1,9 @@
 #include "run/host/host_lease.h"
 
 #include "base/memory.h"
-#include "consumer/core/attempt_slot.h"
-#include "consumer/run/checkpoint_cache.h"
-#include "outbox/route.h"
+#include "engine/core/attempt_slot.h"
+#include "engine/step/checkpoint_cache.h"
+#include "feature/outbox/route.h"
 #include "run/host/host_parts.h"
 
 void host_lease_consumers(struct host *host)

@@ -1,11 +1,11 @@
 /*
- * Host lease -- runs the coordinator (partition/coordinator.h) between batches:
- * heartbeats, polls, handovers and takeovers. Private to run/host.
+ * Host lease -- runs the coordinator (engine/partition/coordinator.h) between
+ * batches: heartbeats, polls, handovers and takeovers. Private to run/host.
  */
 #ifndef HOST_RUN_HOST_HOST_LEASE_H
 #define HOST_RUN_HOST_HOST_LEASE_H
 
-#include "partition/coordinator.h"
+#include "engine/partition/coordinator.h"
 
 struct host;
 

@@ -1,10 +1,10 @@
 #include "run/host/host_live.h"
 
 #include "base/sizes.h"
-#include "consumer/core/poll.h"
-#include "consumer/run/shared.h"
+#include "engine/core/poll.h"
+#include "engine/step/shared.h"
 #include "run/host/host_parts.h"
-#include "topic/filter_union.h"
+#include "store/topic/filter_union.h"
 
 /* For this duration after a consumer that has caught up gets a message,
  * projections with a backlog keep their batches short. */

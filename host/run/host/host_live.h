@@ -2,7 +2,7 @@
  * Host live -- serves the consumers that have caught up, before any consumer
  * takes its own step. It reads the new messages of a topic once for all of
  * them, and runs their projections in a shared transaction
- * (consumer/run/shared.h).
+ * (engine/step/shared.h).
  */
 #ifndef HOST_RUN_HOST_HOST_LIVE_H
 #define HOST_RUN_HOST_HOST_LIVE_H

@@ -1,9 +1,9 @@
 #include "base/memory.h"
-#include "consumer/core/attempt_slot.h"
-#include "consumer/run/fire_schedule.h"
-#include "consumer/store/owner.h"
+#include "engine/core/attempt_slot.h"
+#include "engine/rows/owner.h"
+#include "engine/step/fire_schedule.h"
 #include "run/host/host_parts.h"
-#include "topic/mark_follow.h"
+#include "store/topic/mark_follow.h"
 
 /* Maximum age of a cached mark while some consumers have a backlog and other
  * consumers wait for new messages. */

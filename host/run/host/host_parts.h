@@ -6,15 +6,15 @@
 #define HOST_RUN_HOST_HOST_PARTS_H
 
 #include "app/declared_consumer.h"
+#include "app/deploy/deployment.h"
 #include "base/backoff.h"
-#include "consumer/batch/pending_commit.h"
-#include "deploy/deployment.h"
+#include "engine/batch/pending_commit.h"
+#include "feature/inbox/host_inbox.h"
+#include "feature/jobs/host_jobs.h"
+#include "feature/outbox/host_outbox.h"
 #include "run/host/host.h"
-#include "run/host/host_inbox.h"
-#include "run/host/host_jobs.h"
 #include "run/host/host_lease.h"
 #include "run/host/host_live.h"
-#include "run/host/host_outbox.h"
 #include "run/host/host_shadow.h"
 #include "run/host/host_tables.h"
 #include "run/host/host_tags.h"
@@ -25,8 +25,8 @@
 #include "run/upkeep/pace.h"
 #include "run/upkeep/wake.h"
 #include "run/upkeep/wal_growth_watch.h"
-#include "topic/high_water_mark.h"
-#include "topic/message.h"
+#include "store/topic/high_water_mark.h"
+#include "store/topic/message.h"
 
 /* A topic whose mark this host tracks. Several topics may share one mark. */
 struct host_topic {

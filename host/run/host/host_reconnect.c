@@ -2,9 +2,9 @@
  * Reconnects a host. After a failover, the new primary may lack the latest
  * commits, so nothing in memory is trusted.
  */
-#include "consumer/run/checkpoint_cache.h"
-#include "db/traits.h"
-#include "deploy/deploy_tables.h"
+#include "app/deploy/deploy_tables.h"
+#include "driver/db/traits.h"
+#include "engine/step/checkpoint_cache.h"
 #include "run/host/host_parts.h"
 
 /* Whether the prior server may have lacked the consumer too. The database

@@ -1,6 +1,6 @@
 #include "base/buffer.h"
-#include "consumer/run/retry_turn.h"
-#include "consumer/store/undelivered.h"
+#include "engine/rows/undelivered.h"
+#include "engine/step/retry_turn.h"
 #include "run/host/host_parts.h"
 
 static enum status report_halted(const struct host *host, struct diag *diag)

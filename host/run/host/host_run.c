@@ -1,7 +1,7 @@
-#include "consumer/run/fire_schedule.h"
-#include "consumer/run/retry_turn.h"
+#include "engine/step/fire_schedule.h"
+#include "engine/step/retry_turn.h"
 #include "run/host/host_parts.h"
-#include "topic/notify.h"
+#include "store/topic/notify.h"
 
 /* A run until idle gives up after this many consecutive conflicts or lost
  * connections. */

@@ -1,12 +1,12 @@
 #include "run/host/host_shadow.h"
 
+#include "app/rebuild/side_by_side.h"
 #include "base/memory.h"
 #include "base/system.h"
-#include "consumer/run/checkpoint_cache.h"
-#include "db/traits.h"
-#include "rebuild/side_by_side.h"
+#include "driver/db/traits.h"
+#include "engine/step/checkpoint_cache.h"
 #include "run/host/host_parts.h"
-#include "schema/table_swap.h"
+#include "store/schema/table_swap.h"
 
 #define POLL_US     (CLOCK_SECOND / 4)
 #define POLL_END_US (CLOCK_SECOND / 50)

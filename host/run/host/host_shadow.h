@@ -1,7 +1,7 @@
 /*
  * Host shadow -- a host's part in side-by-side rebuilds. It chooses the version
  * of each keyed projection that this host runs, adds consumers for shadows, and
- * takes the steps of rebuild/shadow_step.h.
+ * takes the steps of app/rebuild/shadow_step.h.
  */
 #ifndef HOST_RUN_HOST_HOST_SHADOW_H
 #define HOST_RUN_HOST_HOST_SHADOW_H

@@ -1,8 +1,8 @@
 /*
- * The consumers of a declaration, one per source: see consumer/core/sources.h.
+ * The consumers of a declaration, one per source: see engine/core/sources.h.
  */
 #include "base/memory.h"
-#include "consumer/core/sources.h"
+#include "engine/core/sources.h"
 #include "run/host/host_parts.h"
 
 struct host_consumer *host_make_consumers(struct host *host,

@@ -1,7 +1,7 @@
-#include "consumer/recovery/recovery.h"
-#include "consumer/run/checkpoint_cache.h"
-#include "consumer/run/fire.h"
-#include "consumer/run/step.h"
+#include "engine/recovery/recovery.h"
+#include "engine/step/checkpoint_cache.h"
+#include "engine/step/fire.h"
+#include "engine/step/step.h"
 #include "run/host/host_parts.h"
 #include "run/host/host_shadow.h"
 

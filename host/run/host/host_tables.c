@@ -1,12 +1,12 @@
 #include "run/host/host_tables.h"
 
 #include "base/memory.h"
-#include "consumer/batch/transaction.h"
-#include "consumer/operate/table_readers.h"
-#include "consumer/run/checkpoint_cache.h"
+#include "engine/batch/transaction.h"
+#include "engine/operate/table_readers.h"
+#include "engine/step/checkpoint_cache.h"
 #include "run/host/host_parts.h"
-#include "source/source.h"
-#include "source/source_store.h"
+#include "store/source/source.h"
+#include "store/source/source_store.h"
 
 /* How long a starting host waits for a source's first answer before it runs
  * without that source. */

@@ -1,12 +1,12 @@
 /*
- * Host tables -- runs the consumers of sources (source/source.h). A consumer
- * takes steps only while its source answers, so an outage uses no attempts and
- * delays no other consumer.
+ * Host tables -- runs the consumers of sources (store/source/source.h). A
+ * consumer takes steps only while its source answers, so an outage uses no
+ * attempts and delays no other consumer.
  */
 #ifndef HOST_RUN_HOST_HOST_TABLES_H
 #define HOST_RUN_HOST_HOST_TABLES_H
 
-#include "consumer/run/late.h"
+#include "engine/step/late.h"
 
 struct host;          /* run/host/host_parts.h */
 struct host_consumer; /* run/host/host_parts.h */

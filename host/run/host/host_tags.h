@@ -5,7 +5,7 @@
 #ifndef HOST_RUN_HOST_HOST_TAGS_H
 #define HOST_RUN_HOST_HOST_TAGS_H
 
-#include "topic/event_tags.h"
+#include "store/topic/events/event_tags.h"
 
 #include <stdbool.h>
 #include <stdint.h>

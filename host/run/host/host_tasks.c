@@ -1,6 +1,6 @@
 #include "run/host/host_tasks.h"
 
-#include "run/host/host_intake.h"
+#include "feature/jobs/host_intake.h"
 #include "run/host/host_parts.h"
 
 enum status host_tasks_open(struct host *host, struct diag *diag)

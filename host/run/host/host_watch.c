@@ -1,9 +1,9 @@
 #include "base/arena.h"
 #include "base/hash.h"
-#include "consumer/batch/blocked.h"
-#include "consumer/run/fire_schedule.h"
-#include "consumer/run/retry_turn.h"
-#include "consumer/store/deadline.h"
+#include "engine/batch/blocked.h"
+#include "engine/rows/deadline.h"
+#include "engine/step/fire_schedule.h"
+#include "engine/step/retry_turn.h"
 #include "run/host/host_parts.h"
 
 /* Polling interval for pauses, resumes and rebuilds. */

@@ -1,9 +1,9 @@
 #include "run/host/reload.h"
 
+#include "app/deploy/deploy_tables.h"
+#include "app/deploy/plan_apply.h"
 #include "base/log_limit.h"
-#include "db/traits.h"
-#include "deploy/deploy_tables.h"
-#include "deploy/plan_apply.h"
+#include "driver/db/traits.h"
 #include "run/host/host_parts.h"
 
 void reload_report_free(struct reload_report *report)

@@ -8,8 +8,8 @@
 #ifndef HOST_RUN_HOST_RELOAD_H
 #define HOST_RUN_HOST_RELOAD_H
 
-#include "deploy/deployment.h"
-#include "deploy/script_version.h"
+#include "app/deploy/deployment.h"
+#include "app/deploy/script_version.h"
 #include "run/host/host.h"
 
 /** Freed with reload_report_free. */

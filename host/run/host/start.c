@@ -1,8 +1,8 @@
 #include "run/host/start.h"
 
+#include "app/deploy/plan_apply.h"
+#include "app/deploy/plan_database.h"
 #include "base/system.h"
-#include "deploy/plan_apply.h"
-#include "deploy/plan_database.h"
 
 #define FIRST_PAUSE (CLOCK_SECOND / 200)
 #define PAUSE_CAP   (CLOCK_SECOND / 4)

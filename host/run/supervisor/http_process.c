@@ -1,8 +1,8 @@
 #include "run/supervisor/http_process.h"
 
-#include "admin/listen.h"
-#include "admin/session.h"
+#include "app/ipc/listen.h"
 #include "base/memory.h"
+#include "front/http/session.h"
 #include "run/supervisor/supervisor_parts.h"
 
 #include <sysexits.h>

@@ -7,7 +7,7 @@
 #ifndef HOST_RUN_SUPERVISOR_HTTP_PROCESS_H
 #define HOST_RUN_SUPERVISOR_HTTP_PROCESS_H
 
-#include "ipc/script_store.h"
+#include "app/ipc/script_store.h"
 #include "run/worker/worker.h"
 
 /* The server inherits these descriptors in place of a worker's channel and

@@ -4,14 +4,14 @@
 #include "app/declared_consumer.h"
 #include "base/backoff.h"
 #include "base/memory.h"
-#include "partition/instance.h"
+#include "engine/partition/instance.h"
 #include "run/supervisor/script_queue.h"
 #include "run/upkeep/cleanup.h"
 #include "run/upkeep/compactor.h"
 #include "run/upkeep/mark_keeper.h"
 #include "run/upkeep/wake.h"
 #include "run/upkeep/wal_growth_watch.h"
-#include "topic/notify.h"
+#include "store/topic/notify.h"
 
 #include <errno.h>
 #include <poll.h>

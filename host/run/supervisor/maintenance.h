@@ -10,10 +10,10 @@
 #ifndef HOST_RUN_SUPERVISOR_MAINTENANCE_H
 #define HOST_RUN_SUPERVISOR_MAINTENANCE_H
 
+#include "app/config/settings.h"
+#include "app/deploy/script_record.h"
 #include "base/uuid.h"
-#include "config/settings.h"
-#include "consumer/recovery/crash_record.h"
-#include "deploy/script_record.h"
+#include "engine/recovery/crash_record.h"
 
 #include <uv.h>
 

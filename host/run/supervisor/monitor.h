@@ -9,7 +9,7 @@
 
 #include <signal.h>
 
-struct attempt_slot; /* consumer/core/attempt_slot.h */
+struct attempt_slot; /* engine/core/attempt_slot.h */
 struct monitor;      /* run/supervisor/monitor.c */
 
 /** Everything is borrowed until monitor_close. */

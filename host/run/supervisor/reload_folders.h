@@ -6,7 +6,7 @@
 #ifndef HOST_RUN_SUPERVISOR_RELOAD_FOLDERS_H
 #define HOST_RUN_SUPERVISOR_RELOAD_FOLDERS_H
 
-#include "deploy/script_version.h"
+#include "app/deploy/script_version.h"
 #include "run/supervisor/watch.h"
 
 #include <stdbool.h>

@@ -1,8 +1,8 @@
 #include "run/supervisor/reload_request.h"
 
+#include "app/ipc/control.h"
 #include "base/json_member.h"
 #include "base/memory.h"
-#include "ipc/control.h"
 
 struct reload_waiting {
     struct control_asker *asker;

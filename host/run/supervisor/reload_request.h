@@ -11,7 +11,7 @@
 
 #include <stdbool.h>
 
-struct control_asker;  /* ipc/control.h */
+struct control_asker;  /* app/ipc/control.h */
 struct reload_waiting; /* run/supervisor/reload_request.c */
 
 /** A zeroed struct means that no reload is requested. */

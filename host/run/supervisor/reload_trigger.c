@@ -1,7 +1,7 @@
 #include "run/supervisor/reload_trigger.h"
 
+#include "app/ipc/control.h"
 #include "base/path.h"
-#include "ipc/control.h"
 #include "run/supervisor/signals.h"
 #include "run/supervisor/supervisor_parts.h"
 

@@ -11,7 +11,7 @@
 
 #include <uv.h>
 
-struct control; /* ipc/control.h */
+struct control; /* app/ipc/control.h */
 struct supervisor;
 
 struct reload_trigger {

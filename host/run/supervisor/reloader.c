@@ -1,14 +1,14 @@
 #include "run/supervisor/reloader.h"
 
-#include "config/config_change.h"
-#include "consumer/core/attempt_slot.h"
+#include "app/config/config_change.h"
+#include "engine/core/attempt_slot.h"
 #include "run/supervisor/reload_trigger.h"
 #include "run/supervisor/script_child.h"
 #include "run/supervisor/supervisor_parts.h"
 
 #include "base/json.h"
 #include "base/memory.h"
-#include "telemetry/metrics.h"
+#include "base/telemetry/metrics.h"
 
 /* A switch is refused after this many workers have died attempting it. */
 #define FIRST_TRIES 5

@@ -12,8 +12,8 @@
 #ifndef HOST_RUN_SUPERVISOR_RELOADER_H
 #define HOST_RUN_SUPERVISOR_RELOADER_H
 
-#include "ipc/channel.h"
-#include "ipc/script_store.h"
+#include "app/ipc/channel.h"
+#include "app/ipc/script_store.h"
 
 struct reloader; /* run/supervisor/reloader.c */
 struct supervisor;

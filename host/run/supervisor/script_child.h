@@ -6,8 +6,8 @@
 #ifndef HOST_RUN_SUPERVISOR_SCRIPT_CHILD_H
 #define HOST_RUN_SUPERVISOR_SCRIPT_CHILD_H
 
-#include "deploy/script_version.h"
-#include "ipc/channel.h"
+#include "app/deploy/script_version.h"
+#include "app/ipc/channel.h"
 #include "run/supervisor/supervisor.h"
 
 #include <uv.h>

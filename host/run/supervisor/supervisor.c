@@ -5,8 +5,8 @@
 
 #include "base/log_limit.h"
 #include "base/memory.h"
-#include "telemetry/metrics.h"
-#include "topic/high_water_mark.h"
+#include "base/telemetry/metrics.h"
+#include "store/topic/high_water_mark.h"
 
 #include <signal.h>
 #include <unistd.h>

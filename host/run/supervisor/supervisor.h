@@ -6,7 +6,7 @@
 #ifndef HOST_RUN_SUPERVISOR_SUPERVISOR_H
 #define HOST_RUN_SUPERVISOR_SUPERVISOR_H
 
-#include "config/settings.h"
+#include "app/config/settings.h"
 
 #include <stdbool.h>
 

@@ -4,7 +4,7 @@
 #include "run/worker/worker.h"
 
 #include "base/memory.h"
-#include "partition/instance.h"
+#include "engine/partition/instance.h"
 
 #include <signal.h>
 #include <sys/socket.h>

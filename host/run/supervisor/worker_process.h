@@ -6,12 +6,12 @@
 #ifndef HOST_RUN_SUPERVISOR_WORKER_PROCESS_H
 #define HOST_RUN_SUPERVISOR_WORKER_PROCESS_H
 
+#include "app/ipc/channel.h"
+#include "app/ipc/shared_memory.h"
 #include "base/backoff.h"
 #include "base/digest.h"
 #include "base/uuid.h"
-#include "consumer/recovery/crash_record.h"
-#include "ipc/channel.h"
-#include "ipc/shared_memory.h"
+#include "engine/recovery/crash_record.h"
 #include "run/supervisor/worker_watch.h"
 
 #include <stdbool.h>

@@ -6,7 +6,7 @@
 #ifndef HOST_RUN_SUPERVISOR_WORKER_WATCH_H
 #define HOST_RUN_SUPERVISOR_WORKER_WATCH_H
 
-#include "consumer/core/attempt_slot.h"
+#include "engine/core/attempt_slot.h"
 
 #include <sys/types.h>
 

@@ -5,8 +5,8 @@
 #ifndef HOST_RUN_UPKEEP_CLEANUP_H
 #define HOST_RUN_UPKEEP_CLEANUP_H
 
-#include "app/publishing.h"
-#include "consumer/store/failure_trace.h"
+#include "engine/rows/failure_trace.h"
+#include "feature/outbox/publishing.h"
 #include "run/upkeep/retainer.h"
 
 enum cleanup_scope {

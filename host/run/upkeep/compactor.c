@@ -2,7 +2,7 @@
 
 #include "base/memory.h"
 #include "base/sizes.h"
-#include "topic/high_water_mark.h"
+#include "store/topic/high_water_mark.h"
 
 /* Longest delay before the first run, whatever the schedule. */
 #define FIRST_US (5 * CLOCK_SECOND)

@@ -1,6 +1,6 @@
 /*
  * Compactor -- schedules, paces and logs the compaction of read model topics.
- * topic/compaction.h does the deleting.
+ * store/topic/models/compaction.h does the deleting.
  *
  * A run visits all topics, batch by batch. It pauses between batches so that it
  * uses a tenth of the time and hardly slows the consumers. Time spent waiting
@@ -10,7 +10,7 @@
 #define HOST_RUN_UPKEEP_COMPACTOR_H
 
 #include "app/application.h"
-#include "topic/compaction.h"
+#include "store/topic/models/compaction.h"
 
 struct compactor_swept; /* run/upkeep/compactor.c */
 

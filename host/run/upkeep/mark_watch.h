@@ -7,7 +7,7 @@
 
 #include "app/application.h"
 #include "base/log.h"
-#include "topic/high_water_mark.h"
+#include "store/topic/high_water_mark.h"
 
 /** Zero-initialize, then set the topic and the detector's inputs. */
 struct mark_watch {

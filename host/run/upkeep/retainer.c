@@ -1,6 +1,6 @@
 #include "run/upkeep/retainer.h"
 
-#include "topic/message.h"
+#include "store/topic/message.h"
 
 #define FORCED_LOG_US (30 * CLOCK_SECOND)
 

@@ -1,12 +1,12 @@
 /*
- * Retainer -- deletes expired captured events with topic/retention.h, and logs
- * the losses of forced retention. run/upkeep/cleanup.h schedules it.
+ * Retainer -- deletes expired captured events with store/topic/retention.h, and
+ * logs the losses of forced retention. run/upkeep/cleanup.h schedules it.
  */
 #ifndef HOST_RUN_UPKEEP_RETAINER_H
 #define HOST_RUN_UPKEEP_RETAINER_H
 
 #include "app/application.h"
-#include "topic/retention.h"
+#include "store/topic/retention.h"
 
 /** Zero-initialize. */
 struct retainer {

@@ -2,7 +2,7 @@
 
 #include "base/backoff.h"
 #include "base/memory.h"
-#include "db/listener.h"
+#include "driver/db/listener.h"
 
 #include <poll.h>
 

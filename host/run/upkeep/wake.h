@@ -1,7 +1,8 @@
 /*
  * Wake -- the wait of an idle host. It ends on a database notification
- * (db/listener.h) or on a timeout, which covers missing or lost notifications.
- * A lost connection is logged once and reopened during the waits.
+ * (driver/db/listener.h) or on a timeout, which covers missing or lost
+ * notifications. A lost connection is logged once and reopened during the
+ * waits.
  *
  * A notification that arrived before the wait ends it at once, so none is lost
  * between a poll and the following wait.
@@ -9,15 +10,15 @@
 #ifndef HOST_RUN_UPKEEP_WAKE_H
 #define HOST_RUN_UPKEEP_WAKE_H
 
+#include "app/config/settings.h"
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/text.h"
-#include "config/settings.h"
 
 struct wake; /* run/upkeep/wake.c */
 
 /**
- * `channel` comes from notify_channel (topic/notify.h) and is copied. The
+ * `channel` comes from notify_channel (store/topic/notify.h) and is copied. The
  * settings and the log are borrowed. If the database has no notifications or
  * `notify` is off, a wait ends only on its timeout.
  */

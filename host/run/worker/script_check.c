@@ -1,7 +1,7 @@
 #include "run/worker/script_check.h"
 
 #include "app/application.h"
-#include "ipc/channel.h"
+#include "app/ipc/channel.h"
 
 #include <assert.h>
 #include <errno.h>

@@ -10,8 +10,8 @@
 #ifndef HOST_RUN_WORKER_SCRIPT_CHECK_H
 #define HOST_RUN_WORKER_SCRIPT_CHECK_H
 
-#include "config/settings.h"
-#include "deploy/script_version.h"
+#include "app/config/settings.h"
+#include "app/deploy/script_version.h"
 
 #include <sys/types.h>
 

@@ -1,14 +1,14 @@
 #include "run/worker/worker.h"
 
 #include "app/application.h"
-#include "consumer/core/attempt_slot.h"
-#include "ipc/channel.h"
-#include "ipc/shared_memory.h"
+#include "app/ipc/channel.h"
+#include "app/ipc/shared_memory.h"
+#include "engine/core/attempt_slot.h"
 #include "run/host/host.h"
 #include "run/host/start.h"
 #include "run/worker/worker_scripts.h"
 #include "run/worker/worker_telemetry.h"
-#include "topic/high_water_mark.h"
+#include "store/topic/high_water_mark.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -6,7 +6,7 @@
 #ifndef HOST_RUN_WORKER_WORKER_H
 #define HOST_RUN_WORKER_WORKER_H
 
-#include "config/settings.h"
+#include "app/config/settings.h"
 
 #include <stdbool.h>
 #include <sys/types.h>

@@ -5,8 +5,8 @@
 #ifndef HOST_RUN_WORKER_WORKER_SCRIPTS_H
 #define HOST_RUN_WORKER_WORKER_SCRIPTS_H
 
-#include "ipc/channel.h"
-#include "ipc/script_store.h"
+#include "app/ipc/channel.h"
+#include "app/ipc/script_store.h"
 #include "run/host/reload.h"
 
 /** A zeroed struct means that no switch is pending. */

@@ -1,8 +1,8 @@
 #include "run/worker/worker_telemetry.h"
 
+#include "base/telemetry/metrics.h"
+#include "base/telemetry/tracer.h"
 #include "run/worker/worker.h"
-#include "telemetry/metrics.h"
-#include "telemetry/tracer.h"
 
 void worker_telemetry_open(struct worker_telemetry *own,
                            const struct settings *settings)

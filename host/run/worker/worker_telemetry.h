@@ -4,9 +4,9 @@
 #ifndef HOST_RUN_WORKER_WORKER_TELEMETRY_H
 #define HOST_RUN_WORKER_WORKER_TELEMETRY_H
 
-#include "config/settings.h"
-#include "ipc/shared_memory.h"
-#include "telemetry/telemetry.h"
+#include "app/config/settings.h"
+#include "app/ipc/shared_memory.h"
+#include "base/telemetry/telemetry.h"
 
 struct worker_telemetry {
     struct telemetry telemetry;

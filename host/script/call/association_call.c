@@ -1,6 +1,6 @@
 #include "script/call/association_call.h"
 
-#include "consumer/core/applier.h"
+#include "engine/core/applier.h"
 #include "script/call/handler_parts.h"
 #include "script/value/key_value.h"
 #include "script/value/value.h"

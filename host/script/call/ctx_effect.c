@@ -1,7 +1,7 @@
 #include "script/call/ctx_effect.h"
 
 #include "base/hash.h"
-#include "consumer/store/delivery_name.h"
+#include "engine/rows/delivery_name.h"
 #include "model/effect/effects.h"
 #include "model/sql/handler_sql.h"
 #include "script/call/ctx_internal.h"

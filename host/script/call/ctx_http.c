@@ -1,14 +1,14 @@
 #include "script/call/ctx_http.h"
 
-#include "consumer/core/attempt_slot.h"
-#include "outcall/journal.h"
+#include "base/telemetry/traceparent.h"
+#include "engine/core/attempt_slot.h"
+#include "model/http/journal.h"
 #include "script/call/ctx_effect.h"
 #include "script/call/ctx_internal.h"
 #include "script/call/ctx_option.h"
 #include "script/value/json_codec.h"
 #include "script/vm/lua_call.h"
 #include "script/vm/stack_trace.h"
-#include "telemetry/traceparent.h"
 
 #include <ctype.h>
 #include <stdio.h>

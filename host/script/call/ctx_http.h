@@ -1,5 +1,5 @@
 /*
- * Ctx HTTP -- ctx:http, the Lua side of outcall/journal.h.
+ * Ctx HTTP -- ctx:http, the Lua side of model/http/journal.h.
  */
 #ifndef HOST_SCRIPT_CALL_CTX_HTTP_H
 #define HOST_SCRIPT_CALL_CTX_HTTP_H

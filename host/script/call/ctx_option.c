@@ -1,8 +1,8 @@
 #include "script/call/ctx_option.h"
 
-#include "input/event_record.h"
 #include "script/value/json_codec.h"
 #include "script/value/value.h"
+#include "store/input/event_record.h"
 
 struct effects *ctx_option_effects(struct handler_code *code, lua_State *L,
                                    const char *method)

@@ -1,6 +1,6 @@
 #include "script/call/ctx_publish.h"
 
-#include "connector/headers.h"
+#include "driver/net/headers.h"
 #include "model/publisher.h"
 #include "script/call/ctx_internal.h"
 #include "script/call/ctx_option.h"

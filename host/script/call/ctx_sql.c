@@ -1,6 +1,6 @@
 #include "script/call/ctx_sql.h"
 
-#include "consumer/core/attempt_slot.h"
+#include "engine/core/attempt_slot.h"
 #include "model/effect/effects.h"
 #include "script/call/ctx_internal.h"
 #include "script/value/json_tags.h"

@@ -6,7 +6,7 @@
 #define HOST_SCRIPT_CALL_EVENT_CHECK_H
 
 #include "script/declare/declare.h"
-#include "topic/append.h"
+#include "store/topic/events/append.h"
 
 /**
  * If the event has no revision, gives it the newest revision of its type. If

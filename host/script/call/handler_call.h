@@ -8,7 +8,7 @@
 #include "model/handler.h"
 #include "script/declare/declare.h"
 
-struct attempt_slot; /* consumer/core/attempt_slot.h */
+struct attempt_slot; /* engine/core/attempt_slot.h */
 struct handler_code; /* script/call/handler_call.c: the `code` of
                         handler_call_ops */
 

@@ -10,8 +10,8 @@
 #include "base/buffer.h"
 #include "base/map.h"
 #include "model/handler.h"
+#include "model/http/journal.h"
 #include "model/sql/handler_sql.h"
-#include "outcall/journal.h"
 #include "script/call/handler_call.h"
 #include "script/call/sql_text.h"
 

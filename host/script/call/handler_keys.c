@@ -1,7 +1,7 @@
 #include "script/call/handler_keys.h"
 
 #include "base/json.h"
-#include "consumer/core/applier.h"
+#include "engine/core/applier.h"
 #include "model/field_value.h"
 #include "script/call/association_call.h"
 #include "script/call/event.h"

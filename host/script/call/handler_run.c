@@ -1,6 +1,6 @@
 #include "script/call/handler_run.h"
 
-#include "consumer/core/attempt_slot.h"
+#include "engine/core/attempt_slot.h"
 #include "script/call/decision_call.h"
 #include "script/call/event_renamed.h"
 #include "script/call/handler_slots.h"

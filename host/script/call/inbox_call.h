@@ -5,7 +5,7 @@
 #ifndef HOST_SCRIPT_CALL_INBOX_CALL_H
 #define HOST_SCRIPT_CALL_INBOX_CALL_H
 
-#include "connector/cloudevent.h"
+#include "driver/net/cloudevent.h"
 #include "script/call/handler_code.h"
 
 /** Appends the result of the inbox's `map` as a JSON object, or nothing if it

@@ -1,7 +1,7 @@
 #include "script/call/publish_call.h"
 
 #include "base/hash.h"
-#include "connector/headers.h"
+#include "driver/net/headers.h"
 #include "model/outgoing.h"
 #include "script/call/ctx_option.h"
 #include "script/call/handler_parts.h"

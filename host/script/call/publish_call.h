@@ -4,7 +4,7 @@
 #ifndef HOST_SCRIPT_CALL_PUBLISH_CALL_H
 #define HOST_SCRIPT_CALL_PUBLISH_CALL_H
 
-#include "connector/connector.h"
+#include "driver/net/connector.h"
 #include "script/call/handler_run.h"
 
 /** Maps one part of the job's event and passes the result to call->mapped. */

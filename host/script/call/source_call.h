@@ -5,7 +5,7 @@
 #define HOST_SCRIPT_CALL_SOURCE_CALL_H
 
 #include "script/call/handler_code.h"
-#include "source/source_row.h"
+#include "store/source/source_row.h"
 
 /** Calls `map`, and replaces the row's cells with those that it returns, as
  * text in `arena`. Clears *keep if `map` returns false. INVALID if `map` fails

@@ -3,7 +3,7 @@
 #include "base/buffer.h"
 #include "base/memory.h"
 #include "base/sizes.h"
-#include "db/placeholder.h"
+#include "driver/db/placeholder.h"
 
 #include <strings.h>
 

@@ -8,7 +8,7 @@
 
 #include "base/map.h"
 #include "base/status.h"
-#include "db/db.h"
+#include "driver/db/db.h"
 
 struct sql_text {
     struct db_sql sql;

@@ -1,7 +1,5 @@
 #include "script/declare/declare.h"
 
-#include "schema/names.h"
-#include "schema/query_table.h"
 #include "script/declare/declare_associations.h"
 #include "script/declare/declare_build.h"
 #include "script/declare/declare_event_type.h"
@@ -16,6 +14,8 @@
 #include "script/vm/lua_call.h"
 #include "script/vm/require.h"
 #include "script/vm/source_set.h"
+#include "store/schema/names.h"
+#include "store/schema/query_table.h"
 
 #include <strings.h>
 

@@ -17,7 +17,7 @@
 #include "model/publisher.h"
 #include "model/schedule_declaration.h"
 #include "script/vm/state.h"
-#include "source/source_declaration.h"
+#include "store/source/source_declaration.h"
 
 /** The user's functions of one declaration, as registry references. */
 struct declare_code {

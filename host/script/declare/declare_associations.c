@@ -1,6 +1,6 @@
 #include "script/declare/declare_associations.h"
 
-#include "consumer/core/applier.h"
+#include "engine/core/applier.h"
 
 void declare_associations(const struct declare_build *b)
 {

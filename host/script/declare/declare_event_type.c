@@ -2,7 +2,7 @@
 
 #include "model/typed/typed_layout.h"
 #include "script/declare/declare_personal.h"
-#include "topic/message.h"
+#include "store/topic/message.h"
 
 #include <lauxlib.h>
 

@@ -1,6 +1,6 @@
 #include "script/declare/declare_outbox.h"
 
-#include "connector/headers.h"
+#include "driver/net/headers.h"
 #include "script/value/json_codec.h"
 
 static void take_columns(const struct declare_build *b,

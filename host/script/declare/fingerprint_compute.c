@@ -1,7 +1,7 @@
 #include "script/declare/fingerprint_compute.h"
 
 #include "base/memory.h"
-#include "db/placeholder.h"
+#include "driver/db/placeholder.h"
 #include "script/vm/lock.h"
 #include "script/vm/lua_token.h"
 #include "script/vm/source_set.h"

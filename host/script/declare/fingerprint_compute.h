@@ -1,6 +1,6 @@
 /*
  * Fingerprint compute -- computes a declaration's fingerprint
- * (consumer/store/fingerprint.h). The same code gives the same fingerprint in
+ * (engine/rows/fingerprint.h). The same code gives the same fingerprint in
  * every process, regardless of its folder, comments and file order.
  */
 #ifndef HOST_SCRIPT_DECLARE_FINGERPRINT_COMPUTE_H

@@ -5,7 +5,7 @@
 #ifndef HOST_SCRIPT_VALUE_JOB_OPTIONS_H
 #define HOST_SCRIPT_VALUE_JOB_OPTIONS_H
 
-#include "topic/append_job.h"
+#include "store/topic/events/append_job.h"
 
 #include <lua.h>
 

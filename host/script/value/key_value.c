@@ -3,7 +3,7 @@
 #include "script/value/big_number.h"
 #include "script/value/int64.h"
 #include "script/value/value.h"
-#include "topic/message.h"
+#include "store/topic/message.h"
 
 #include <stdio.h>
 

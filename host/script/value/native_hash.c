@@ -124,7 +124,7 @@ static int native_uuid(lua_State *L)
         {"x500", "6ba7b814-9dad-11d1-80b4-00c04fd430c8"},
     };
     const struct text name = check_text(L, 1);
-    /* The default is the namespace of text ids (input/event_record.c). */
+    /* The default is the namespace of text ids (store/input/event_record.c). */
     struct text given = lua_isnoneornil(L, 2)
                             ? text_of("6f1d3c52-8b0e-4a57-9d24-c7e5a1b94f38")
                             : check_text(L, 2);

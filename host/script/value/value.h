@@ -7,7 +7,7 @@
 
 #include "base/arena.h"
 #include "base/buffer.h"
-#include "db/db.h"
+#include "driver/db/db.h"
 #include "model/declaration.h"
 
 #include <lua.h>

@@ -12,7 +12,7 @@
 #define HOST_SCRIPT_VM_LUA_CALL_H
 
 #include "base/text.h"
-#include "consumer/store/failure.h"
+#include "engine/rows/failure.h"
 #include "script/vm/state.h"
 
 enum lua_outcome {

@@ -1,7 +1,7 @@
 /*
  * Probe -- lets `moontide test` observe and stop the scripts that it runs. The
- * testing kit implements it (kit/test_probe.h). A running host has no probe, so
- * a breakpoint cannot stop it.
+ * testing kit implements it (front/kit/test_probe.h). A running host has no
+ * probe, so a breakpoint cannot stop it.
  */
 #ifndef HOST_SCRIPT_VM_PROBE_H
 #define HOST_SCRIPT_VM_PROBE_H

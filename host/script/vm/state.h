@@ -10,7 +10,7 @@
 
 #include "base/log.h"
 #include "base/status.h"
-#include "consumer/store/failure.h"
+#include "engine/rows/failure.h"
 #include "script/vm/limits.h"
 #include "script/vm/script_inputs.h"
 

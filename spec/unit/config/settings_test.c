@@ -1,5 +1,5 @@
 /* Rules of the configuration: precedence, kinds, ranges, names of keys. */
-#include "config/settings.h"
+#include "app/config/settings.h"
 
 #include "base/buffer.h"
 

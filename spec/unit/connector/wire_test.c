@@ -1,6 +1,6 @@
 #include "base/clock.h"
-#include "connector/cloudevent.h"
-#include "connector/webhook.h"
+#include "driver/net/cloudevent.h"
+#include "driver/net/webhook.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -3,7 +3,7 @@
  * and content that no worker would write is refused.
  */
 /* Tags: #wide */
-#include "consumer/core/attempt_slot.h"
+#include "engine/core/attempt_slot.h"
 
 #include "base/clock.h"
 

@@ -1,4 +1,4 @@
-#include "consumer/core/batch_target.h"
+#include "engine/core/batch_target.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

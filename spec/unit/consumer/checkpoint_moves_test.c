@@ -5,8 +5,8 @@
 /* Tags: #wide */
 #include "lease_support.h"
 
-#include "consumer/store/checkpoint_moves.h"
-#include "consumer/store/registry.h"
+#include "engine/rows/checkpoint_moves.h"
+#include "engine/rows/registry.h"
 
 #define SOURCE    "event-store"
 #define PARTITION 3

@@ -7,12 +7,12 @@
 #include "topic_fixture.h"
 
 #include "base/hash.h"
-#include "consumer/core/recorded.h"
-#include "consumer/recovery/crash_record.h"
-#include "consumer/recovery/recovery.h"
-#include "consumer/recovery/recovery_page.h"
-#include "consumer/store/registry.h"
-#include "topic/event_page.h"
+#include "engine/core/recorded.h"
+#include "engine/recovery/crash_record.h"
+#include "engine/recovery/recovery.h"
+#include "engine/recovery/recovery_page.h"
+#include "engine/rows/registry.h"
+#include "store/topic/event_page.h"
 
 #include <signal.h>
 #include <string.h>

@@ -2,7 +2,7 @@
  * Failure: a reason is at most 1,000 whole characters, whatever a script put
  * into its error.
  */
-#include "consumer/store/failure.h"
+#include "engine/rows/failure.h"
 
 #include "base/buffer.h"
 

@@ -1,4 +1,4 @@
-#include "consumer/store/fingerprint.h"
+#include "engine/rows/fingerprint.h"
 
 #include "base/digest.h"
 

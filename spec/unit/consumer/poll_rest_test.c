@@ -1,7 +1,7 @@
 /*
  * Poll rest: one slow poll must not delay deadlines for minutes.
  */
-#include "consumer/run/fire_schedule.h"
+#include "engine/step/fire_schedule.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

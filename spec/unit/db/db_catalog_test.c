@@ -11,8 +11,8 @@
 
 #include "base/arena.h"
 #include "base/hash.h"
-#include "db/catalog.h"
-#include "db/sqlite/sqlite.h"
+#include "driver/db/catalog.h"
+#include "driver/db/sqlite/sqlite.h"
 #include "sql_statements.h"
 
 #define NAMES_MAX 100

@@ -1,6 +1,6 @@
 /*
- * The rules of db/db.h that hold on every driver, in portable SQL. Features of
- * a single driver have their own tests.
+ * The rules of driver/db/db.h that hold on every driver, in portable SQL.
+ * Features of a single driver have their own tests.
  */
 /* Tags: #wide */
 #include "db_support.h"

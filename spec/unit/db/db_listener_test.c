@@ -3,7 +3,7 @@
 #include "db_support.h"
 
 #include "base/clock.h"
-#include "db/listener.h"
+#include "driver/db/listener.h"
 
 #include <netinet/in.h>
 #include <poll.h>

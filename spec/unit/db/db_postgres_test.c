@@ -2,9 +2,9 @@
 /* Tags: #wide */
 #include "db_support.h"
 
-#include "db/catalog.h"
-#include "db/shape.h"
-#include "db/traits.h"
+#include "driver/db/catalog.h"
+#include "driver/db/shape.h"
+#include "driver/db/traits.h"
 
 static int64_t trips(struct fixture *f)
 {

@@ -1,7 +1,7 @@
 /* Tables of a shape, and reading a table's shape back. */
 #include "db_support.h"
 
-#include "db/shape.h"
+#include "driver/db/shape.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 

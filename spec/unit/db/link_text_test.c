@@ -1,5 +1,5 @@
 /* The rewriter of a link's parameters leaves quoted text and names alone. */
-#include "db/link/link_text.h"
+#include "driver/db/link/link_text.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

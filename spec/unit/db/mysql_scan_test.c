@@ -7,8 +7,8 @@
 #include <cmocka.h>
 
 #include "base/memory.h"
-#include "db/catalog.h"
-#include "db/mysql/mysql_scan.h"
+#include "driver/db/catalog.h"
+#include "driver/db/mysql/mysql_scan.h"
 
 static const struct catalog_name HOSTS[] = {{"consumers_table", "CONSUMERS"},
                                             {NULL, NULL}};

@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "db/mysql/mysql_url.h"
+#include "driver/db/mysql/mysql_url.h"
 
 static struct mysql_url parsed;
 static struct diag diag;

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "db/placeholder.h"
+#include "driver/db/placeholder.h"
 
 struct rewrite {
     const char *dialect;

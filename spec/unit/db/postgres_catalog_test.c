@@ -3,9 +3,9 @@
 /* Tags: #wide */
 #include "db_support.h"
 
-#include "db/postgres/postgres.h"
-#include "schema/schema.h"
+#include "driver/db/postgres/postgres.h"
 #include "sql_statements.h"
+#include "store/schema/schema.h"
 
 #include <libpq-fe.h>
 

@@ -2,7 +2,7 @@
  * NDJSON reader: valid lines, the errors for invalid ones, and that neither the
  * size of reads nor that of the input changes the events.
  */
-#include "input/input.h"
+#include "store/input/input.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

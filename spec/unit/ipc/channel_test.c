@@ -2,7 +2,7 @@
  * The channel between the supervisor and a worker: messages survive any
  * fragmentation, and invalid ones are refused.
  */
-#include "ipc/channel.h"
+#include "app/ipc/channel.h"
 
 #include "base/memory.h"
 

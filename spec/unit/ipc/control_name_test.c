@@ -1,5 +1,5 @@
 /* `moontide reload` reaches a host of version 0.2.0 during an upgrade. */
-#include "ipc/control_name.h"
+#include "app/ipc/control_name.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -7,12 +7,12 @@
 
 #include "base/clock.h"
 #include "base/memory.h"
-#include "consumer/store/deadline.h"
-#include "db/catalog.h"
+#include "driver/db/catalog.h"
+#include "engine/rows/deadline.h"
 #include "model/saga/saga_deadline.h"
-#include "schema/names.h"
-#include "schema/schema.h"
 #include "sql_statements.h"
+#include "store/schema/names.h"
+#include "store/schema/schema.h"
 
 #include <sys/syscall.h>
 #include <time.h>

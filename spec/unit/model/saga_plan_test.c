@@ -8,13 +8,13 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
-#include "db/catalog.h"
+#include "driver/db/catalog.h"
+#include "model/publish/outbox.h"
 #include "model/saga/saga_deadline.h"
 #include "model/saga/saga_instance.h"
 #include "model/saga/saga_step_store.h"
-#include "outbox/outbox.h"
-#include "schema/schema.h"
 #include "sql_statements.h"
+#include "store/schema/schema.h"
 
 #define TYPE  "order"
 #define BASE  INT64_C(1709200800000001)

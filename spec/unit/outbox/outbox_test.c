@@ -4,7 +4,7 @@
  */
 #include "topic_fixture.h"
 
-#include "outbox/outbox.h"
+#include "model/publish/outbox.h"
 
 #define ID_1 "0190f6a0-0000-7000-8000-000000000001"
 #define ID_2 "0190f6a0-0000-7000-8000-000000000002"

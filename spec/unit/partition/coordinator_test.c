@@ -2,7 +2,7 @@
 /* Tags: #wide */
 #include "lease_support.h"
 
-#include "partition/coordinator_parts.h"
+#include "engine/partition/coordinator_parts.h"
 
 static void the_first_one_takes_everything(void **state)
 {

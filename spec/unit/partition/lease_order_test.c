@@ -6,8 +6,8 @@
 /* Tags: #wide */
 #include "lease_support.h"
 
-#include "consumer/store/checkpoint.h"
-#include "consumer/store/registry.h"
+#include "engine/rows/checkpoint.h"
+#include "engine/rows/registry.h"
 
 #include <pthread.h>
 

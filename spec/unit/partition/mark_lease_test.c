@@ -3,8 +3,8 @@
 #include "lease_support.h"
 
 #include "sql_statements.h"
-#include "topic/high_water_mark.h"
-#include "topic/message.h"
+#include "store/topic/high_water_mark.h"
+#include "store/topic/message.h"
 
 /* A host that moves the mark, with its own connection. */
 struct mover {

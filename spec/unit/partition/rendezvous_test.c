@@ -1,5 +1,5 @@
 /* How partitions are divided among members, without a database. */
-#include "partition/rendezvous.h"
+#include "engine/partition/rendezvous.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* Names of tables: prefix, own names, and what is refused. */
-#include "schema/names.h"
+#include "store/schema/names.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

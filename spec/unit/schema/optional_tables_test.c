@@ -2,7 +2,7 @@
 /* Tags: #wide */
 #include "db_support.h"
 
-#include "schema/schema.h"
+#include "store/schema/schema.h"
 
 static bool exists(struct fixture *f, const struct names *names, int id)
 {

@@ -1,6 +1,6 @@
 /* Query tables: named, created from fields, checked against what is there. */
-#include "schema/query_table.h"
-#include "schema/schema.h"
+#include "store/schema/query_table.h"
+#include "store/schema/schema.h"
 #include "temp_database.h"
 
 struct fixture {

@@ -1,11 +1,11 @@
 /* The schema: created, checked, seeded, guarded, upgraded, printed. */
 /* Tags: #wide */
-#include "schema/schema.h"
+#include "store/schema/schema.h"
 #include "temp_database.h"
 
-#include "db/catalog.h"
-#include "db/shape.h"
-#include "schema/columns.h"
+#include "driver/db/catalog.h"
+#include "driver/db/shape.h"
+#include "store/schema/columns.h"
 
 #include <strings.h>
 #include <sys/wait.h>

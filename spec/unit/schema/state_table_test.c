@@ -2,8 +2,8 @@
 /* Tags: #wide */
 #include "db_support.h"
 
-#include "schema/schema.h"
-#include "schema/state_table.h"
+#include "store/schema/schema.h"
+#include "store/schema/state_table.h"
 
 struct rig {
     struct fixture *f;

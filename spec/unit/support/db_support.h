@@ -18,7 +18,7 @@
 #include <sqlite3.h>
 
 #include "base/buffer.h"
-#include "db/db.h"
+#include "driver/db/db.h"
 
 struct fixture {
     char schema[48]; /* on a server: of this test alone; "" elsewhere */

@@ -9,9 +9,9 @@
 #include "db_support.h"
 
 #include "base/clock.h"
-#include "partition/coordinator.h"
-#include "partition/instance.h"
-#include "schema/schema.h"
+#include "engine/partition/coordinator.h"
+#include "engine/partition/instance.h"
+#include "store/schema/schema.h"
 
 #define PARTITIONS 12
 #define LONG_LIFE  (60 * CLOCK_SECOND)

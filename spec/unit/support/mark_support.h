@@ -9,11 +9,11 @@
 #include "db_support.h"
 
 #include "base/clock.h"
-#include "schema/schema.h"
 #include "sql_statements.h"
-#include "topic/append.h"
-#include "topic/high_water_mark.h"
-#include "topic/message.h"
+#include "store/schema/schema.h"
+#include "store/topic/events/append.h"
+#include "store/topic/high_water_mark.h"
+#include "store/topic/message.h"
 
 #include <pthread.h>
 

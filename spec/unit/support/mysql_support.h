@@ -22,9 +22,9 @@
 
 #include "base/buffer.h"
 #include "base/clock.h"
-#include "db/db.h"
-#include "db/mysql/mysql_url.h"
-#include "db/shape.h"
+#include "driver/db/db.h"
+#include "driver/db/mysql/mysql_url.h"
+#include "driver/db/shape.h"
 
 #define INSERT "INSERT INTO t (a) VALUES (?1)"
 

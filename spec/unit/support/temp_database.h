@@ -5,7 +5,7 @@
 #ifndef SPEC_UNIT_TEMP_DATABASE_H
 #define SPEC_UNIT_TEMP_DATABASE_H
 
-#include "db/db.h"
+#include "driver/db/db.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -5,9 +5,9 @@
 #ifndef SPEC_UNIT_TOPIC_FIXTURE_H
 #define SPEC_UNIT_TOPIC_FIXTURE_H
 
-#include "schema/schema.h"
-#include "topic/append.h"
-#include "topic/message.h"
+#include "store/schema/schema.h"
+#include "store/topic/events/append.h"
+#include "store/topic/message.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,12 +1,12 @@
 /*
  * The SQL function for writers in other languages keeps the rules of
- * topic/append.c, for the shared table and for an aggregate's own.
+ * store/topic/events/append.c, for the shared table and for an aggregate's own.
  */
 /* Tags: #wide */
 #include "db_support.h"
 
-#include "schema/schema.h"
-#include "topic/append.h"
+#include "store/schema/schema.h"
+#include "store/topic/events/append.h"
 
 #define OWN_TYPE  "shop.Order"
 #define OWN_TABLE "SHOP_ORDER_EVENTS"

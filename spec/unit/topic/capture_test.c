@@ -4,8 +4,8 @@
  */
 #include "topic_fixture.h"
 
-#include "topic/capture.h"
-#include "topic/event_page.h"
+#include "store/topic/event_page.h"
+#include "store/topic/events/capture.h"
 
 struct world {
     struct fixture *f;

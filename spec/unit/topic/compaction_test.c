@@ -9,7 +9,7 @@
 #include "topic_fixture.h"
 
 #include "base/clock.h"
-#include "topic/compaction.h"
+#include "store/topic/models/compaction.h"
 
 #include <pthread.h>
 #include <time.h>

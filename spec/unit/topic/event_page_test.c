@@ -5,8 +5,8 @@
 #include "topic_fixture.h"
 
 #include "sql_statements.h"
-#include "topic/event_page.h"
-#include "topic/event_store.h"
+#include "store/topic/event_page.h"
+#include "store/topic/events/event_store.h"
 
 static const struct event_filter everything;
 

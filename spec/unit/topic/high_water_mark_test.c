@@ -5,7 +5,7 @@
 #include "topic_fixture.h"
 
 #include "sql_statements.h"
-#include "topic/high_water_mark.h"
+#include "store/topic/high_water_mark.h"
 
 static struct high_water_mark read_mark(struct fixture *f)
 {

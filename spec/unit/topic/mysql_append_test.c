@@ -4,10 +4,10 @@
 #include "mysql_support.h"
 
 #include "base/hash.h"
-#include "db/mysql/mysql_scan.h"
-#include "schema/schema.h"
+#include "driver/db/mysql/mysql_scan.h"
 #include "sql_statements.h"
-#include "topic/append.h"
+#include "store/schema/schema.h"
+#include "store/topic/events/append.h"
 
 #include <pthread.h>
 

@@ -2,7 +2,7 @@
 -- expects. It locks them in the order of the list. The caller checks that every
 -- row has moved, and runs checkpoints_verify next.
 -- The join locks a consumer's row before its checkpoints, as operators do.
--- ?1 the moves as JSON (consumer/store/checkpoint_moves.h)  ?2 source
+-- ?1 the moves as JSON (engine/rows/checkpoint_moves.h)  ?2 source
 -- ?3 new position
 UPDATE @moves(?1) AS m
   STRAIGHT_JOIN ${consumers_table} AS c FORCE INDEX (PRIMARY) ON c.id = m.id

@@ -1,7 +1,7 @@
 -- Moves checkpoints of several consumers, each from the position that the host
 -- expects. It locks them in the order of the list. The caller checks that every
 -- row has moved, and runs checkpoints_verify next.
--- ?1 the moves as JSON (consumer/store/checkpoint_moves.h)  ?2 source
+-- ?1 the moves as JSON (engine/rows/checkpoint_moves.h)  ?2 source
 -- ?3 new position
 UPDATE ${consumer_checkpoints_table} AS k
    SET position = ?3::bigint

@@ -5,7 +5,7 @@
 -- none lies in the range, and nothing is skipped.
 -- Only the holder of a lease adds rows at or below its checkpoint, so their
 -- absence needs no check, which would read the rows of other instances.
--- ?1 the moves as JSON (consumer/store/checkpoint_moves.h)  ?2 source
+-- ?1 the moves as JSON (engine/rows/checkpoint_moves.h)  ?2 source
 -- ?3 new position  ?4 instance
 SELECT 1
   FROM @moves(?1) AS m

@@ -1,0 +1,19 @@
+/*
+ * Config change -- warns when the configuration on disk differs from the one
+ * that the host runs with, because a reload covers only scripts.
+ */
+#ifndef HOST_APP_CONFIG_CONFIG_CHANGE_H
+#define HOST_APP_CONFIG_CONFIG_CHANGE_H
+
+#include "app/config/settings.h"
+
+struct config_change {
+    const struct settings *settings;
+    const char *folder; /* relative paths start here */
+    bool logged;        /* the current difference has been logged */
+};
+
+/** Warns once if the configuration file, or a file that it read, differs. */
+void config_change_log(struct config_change *change, const struct log *log);
+
+#endif

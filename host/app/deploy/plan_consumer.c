@@ -1,0 +1,436 @@
+#include "app/deploy/plan_consumer.h"
+
+#include "app/declared_consumer.h"
+#include "app/deploy/deploy_tables.h"
+#include "app/deploy/key_change.h"
+#include "app/rebuild/old_rows.h"
+#include "app/rebuild/projection_rename.h"
+#include "app/rebuild/side_by_side.h"
+#include "app/rebuild/side_by_side_check.h"
+#include "base/json.h"
+#include "engine/operate/table_readers.h"
+#include "engine/rows/dropped_source.h"
+#include "model/saga/saga_association_store.h"
+#include "model/saga/saga_declared.h"
+
+/* One declaration, and what the database holds about it. */
+struct subject {
+    struct plan *plan;
+    const struct declaration *d;
+    const char *title; /* "FILE:LINE: KIND 'NAME'" */
+    struct owner owner;
+    bool rekeys;
+    /* projections */
+    struct declaration stored; /* see projection_rename_stored */
+    bool defers;               /* see side_by_side_defers */
+    bool starts_rebuild;
+};
+
+/* A release that stores no manifest may have deployed other scripts since. */
+static const char *previous_entry(const struct subject *s, const char *key)
+{
+    const struct manifest *previous = &s->plan->previous;
+    const char *version = manifest_get(previous, s->d->name, MANIFEST_VERSION);
+
+    return version != NULL && owner_allows(&s->owner, version)
+               ? manifest_get(previous, s->d->name, key)
+               : NULL;
+}
+
+/* REFUSED if the consumer would apply the same rows again under another name.
+ * Read models count twice only in totals. */
+static enum status check_sources(struct application *app, const char *id,
+                                 const struct declaration *d, struct diag *diag)
+{
+    const struct operate_env env = {.db = app->db, .catalog = app->catalog};
+    const bool rebuilds = declaration_is_projection(d);
+    struct diag found;
+    enum status status = STATUS_OK;
+
+    if (rebuilds)
+        status = table_readers_check_replaced(&env, id, d->sources, TOPIC_TABLE,
+                                              &found);
+    if (status == STATUS_OK && d->retracts)
+        status = table_readers_check_replaced(&env, id, d->sources,
+                                              TOPIC_READ_MODEL, &found);
+    if (status == STATUS_OK)
+        return status;
+    *diag = found;
+    if (status != STATUS_REFUSED)
+        return status;
+    diag_set(diag, status,
+             "%s '%s' %s, so keeping its %s could apply every row twice; "
+             "restore the source's name, or ",
+             declaration_consumer_type(d), d->name, found.message,
+             rebuilds ? "read models" : "states");
+    return rebuilds ? diag_append(diag, "run `moontide rebuild %s`", d->name)
+                    : diag_append(diag, "declare the saga under a new name");
+}
+
+/* REFUSED if the projection's totals would be wrong without a rebuild. */
+static enum status check_totals(struct application *app,
+                                const struct declaration *d,
+                                const struct consumer_row *row,
+                                const struct fingerprint_change *change,
+                                struct diag *diag)
+{
+    const char *dropped = NULL;
+    struct state_table state;
+    enum status status = fingerprint_check_accept(change, d->name, diag);
+
+    if (status == STATUS_OK)
+        status = state_table_open(&state, app->db, app->catalog,
+                                  &app->settings->names, diag);
+    if (status == STATUS_OK)
+        status = dropped_source_find(&state, row, d->sources, &dropped, diag);
+    if (dropped != NULL)
+        return diag_set(diag, STATUS_REFUSED,
+                        "projection '%s' was unsubscribed from %s, so keeping "
+                        "its read models would apply those messages twice; run "
+                        "`moontide rebuild %s`",
+                        d->name, dropped, d->name);
+    return status == STATUS_OK ? check_sources(app, row->id, d, diag) : status;
+}
+
+static void add_halt(const struct subject *s,
+                     const struct fingerprint_change *change, const char *what)
+{
+    const struct declaration *d = s->d;
+    struct buffer hint = BUFFER_EMPTY;
+
+    fingerprint_describe_tables(change, d->tables_file, d->name, &hint);
+    if (d->kind == DECLARATION_PROJECTION)
+        buffer_append_string(&hint,
+                             "; `rebuild --side-by-side` keeps the table "
+                             "complete during the replay");
+    plan_add(s->plan, CHANGE_DECLARATION, d->name,
+             "%s would be halted with DECLARATION_CHANGED: %s changed since "
+             "its read models were derived; set on_change = \"rebuild\", or "
+             "run `moontide rebuild %s` and reload again, or keep them with "
+             "`moontide reload --accept`%s",
+             s->title, what, d->name, buffer_text(&hint).data);
+    buffer_free(&hint);
+}
+
+/* A consumer that is paused or lacks history waits for an operator. */
+static bool waits(const struct consumer_row *row)
+{
+    return row->state == CONSUMER_PAUSED ||
+           row->halt_reason == HALT_MISSING_HISTORY;
+}
+
+static enum status judge_projection(struct subject *s,
+                                    const struct shadow *shadow,
+                                    const struct declaration *stored,
+                                    struct diag *diag)
+{
+    struct plan *plan = s->plan;
+    const struct declaration *d = s->d;
+    const struct consumer_row *row = &shadow->live;
+    const struct fingerprint_change change = fingerprint_compare(
+        registry_fingerprint(row), &stored->fingerprint);
+    const bool changed = change.verdict == FINGERPRINT_CHANGED;
+    struct buffer what = BUFFER_EMPTY;
+    enum status status = STATUS_OK;
+
+    fingerprint_describe(&change, &what);
+    if (side_by_side_defers(shadow, stored)) {
+        s->starts_rebuild = shadow->phase != SHADOW_BUILDING &&
+                            !side_by_side_is_previous(shadow, stored);
+        if (!side_by_side_is_previous(shadow, stored))
+            plan_add(plan, CHANGE_SIDE_BY_SIDE, d->name,
+                     "%s is rebuilt side by side: %s changed", s->title,
+                     what.data);
+    } else if (d->rebuild_on_change && !waits(row) &&
+               (changed || change.verdict == FINGERPRINT_REBUILD_DUE)) {
+        s->starts_rebuild = true;
+        plan_add(plan, CHANGE_REBUILD, d->name,
+                 "%s is rebuilt because of on_change: %s changed", s->title,
+                 what.data);
+    } else if (changed && row->state == CONSUMER_RUNNING) {
+        status = check_totals(plan->app, stored, row, &change, diag);
+        if (status == STATUS_OK)
+            add_halt(s, &change, what.data);
+        status = plan_take(plan, CHANGE_TOTALS, d->name, status, diag);
+    } else if (changed && row->state != CONSUMER_REBUILDING) {
+        plan_add(plan, CHANGE_STOPPED, d->name,
+                 "%s is %s, and %s changed since its read models were derived; "
+                 "it needs `moontide rebuild %s` or `moontide resume %s "
+                 "--accept`",
+                 s->title, consumer_state_word(row->state), what.data, d->name,
+                 d->name);
+    }
+    buffer_free(&what);
+    return status;
+}
+
+static enum status inspect_projection(struct subject *s, struct diag *diag)
+{
+    struct plan *plan = s->plan;
+    struct shadow shadow;
+    enum status status = projection_rename_stored(
+        plan->app, plan->script, s->d, &plan->arena, &s->stored, diag);
+
+    if (status != STATUS_OK)
+        return plan_take(plan, CHANGE_NO_RENAME, s->d->name, status, diag);
+    if (strcmp(s->stored.name, s->d->name) != 0)
+        plan_add(plan, CHANGE_RENAMED, s->d->name,
+                 "%s continues the work of '%s'", s->title, s->stored.name);
+    shadow = shadow_step_of(plan->app, s->stored.name);
+    status = shadow_read(&shadow, diag);
+    s->defers = shadow.phase == SHADOW_SWITCHING ||
+                side_by_side_defers(&shadow, &s->stored);
+    if (status == STATUS_OK)
+        status = judge_projection(s, &shadow, &s->stored, diag);
+    shadow_free(&shadow);
+    return status;
+}
+
+/* The refusals that need no trial; see app/deploy/plan_apply.c. */
+static enum status check_rebuild(const struct subject *s, struct diag *diag)
+{
+    struct application *app = s->plan->app;
+    const struct declaration *d = &s->stored;
+    enum status status = s->defers ? side_by_side_check_plan(app, d, diag)
+                                   : rebuild_run_check(app, d, false, diag);
+
+    if (status == STATUS_REFUSED)
+        diag_wrap(diag, "%s:%d: on_change", d->file, d->line);
+    return status;
+}
+
+/* Outside a transaction. */
+static enum status inspect_tables(const struct subject *s, struct diag *diag)
+{
+    struct plan *plan = s->plan;
+    const struct declaration *d = s->d;
+    enum change change = CHANGE_OLD_ROWS;
+    struct old_rows found;
+    const struct deploy_tables tables = {
+        .app = plan->app,
+        .script = plan->script,
+        .previous = plan->occasion == PLAN_RELOAD ? plan->app->script : NULL};
+    bool creates;
+    enum status status = old_rows_check(plan->app, plan->script, d, &found,
+                                        diag);
+
+    if (status == STATUS_OK && found.rebuilds)
+        plan_add(plan, CHANGE_UNSUBSCRIBED, d->name,
+                 "%s was unsubscribed, and is rebuilt", s->title);
+    if (status == STATUS_OK && d->kind == DECLARATION_PROJECTION &&
+        !found.renamed && !s->defers) {
+        change = CHANGE_TABLE;
+        status = deploy_tables_inspect(&tables, d, &creates, diag);
+    }
+    if (status == STATUS_CONFIG)
+        diag_wrap(diag, "%s:%d", d->file, d->line);
+    if (status == STATUS_OK && s->starts_rebuild) {
+        change = CHANGE_NO_REBUILD;
+        status = check_rebuild(s, diag);
+    }
+    return plan_take(plan, change, d->name, status, diag);
+}
+
+/* The fingerprint shows that the key has changed, but not why. */
+static void explain_strict(const struct subject *s)
+{
+    const char *previous = previous_entry(s, MANIFEST_STRICT);
+    const bool strict = script_is_strict(s->plan->script);
+
+    if (s->owner.version[0] != '\0' &&
+        !key_change_keeps_text(&s->owner, s->d) &&
+        strict != (previous != NULL && strcmp(previous, "true") == 0))
+        plan_add(s->plan, CHANGE_KEY_CODE, s->d->name,
+                 "%s: strict is now %s, which changes the values that its key "
+                 "reads; %s",
+                 s->title, strict ? "on" : "off",
+                 declaration_is_projection(s->d) ? "rebuild it"
+                 : s->d->kind == DECLARATION_SAGA
+                     ? "later events miss the sagas whose ids were spelled "
+                       "differently"
+                     : "deploy only while it has no lag");
+}
+
+static enum status inspect_key(struct subject *s, struct diag *diag)
+{
+    struct plan *plan = s->plan;
+    const struct declaration *d = s->d;
+    const struct key_change change = {plan->app, plan->script, d, &s->owner,
+                                      plan->accept};
+    const char *reach = previous_entry(s, MANIFEST_KEY);
+    const bool reaches = reach != NULL && strcmp(reach, d->key_reach) != 0 &&
+                         key_change_keeps_text(&s->owner, d);
+    bool waits = false;
+    enum status status = key_change_detect(&change, &s->rekeys, diag);
+
+    explain_strict(s);
+    if (status == STATUS_OK && plan->occasion == PLAN_START &&
+        (s->rekeys || (reaches && !s->defers && !s->starts_rebuild)))
+        status = deployment_is_running(plan->app, d, &waits, diag);
+    if (status == STATUS_OK && s->rekeys && !waits)
+        status = key_change_check(&change, diag);
+    if (status == STATUS_OK && (s->rekeys || waits)) {
+        plan->rekeyed = arena_grow(&plan->arena, plan->rekeyed, plan->nrekeyed,
+                                   sizeof(*plan->rekeyed));
+        plan->rekeyed[plan->nrekeyed++] = (struct rekeying){
+            .declaration = d, .waits = waits, .optional = !s->rekeys};
+    }
+    if (reaches) {
+        s->rekeys = true;
+        plan_add(plan, CHANGE_KEY_CODE, d->name,
+                 "%s: code or values that its key depends on have changed; if "
+                 "messages get other keys, %s",
+                 s->title,
+                 declaration_is_projection(d)
+                     ? "rebuild it"
+                     : "deploy only while it has no lag");
+    }
+    if (plan->occasion != PLAN_RELOAD && (reaches || status == STATUS_REFUSED))
+        plan_add(plan, CHANGE_NOT_CHECKED, d->name,
+                 "not checked: whether the messages of '%s' keep their keys; "
+                 "only a reload has both functions to compare",
+                 d->name);
+    return plan_take(plan, CHANGE_KEY, d->name, status, diag);
+}
+
+/* A saga cannot be rebuilt, so its retractions must match what it added. */
+static enum status check_retractions(const struct subject *s, struct diag *diag)
+{
+    struct application *app = s->plan->app;
+    const struct key_change change = {app, s->plan->script, s->d, &s->owner,
+                                      false};
+    enum status status = key_change_check_undoing(&change, s->rekeys, diag);
+
+    if (status != STATUS_OK || !s->d->applies_all ||
+        s->owner.consumer_id[0] == '\0' ||
+        strncmp(s->owner.version, s->d->version, FINGERPRINT_VERSION_PREFIX) ==
+            0)
+        return status;
+    return check_sources(app, s->owner.consumer_id, s->d, diag);
+}
+
+static enum status inspect_deadlines(const struct subject *s, struct diag *diag)
+{
+    struct application *app = s->plan->app;
+    const struct text previous = text_of(previous_entry(s, MANIFEST_DEADLINES));
+    struct buffer name = BUFFER_EMPTY;
+    struct json_members items;
+    struct json_value item;
+    enum status status = STATUS_OK;
+
+    if (previous.data == NULL ||
+        json_check(previous, NULL, NULL) != STATUS_OK ||
+        json_first(previous).kind != JSON_ARRAY)
+        return STATUS_OK;
+    items = json_members_of(json_first(previous));
+    while (status == STATUS_OK && json_items_next(&items, &item) &&
+           item.kind == JSON_STRING) {
+        buffer_clear(&name);
+        json_decode_string(item, &name);
+        status = plan_take(s->plan, CHANGE_DEADLINE, s->d->name,
+                           saga_declared_deadline(app->db, app->catalog, s->d,
+                                                  buffer_text(&name), diag),
+                           diag);
+    }
+    buffer_free(&name);
+    return status;
+}
+
+static enum status inspect_saga(const struct subject *s, struct diag *diag)
+{
+    struct plan *plan = s->plan;
+    struct application *app = plan->app;
+    const struct declaration *d = s->d;
+    struct buffer missing = BUFFER_EMPTY;
+    enum status status = saga_declared_inspect(app->db, app->catalog, d,
+                                               &missing, diag);
+
+    if (missing.len > 0)
+        plan_add(plan, CHANGE_STEP, d->name, "%s would stall: %s", s->title,
+                 missing.data);
+    buffer_free(&missing);
+    if (status == STATUS_OK)
+        status = plan_take(plan, CHANGE_RETRACTIONS, d->name,
+                           check_retractions(s, diag), diag);
+    if (status == STATUS_OK)
+        status = inspect_deadlines(s, diag);
+    /* This reads all associations, which is too much for `status`. */
+    if (status == STATUS_OK && d->nassociations > 0 && plan->has_associations &&
+        !plan->for_status)
+        status = plan_take(
+            plan, CHANGE_ASSOCIATION, d->name,
+            saga_association_store_check(app->db, app->catalog, d, diag), diag);
+    return status;
+}
+
+static enum status inspect(struct subject *s, struct diag *diag)
+{
+    struct plan *plan = s->plan;
+    struct application *app = plan->app;
+    const struct declaration *d = s->d;
+    const struct consumer_name name = {declaration_consumer_type(d), d->name};
+    const size_t before = plan->count;
+    enum status status = db_begin_read(app->db, diag);
+
+    if (status == STATUS_OK)
+        status = owner_read(app->db, app->catalog, &name, &s->owner, diag);
+
+    if (status == STATUS_OK && declaration_is_projection(d))
+        status = inspect_projection(s, diag);
+    if (status == STATUS_OK)
+        status = inspect_key(s, diag);
+    if (status == STATUS_OK && d->kind == DECLARATION_SAGA)
+        status = inspect_saga(s, diag);
+    db_rollback(app->db);
+    if (status == STATUS_OK && declaration_is_projection(d))
+        status = inspect_tables(s, diag);
+    if (status != STATUS_OK || plan->count > before)
+        return status;
+    if (s->owner.consumer_id[0] == '\0')
+        plan_add(plan, CHANGE_ADDED, d->name, "%s is new, and starts at the %s",
+                 s->title, d->starts_now ? "latest message" : "first message");
+    else if (!owner_allows(&s->owner, d->version))
+        plan_add(plan, CHANGE_CODE, d->name,
+                 "%s has changed; later messages use the new code", s->title);
+    return STATUS_OK;
+}
+
+enum status plan_consumers(struct plan *plan, struct diag *diag)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(plan->script, &count);
+    struct buffer title = BUFFER_EMPTY;
+    enum status status = STATUS_OK;
+
+    for (const struct declaration *d = list;
+         status == STATUS_OK && d < list + count; d++) {
+        buffer_clear(&title);
+        buffer_printf(&title, "%s:%d: %s '%s'", d->file, d->line,
+                      declaration_kind_word(d->kind), d->name);
+        status = inspect(
+            &(struct subject){.plan = plan, .d = d, .title = title.data}, diag);
+        status = plan_take(plan, CHANGE_ENVIRONMENT, d->name, status, diag);
+    }
+    buffer_free(&title);
+    return status;
+}
+
+enum status plan_consumer_accept(struct application *app,
+                                 const struct consumer_row *row,
+                                 const char *name, struct diag *diag)
+{
+    const struct declaration *d;
+    struct fingerprint_change change;
+    struct owner owner = {.version = ""}; /* the previous key is unknown */
+    enum status status = declared_consumer_find(app, name, &d, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    change = fingerprint_compare(registry_fingerprint(row), &d->fingerprint);
+    status = check_totals(app, d, row, &change, diag);
+    if (status != STATUS_OK || !change.part[FINGERPRINT_KEY])
+        return status;
+    memcpy(owner.consumer_id, row->id, sizeof(owner.consumer_id));
+    return key_change_prepare(
+        &(struct key_change){app, app->script, d, &owner, true}, diag);
+}

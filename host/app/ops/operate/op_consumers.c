@@ -1,0 +1,342 @@
+#include "app/ops/operate/op_consumers.h"
+
+#include "app/deploy/plan_consumer.h"
+#include "app/ops/operate/op_seek.h"
+#include "app/ops/operate/operate_json.h"
+#include "app/rebuild/side_by_side.h"
+#include "app/status/status_json.h"
+#include "app/status/status_rate.h"
+#include "base/system.h"
+#include "feature/jobs/job_view.h"
+
+#define CONSUMER OP_PARAM_REQUIRED("consumer", "the name of the consumer")
+
+static const struct op_param consumer_params[] = {CONSUMER, {.name = NULL}};
+
+static const struct op_param status_params[] = {
+    CONSUMER,
+    {.name = "sample",
+     .type = OP_FLAG,
+     .doc = "poll again if necessary, to measure a replay or confirm a stall; "
+            "on by default over HTTP"},
+    {.name = NULL},
+};
+
+static const struct op_param resume_params[] = {
+    CONSUMER,
+    {.name = "past",
+     .type = OP_FLAG,
+     .doc = "skip the messages that halted the consumer"},
+    {.name = "every_key",
+     .type = OP_FLAG,
+     .doc = "skip those messages for every key, not only the failed key"},
+    {.name = "accept",
+     .type = OP_FLAG,
+     .doc = "accept a changed declaration or missing history"},
+    {.name = NULL},
+};
+
+static const struct op_param unsubscribe_params[] = {
+    CONSUMER,
+    {.name = "source",
+     .argument = "TOPIC",
+     .doc = "only from this topic (default: all topics)"},
+    {.name = "force",
+     .type = OP_FLAG,
+     .doc = "even if the consumer is declared and not paused"},
+    {.name = NULL},
+};
+
+static const struct op_param rebuild_params[] = {
+    CONSUMER,
+    {.name = "key",
+     .argument = "K",
+     .repeated = true,
+     .one_in_body = true,
+     .doc = "rebuild only this read model, immediately; repeatable"},
+    {.name = "keys",
+     .repeated = true,
+     .no_option = true,
+     .doc = "rebuild only these read models, immediately"},
+    {.name = "cancel",
+     .type = OP_FLAG,
+     .doc = "cancel a rebuild that has not reset the checkpoints or switched "
+            "tables yet"},
+    {.name = "restart",
+     .type = OP_FLAG,
+     .doc = "start again even if a replay is in progress"},
+    {.name = "force",
+     .type = OP_FLAG,
+     .doc = "even if history was deleted, objects on the table are lost, or "
+            "erased data returns"},
+    {.name = "side_by_side",
+     .type = OP_FLAG,
+     .doc = "fill a second table, then switch to it"},
+    {.name = "rollback",
+     .type = OP_FLAG,
+     .doc = "return to the table from before a side-by-side rebuild"},
+    {.name = "keep",
+     .type = OP_DURATION,
+     .argument = "AGE",
+     .fallback = SIDE_BY_SIDE_KEEP_US,
+     .doc = "keep the previous table for this time (default 24h)"},
+    {.name = "finish", .type = OP_FLAG, .doc = "drop the previous table now"},
+    {.name = NULL},
+};
+
+static enum status run_status(struct op_call *call, struct diag *diag)
+{
+    struct application *app = call->context.app;
+    struct status_request request = {
+        .consumer = op_text(call, "consumer"),
+        .script_error = call->context.script_error,
+    };
+    struct status_report report, before;
+    enum status status;
+
+    if (app->script != NULL)
+        request.declarations = script_declarations(app->script,
+                                                   &request.ndeclarations);
+    status = status_read(app, &request, &report, diag);
+    request.before = &before;
+    for (int polls = 1; status == STATUS_OK && op_flag(call, "sample");
+         polls++) {
+        int64_t us = status_rate_pause(&report, polls);
+
+        if (us == 0)
+            break;
+        system_sleep(us);
+        before = report;
+        status = status_read(app, &request, &report, diag);
+        status_report_free(&before);
+    }
+    call->missing = status == STATUS_USAGE;
+    if (status != STATUS_OK)
+        return status;
+    status_json_write(&report, request.consumer != NULL, &call->json);
+    status_report_free(&report);
+    return STATUS_OK;
+}
+
+static enum status finish(struct op_call *call, enum status status)
+{
+    const struct operate_result *result = call->data;
+
+    call->missing = status == STATUS_USAGE;
+    if (status != STATUS_OK)
+        return status;
+    call->adopted = result->arena;
+    operate_json_result(&call->json, result);
+    return STATUS_OK;
+}
+
+/* Adds a hint about `moontide jobs` to the error if the name is a deferred
+ * listener. Deferred listeners are not consumers, but operators try consumer
+ * commands on them. */
+static enum status hint_at_jobs(const struct op_call *call, const char *action,
+                                enum status status, struct diag *diag)
+{
+    const struct script *script = call->context.app->script;
+    const char *name = op_text(call, "consumer");
+
+    if (status != STATUS_USAGE || script == NULL ||
+        job_view_listener(script_event_types(script), name) == NULL)
+        return status;
+    return diag_set(diag, status,
+                    "'%s' is a deferred listener; use `moontide jobs %s`", name,
+                    action);
+}
+
+static enum status run_pause(struct op_call *call, struct diag *diag)
+{
+    struct operate_result *result = op_data(call, sizeof(*result));
+    enum status status = operate_pause(&call->env, op_text(call, "consumer"),
+                                       result, diag);
+
+    return finish(call, hint_at_jobs(call, "pause", status, diag));
+}
+
+static enum status check_resume(struct op_call *call, struct diag *diag)
+{
+    if (op_flag(call, "every_key") && !op_flag(call, "past"))
+        return diag_set(diag, STATUS_USAGE, "--every-key requires --past");
+    if (op_flag(call, "past") && op_flag(call, "accept"))
+        return diag_set(diag, STATUS_USAGE,
+                        "--past and --accept cannot be combined; use --past if "
+                        "a message halted the consumer");
+    return STATUS_OK;
+}
+
+static enum status admit(void *app, const struct consumer_row *row,
+                         const char *name, struct diag *diag)
+{
+    return plan_consumer_accept(app, row, name, diag);
+}
+
+static enum status run_resume(struct op_call *call, struct diag *diag)
+{
+    const struct operate_resume how = {
+        .past = op_flag(call, "past"),
+        .every_key = op_flag(call, "every_key"),
+        .accept = op_flag(call, "accept"),
+        .admit = admit,
+        .arg = call->context.app,
+    };
+    struct operate_result *result = op_data(call, sizeof(*result));
+    enum status status = operate_resume(&call->env, op_text(call, "consumer"),
+                                        &how, result, diag);
+
+    return finish(call, hint_at_jobs(call, "resume", status, diag));
+}
+
+static enum status run_unsubscribe(struct op_call *call, struct diag *diag)
+{
+    const struct operate_unsubscribe how = {
+        .source = op_text(call, "source"),
+        .force = op_flag(call, "force"),
+    };
+    struct operate_result *result = op_data(call, sizeof(*result));
+    enum status status = side_by_side_check_unsubscribe(
+        call->context.app, op_text(call, "consumer"), diag);
+
+    if (status != STATUS_OK)
+        return status;
+    return finish(call,
+                  operate_unsubscribe(&call->env, op_text(call, "consumer"),
+                                      &how, result, diag));
+}
+
+/* Collects `key` and `keys`. Returns NULL if neither is given. */
+static const struct rebuild_keys *keys_of(struct op_call *call)
+{
+    struct rebuild_keys *order;
+    struct text *keys = NULL;
+    size_t count = 0;
+
+    if (!op_given(call, "key") && !op_given(call, "keys"))
+        return NULL;
+    op_texts(call, "key", &keys, &count);
+    op_texts(call, "keys", &keys, &count);
+    order = arena_alloc(&call->arena, sizeof(*order));
+    *order = (struct rebuild_keys){
+        .keys = keys,
+        .count = count,
+        .recreates = count == 1 && !op_given(call, "keys"),
+    };
+    return order;
+}
+
+static enum status check_keys(const struct rebuild_keys *order,
+                              struct diag *diag)
+{
+    for (size_t i = 0; i < order->count; i++) {
+        if (order->keys[i].len == 0)
+            return diag_set(diag, STATUS_USAGE, "--key must not be empty");
+        if (text_utf8_length(order->keys[i]) > MESSAGE_KEY_MAX)
+            return diag_set(
+                diag, STATUS_USAGE,
+                "key %zu is too long: a key has at most %d characters", i + 1,
+                MESSAGE_KEY_MAX);
+    }
+    return STATUS_OK;
+}
+
+static enum status check_rebuild(struct op_call *call, struct diag *diag)
+{
+    const struct rebuild_keys *key = keys_of(call);
+
+    if (key != NULL && check_keys(key, diag) != STATUS_OK)
+        return STATUS_USAGE;
+    if ((key != NULL) + op_flag(call, "cancel") + op_flag(call, "restart") > 1)
+        return diag_set(diag, STATUS_USAGE,
+                        "--key, --cancel and --restart cannot be combined");
+    if ((key != NULL) + op_flag(call, "cancel") + op_flag(call, "rollback") +
+            op_flag(call, "finish") +
+            (op_flag(call, "side_by_side") || op_flag(call, "restart")) >
+        1)
+        return diag_set(
+            diag, STATUS_USAGE,
+            "use only one of --key, --cancel, --rollback, --finish and "
+            "--side-by-side; --restart can accompany only --side-by-side");
+    if (op_flag(call, "force") &&
+        (key != NULL || op_flag(call, "cancel") || op_flag(call, "finish")))
+        return diag_set(
+            diag, STATUS_USAGE,
+            "--force cannot be combined with --key, --cancel or --finish");
+    if (op_text(call, "keep") != NULL && !op_flag(call, "side_by_side") &&
+        !op_flag(call, "rollback"))
+        return diag_set(diag, STATUS_USAGE,
+                        "--keep requires --side-by-side or --rollback");
+    return STATUS_OK;
+}
+
+static enum status run_rebuild(struct op_call *call, struct diag *diag)
+{
+    struct op_rebuilt *result = op_data(call, sizeof(*result));
+    enum status status;
+
+    result->order = (struct rebuild_order){
+        .consumer = op_text(call, "consumer"),
+        .keys = keys_of(call),
+        .cancel = op_flag(call, "cancel"),
+        .restart = op_flag(call, "restart"),
+        .force = op_flag(call, "force"),
+        .side_by_side = op_flag(call, "side_by_side"),
+        .rollback = op_flag(call, "rollback"),
+        .finish = op_flag(call, "finish"),
+        .keep_us = op_integer(call, "keep"),
+    };
+    status = rebuild_run(call->context.app, &result->order, &result->report,
+                         diag);
+    if (status == STATUS_OK)
+        operate_json_rebuild(&call->json, &result->order, &result->report);
+    return status;
+}
+
+const struct op op_consumers[] = {
+    {.name = "status",
+     .doc = "Report problems, topics and consumers",
+     .params = status_params + 1,
+     .needs = OP_DECLARATIONS,
+     .run = run_status},
+    {.name = "consumers.show",
+     .doc = "Report the status of one consumer",
+     .path = "/v1/consumers/{consumer}",
+     .params = status_params,
+     .needs = OP_DECLARATIONS,
+     .run = run_status},
+    {.name = "consumers.pause",
+     .doc = "Pause a consumer",
+     .path = "/v1/consumers/{consumer}/pause",
+     .params = consumer_params,
+     .needs = OP_WRITES | OP_DECLARATIONS,
+     .run = run_pause},
+    {.name = "consumers.resume",
+     .doc = "Resume a paused or halted consumer",
+     .path = "/v1/consumers/{consumer}/resume",
+     .params = resume_params,
+     .needs = OP_WRITES | OP_DECLARATIONS | OP_STOPPABLE,
+     .check = check_resume,
+     .run = run_resume},
+    {.name = "consumers.seek",
+     .doc = "Move a paused or halted consumer to another position",
+     .path = "/v1/consumers/{consumer}/seek",
+     .params = op_seek_params,
+     .needs = OP_WRITES | OP_SCRIPTS,
+     .run = op_seek_run,
+     .result = &op_seek_result},
+    {.name = "consumers.rebuild",
+     .doc = "Rebuild a projection by replaying its events",
+     .path = "/v1/consumers/{consumer}/rebuild",
+     .params = rebuild_params,
+     .needs = OP_WRITES | OP_SCRIPTS | OP_BULK,
+     .check = check_rebuild,
+     .run = run_rebuild},
+    {.name = "consumers.unsubscribe",
+     .doc = "Remove a consumer's progress",
+     .path = "/v1/consumers/{consumer}/unsubscribe",
+     .params = unsubscribe_params,
+     .needs = OP_WRITES | OP_DECLARATIONS,
+     .run = run_unsubscribe},
+    {.name = NULL},
+};

@@ -1,0 +1,20 @@
+/*
+ * Operations on saga deadlines.
+ */
+#ifndef HOST_APP_OPS_OPERATE_OP_DEADLINES_H
+#define HOST_APP_OPS_OPERATE_OP_DEADLINES_H
+
+#include "app/ops/ops.h"
+#include "engine/operate/operate_deadlines.h"
+
+extern const struct op op_deadlines[];
+
+/** Describes a struct deadline_listed. */
+extern const struct result_type op_deadline_type;
+
+/** Sets the `trace` of each listed deadline that has one. */
+enum status op_deadlines_add_traces(struct op_call *call,
+                                    struct deadline_list *list,
+                                    struct diag *diag) MUST_CHECK;
+
+#endif

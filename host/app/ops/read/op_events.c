@@ -1,0 +1,298 @@
+#include "app/ops/read/op_events.h"
+
+#include "app/ops/read/op_read_models.h"
+#include "app/ops/read/op_tags.h"
+#include "app/table_sources.h"
+#include "base/json.h"
+#include "base/json_member.h"
+#include "base/sizes.h"
+#include "store/topic/high_water_mark.h"
+#include "store/topic/models/read_model_switch.h"
+#include "store/topic/topic_mark.h"
+
+#include <inttypes.h>
+
+const char *const op_events_starts[] = {"beginning", "end", NULL};
+
+static const struct op_param params[] = {
+    OP_EVENTS_PARAMS,
+    {.name = "tag",
+     .argument = "NAME=VALUE",
+     .repeated = true,
+     .doc = "only events with this tag, as NAME=VALUE"},
+    {.name = "limit",
+     .type = OP_INTEGER,
+     .argument = "N",
+     .min = 1,
+     .max = INT64_MAX,
+     .fallback = 100,
+     .doc = "at most N events"},
+    {.name = NULL},
+};
+
+/* Copies the JSON as is, but turns line breaks into spaces to keep one line. */
+void op_events_document(struct buffer *out, bool *first, const char *key,
+                        struct text json)
+{
+    size_t start;
+
+    json_write_key(out, first, key);
+    if (json.data == NULL) {
+        buffer_append_string(out, "null");
+        return;
+    }
+    start = out->len;
+    buffer_append_text(out, json);
+    for (size_t i = start; i < out->len; i++) {
+        if (out->data[i] == '\n' || out->data[i] == '\r')
+            out->data[i] = ' ';
+    }
+}
+
+void op_events_json(struct buffer *out, const struct message *message)
+{
+    bool first = true;
+
+    buffer_append_char(out, '{');
+    json_member_int64(out, &first, "position", message->position);
+    json_member_id(out, &first, "id", &message->id);
+    json_member_text(out, &first, "type", message->type);
+    json_member_int64(out, &first, "revision", message->revision);
+    json_member_text(out, &first, "key", message->key);
+    json_member_int64(out, &first, "partition", message->partition);
+    if (message->aggregate_id.data != NULL ||
+        message->aggregate_type.data != NULL) {
+        json_member_text(out, &first, "aggregate_type",
+                         message->aggregate_type);
+        json_member_text(out, &first, "aggregate_id", message->aggregate_id);
+        json_member_int64(out, &first, "sequence", message->sequence);
+    }
+    op_events_document(out, &first, "payload", message->payload);
+    op_events_document(out, &first, "metadata", message->metadata);
+    json_member_time(out, &first, "occurred_at", message->occurred_at);
+    if (message->flaw.data != NULL)
+        json_member_text(out, &first, "error", message->flaw);
+    buffer_append_char(out, '}');
+}
+
+static bool is_among(struct text text, const struct text *texts, size_t count)
+{
+    for (size_t i = 0; text.data != NULL && i < count; i++)
+        if (text_equal(texts[i], text))
+            return true;
+    return count == 0;
+}
+
+bool op_events_match(const struct event_filter *filter,
+                     const struct message *message)
+{
+    if (filter->key.data != NULL &&
+        (message->key.data == NULL || !text_equal(filter->key, message->key)))
+        return false;
+    return is_among(message->type, filter->types, filter->ntypes) &&
+           is_among(message->aggregate_type, filter->aggregates,
+                    filter->naggregates);
+}
+
+static const char *topic_of(const struct op_call *call)
+{
+    const char *topic = op_text(call, "topic");
+
+    return topic != NULL ? topic : TOPIC_EVENT_STORE;
+}
+
+static enum status check_list(struct op_call *call, struct diag *diag)
+{
+    const char *topic = topic_of(call);
+    bool store = strcmp(topic, TOPIC_EVENT_STORE) == 0;
+
+    if (!store && strcmp(topic, TOPIC_EVENT_CAPTURE) != 0 &&
+        read_model_topic_projection(topic) == NULL &&
+        topic_table_source(topic) == NULL)
+        return diag_set(diag, STATUS_USAGE,
+                        "there is no topic '%.200s' to read; known: %s, "
+                        "%s, " TOPIC_READ_MODEL "PROJECTION and " TOPIC_TABLE
+                        "SOURCE",
+                        topic, TOPIC_EVENT_STORE, TOPIC_EVENT_CAPTURE);
+    if (op_text(call, "start") != NULL && op_text(call, "after") != NULL)
+        return diag_set(diag, STATUS_USAGE,
+                        "--start and --after cannot be combined");
+    if (!store && op_text(call, "aggregate_type") != NULL)
+        return diag_set(
+            diag, STATUS_USAGE,
+            "--aggregate-type applies only to the topic " TOPIC_EVENT_STORE);
+    if (op_text(call, "aggregate") == NULL)
+        return STATUS_OK;
+    if (!store && topic_table_source(topic) == NULL)
+        return diag_set(diag, STATUS_USAGE,
+                        "the topic %.200s has no aggregates; use --key", topic);
+    if (op_text(call, "key") != NULL)
+        return diag_set(diag, STATUS_USAGE,
+                        "--aggregate and --key cannot be combined: the key of "
+                        "an event is its aggregate id");
+    return STATUS_OK;
+}
+
+/* Refuses a read model topic that is switched off, because it has no
+ * messages. */
+static enum status check_topic(struct application *app, const char *topic,
+                               struct diag *diag)
+{
+    const char *projection = read_model_topic_projection(topic);
+    struct arena arena = ARENA_EMPTY;
+    struct read_model_switch state = {.on = true};
+    enum status status = STATUS_OK;
+
+    if (topic_table_source(topic) != NULL)
+        return table_sources_require(app, topic, diag);
+    if (projection != NULL)
+        status = read_model_switch_read(app->db, app->catalog, projection,
+                                        &arena, &state, diag);
+    arena_free(&arena);
+    if (status != STATUS_OK || state.on)
+        return status;
+    return diag_set(diag, STATUS_USAGE,
+                    "the topic '%s' is not on: it is switched on by the first "
+                    "consumer with that source, or by topic = true in the "
+                    "projection, when a host runs it",
+                    topic);
+}
+
+/* The topic of a renamed projection keeps its positions, so a reader that uses
+ * the former name can continue. */
+static const char *current_topic(struct op_call *call,
+                                 const struct application *app)
+{
+    const char *topic = topic_of(call);
+    const char *projection = read_model_topic_projection(topic);
+    struct buffer name = BUFFER_EMPTY;
+
+    if (projection == NULL || app->script == NULL)
+        return topic;
+    buffer_printf(&name, TOPIC_READ_MODEL "%s",
+                  op_read_current_name(app->script, projection));
+    topic = arena_string(&call->arena, buffer_text(&name));
+    buffer_free(&name);
+    return topic;
+}
+
+enum status op_events_open(struct op_call *call, struct application *app,
+                           struct op_event_reader *reader, struct diag *diag)
+{
+    struct text *types = arena_alloc(&call->arena,
+                                     (call->nargs + 1) * sizeof(*types));
+    const char *key = op_text(call, "key");
+    const char *type, *start = op_text(call, "start");
+    enum status status;
+
+    *reader = (struct op_event_reader){
+        .topic = current_topic(call, app),
+        .page_bytes = SIZE(EVENTS_PAGE_BYTES),
+        .filter.types = types,
+        .filter.key = text_of(key != NULL ? key : op_text(call, "aggregate")),
+        .after = op_integer(call, "after"),
+        .limit = op_integer(call, "limit"),
+    };
+    while ((type = op_text_at(call, "type", reader->filter.ntypes)) != NULL)
+        types[reader->filter.ntypes++] = text_of(type);
+    if (op_text(call, "aggregate_type") != NULL) {
+        struct text *aggregate = arena_alloc(&call->arena, sizeof(*aggregate));
+
+        *aggregate = text_of(op_text(call, "aggregate_type"));
+        reader->filter.aggregates = aggregate;
+        reader->filter.naggregates = 1;
+    }
+    status = check_topic(app, reader->topic, diag);
+    if (status == STATUS_OK && op_param_find(call->op, "tag") != NULL)
+        status = op_tags_open(call, app, reader, diag);
+    if (status != STATUS_OK || start == NULL || strcmp(start, "end") != 0)
+        return status;
+    status = op_events_refresh(reader, app, diag);
+    reader->after = reader->upto;
+    return status;
+}
+
+enum status op_events_recheck(const struct op_event_reader *reader,
+                              struct application *app, struct diag *diag)
+{
+    return read_model_topic_projection(reader->topic) != NULL
+               ? check_topic(app, reader->topic, diag)
+               : STATUS_OK;
+}
+
+enum status op_events_refresh(struct op_event_reader *reader,
+                              struct application *app, struct diag *diag)
+{
+    return topic_mark_poll(&app->topics, app->db, app->catalog, reader->topic,
+                           &reader->upto, diag);
+}
+
+enum status op_events_next(struct op_event_reader *reader,
+                           struct application *app, struct event_page *page,
+                           struct diag *diag)
+{
+    const struct event_range range = {
+        .after = reader->after,
+        .upto = reader->upto,
+        .limit = reader->limit < SIZE(EVENTS_PAGE_MESSAGES)
+                     ? (size_t)reader->limit
+                     : SIZE(EVENTS_PAGE_MESSAGES),
+        .byte_limit = reader->page_bytes,
+    };
+    enum status status = reader->ntags > 0
+                             ? op_tags_page(reader, app, &range, page, diag)
+                             : event_page_read(
+                                   topics_find(&app->topics, reader->topic),
+                                   app->db, &reader->filter, &range, page,
+                                   diag);
+
+    if (status != STATUS_OK)
+        return status;
+    reader->limit -= (int64_t)page->count;
+    reader->after = page->through;
+    return STATUS_OK;
+}
+
+enum status op_events_page(struct op_call *call, struct application *app,
+                           struct op_event_reader reader, struct diag *diag)
+{
+    struct event_page page = {.arena = ARENA_EMPTY};
+    size_t count = 0;
+    enum status status = op_events_refresh(&reader, app, diag);
+
+    buffer_clear(&call->json);
+    buffer_append_string(&call->json, "{\"events\":[");
+    while (status == STATUS_OK && reader.after < reader.upto &&
+           reader.limit > 0 && call->json.len < SIZE(EVENTS_PAGE_BYTES)) {
+        status = op_events_next(&reader, app, &page, diag);
+        for (size_t i = 0; status == STATUS_OK && i < page.count; i++) {
+            buffer_append_string(&call->json, count++ > 0 ? ",\n" : "");
+            op_events_json(&call->json, &page.messages[i]);
+        }
+    }
+    buffer_printf(&call->json, "],\"next\":%" PRId64 ",\"more\":%s}",
+                  reader.after, reader.after < reader.upto ? "true" : "false");
+    event_page_free(&page);
+    /* If the topic was renamed during the read, the `next` position would skip
+     * unread messages. */
+    return status == STATUS_OK ? op_events_recheck(&reader, app, diag) : status;
+}
+
+static enum status run_list(struct op_call *call, struct diag *diag)
+{
+    struct op_event_reader reader;
+    enum status status = op_events_open(call, call->context.app, &reader, diag);
+
+    return status == STATUS_OK
+               ? op_events_page(call, call->context.app, reader, diag)
+               : status;
+}
+
+const struct op op_events[] = {
+    {.name = "events.list",
+     .doc = "List the messages of a topic",
+     .params = params,
+     .check = check_list,
+     .run = run_list},
+    {.name = NULL},
+};

@@ -1,0 +1,74 @@
+/*
+ * Operations that read topics.
+ */
+#ifndef HOST_APP_OPS_READ_OP_EVENTS_H
+#define HOST_APP_OPS_READ_OP_EVENTS_H
+
+#include "app/ops/ops.h"
+#include "store/topic/event_page.h"
+
+extern const struct op op_events[];
+extern const char *const op_events_starts[];
+
+/** The parameters that select events. */
+/* clang-format off */
+#define OP_EVENTS_PARAMS                                                       \
+    {.name = "topic", .argument = "T",                                         \
+     .doc = "topic to read (default event-store)"},                            \
+    {.name = "aggregate", .argument = "ID", .doc = "only this aggregate id"},  \
+    {.name = "aggregate_type", .argument = "A",                                \
+     .doc = "only this aggregate type; with an id, one stream"},               \
+    {.name = "key", .argument = "K",                                           \
+     .doc = "only this key (event-store: the aggregate id)"},                  \
+    {.name = "type", .argument = "T", .repeated = true,                        \
+     .doc = "only events of this type"},                                       \
+    {.name = "after", .type = OP_INTEGER, .argument = "P", .max = INT64_MAX,   \
+     .doc = "start after this position"},                                      \
+    {.name = "start", .choices = op_events_starts, .no_option = true,          \
+     .doc = "end: skip the events that the topic already has"}
+/* clang-format on */
+
+/** Reads the messages that a checked call of events.list selects. */
+struct op_event_reader {
+    const char *topic;
+    struct event_filter filter;
+    int64_t after;
+    int64_t upto;  /* the readable end of the topic at the last refresh */
+    int64_t limit; /* messages still wanted */
+    size_t page_bytes;
+    struct tag *tags; /* an event must have all of them */
+    size_t ntags;
+};
+
+/** The reader borrows from `call`. USAGE if the topic is switched off. */
+enum status op_events_open(struct op_call *call, struct application *app,
+                           struct op_event_reader *reader,
+                           struct diag *diag) MUST_CHECK;
+/** USAGE if the reader's topic has been switched off or renamed. */
+enum status op_events_recheck(const struct op_event_reader *reader,
+                              struct application *app,
+                              struct diag *diag) MUST_CHECK;
+enum status op_events_refresh(struct op_event_reader *reader,
+                              struct application *app,
+                              struct diag *diag) MUST_CHECK;
+/** Reads the next page, while after < upto and limit > 0. */
+enum status op_events_next(struct op_event_reader *reader,
+                           struct application *app, struct event_page *page,
+                           struct diag *diag) MUST_CHECK;
+
+/** Whether the message has the filter's key, type and aggregate type. */
+bool op_events_match(const struct event_filter *filter,
+                     const struct message *message);
+
+/** Writes the result of events.list. */
+enum status op_events_page(struct op_call *call, struct application *app,
+                           struct op_event_reader reader,
+                           struct diag *diag) MUST_CHECK;
+
+/** Appends a message as a JSON object on one line. */
+void op_events_json(struct buffer *out, const struct message *message);
+/** Like json_member_raw, with line breaks replaced by spaces. */
+void op_events_document(struct buffer *out, bool *first, const char *key,
+                        struct text json);
+
+#endif

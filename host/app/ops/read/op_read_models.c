@@ -1,0 +1,455 @@
+#include "app/ops/read/op_read_models.h"
+
+#include "app/ops/read/live_fields.h"
+#include "app/ops/read/read_where.h"
+#include "base/json.h"
+#include "base/json_member.h"
+#include "base/sizes.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <sodium.h>
+#include <stdlib.h>
+
+#define NAMES_MAX 64 /* projections named in a suggestion */
+#define BASE64    sodium_base64_VARIANT_URLSAFE_NO_PADDING
+
+/* clang-format off */
+#define WAIT_PARAMS                                                            \
+    {.name = "timeout", .type = OP_DURATION, .argument = "TIME",               \
+     .fallback = 10 * CLOCK_SECOND, .doc = "how long to wait (default 10s)"},  \
+    {.name = "past_dead_letters", .type = OP_FLAG,                             \
+     .doc = "ignore dead letters before the awaited position"}
+/* clang-format on */
+
+static const struct op_param params[] = {
+    {.name = "where",
+     .argument = "F=V",
+     .repeated = true,
+     .doc = "compare a field or key with =, !=, <, <=, >, >=, ^= (a prefix) or "
+            "'F in A,B'; F= and F=null match absent values"},
+    {.name = "order",
+     .argument = "F",
+     .doc = "order by a field or by key; F:desc or -F for descending"},
+    {.name = "limit",
+     .type = OP_INTEGER,
+     .argument = "N",
+     .min = 1,
+     .max = INT64_MAX,
+     .fallback = 100,
+     .doc = "at most N read models"},
+    {.name = "cursor",
+     .no_option = true,
+     .doc = "the cursor of the previous page"},
+    {.name = "count", .type = OP_FLAG, .doc = "count all matches"},
+    OP_PARAM_REQUIRED("projection", "the name of the projection"),
+    {.name = "key", .no_option = true, .doc = "the key of a read model"},
+    {.name = "wait",
+     .argument = "POSITION",
+     .doc = "wait until this position is applied: event-store:42, or 42"},
+    WAIT_PARAMS,
+    {.name = NULL},
+};
+
+static const struct op_param wait_params[] = {
+    OP_PARAM_REQUIRED("projection", "the name of a keyed or SQL projection"),
+    OP_PARAM_REQUIRED("position", "the position: event-store:42, or 42"),
+    {.name = "key", .doc = "wait only for the messages of this key"},
+    WAIT_PARAMS,
+    {.name = NULL},
+};
+
+#define SHOW_PARAMS (params + 5)
+
+enum status op_read_projection(const struct script *script, const char *name,
+                               const struct declaration **found,
+                               struct diag *diag)
+{
+    const char *names[NAMES_MAX + 1];
+    const char *near;
+    size_t nnames = 0;
+    size_t count = 0;
+    const struct declaration *declarations = script_declarations(script,
+                                                                 &count);
+
+    for (size_t i = 0; i < count; i++) {
+        if (strcmp(declarations[i].name, name) == 0) {
+            *found = &declarations[i];
+            return STATUS_OK;
+        }
+        if (nnames < NAMES_MAX)
+            names[nnames++] = declarations[i].name;
+    }
+    names[nnames] = NULL;
+    near = text_nearest(name, names);
+    return diag_set(diag, STATUS_USAGE,
+                    "no projection is called '%.200s'%s%s%s; moontide check "
+                    "lists them",
+                    name, near != NULL ? "; did you mean '" : "",
+                    near != NULL ? near : "", near != NULL ? "'?" : "");
+}
+
+const char *op_read_current_name(const struct script *script, const char *name)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(script, &count);
+    const char *current = name;
+
+    for (const struct declaration *d = list; d < list + count; d++) {
+        if (strcmp(d->name, name) == 0)
+            return name;
+        for (size_t i = 0; i < d->nrenamed_from; i++)
+            if (text_equal(d->renamed_from[i], text_of(name)))
+                current = d->name;
+    }
+    return current;
+}
+
+/* Converts the sort order "FIELD:desc" to "-FIELD", and "FIELD:asc" to
+ * "FIELD". */
+static const char *parse_order(const char *given, struct buffer *out)
+{
+    size_t len;
+
+    if (given == NULL)
+        return "key";
+    len = strlen(given);
+    if (len > 5 && strcmp(given + len - 5, ":desc") == 0) {
+        buffer_append_char(out, '-');
+        len -= 5;
+    } else if (len > 4 && strcmp(given + len - 4, ":asc") == 0) {
+        len -= 4;
+    }
+    buffer_append(out, given, len);
+    return out->data;
+}
+
+static enum status parse_wait(struct op_call *call, const char *name,
+                              struct diag *diag)
+{
+    struct read_chain *wait = &((struct op_read *)call->data)->wait;
+    const char *given = op_text(call, name);
+    const char *colon = strrchr(given, ':');
+    const char *digits = colon != NULL ? colon + 1 : given;
+    char *end;
+
+    wait->arena = &call->arena;
+    wait->past_dead_letters = op_flag(call, "past_dead_letters");
+    if (colon != NULL)
+        wait->topic = (struct text){given, (size_t)(colon - given)};
+    errno = 0;
+    wait->position = strtoll(digits, &end, 10);
+    if (digits[0] >= '0' && digits[0] <= '9' && *end == '\0' && errno == 0)
+        return STATUS_OK;
+    return diag_set(diag, STATUS_USAGE,
+                    "--%s takes a position like event-store:42, not '%.100s'",
+                    name, given);
+}
+
+/* A cursor has up to three parts, separated by NUL: the sort order, the last
+ * key, and that row's value in the sort field, if it has one. */
+static enum status parse_cursor(const char *given, struct arena *arena,
+                                struct read_model_request *request,
+                                struct diag *diag)
+{
+    size_t size = strlen(given), len;
+    char *bytes = arena_alloc_zero(arena, size + 1);
+    const char *end;
+
+    if (sodium_base642bin((unsigned char *)bytes, size, given, size, NULL, &len,
+                          NULL, BASE64) != 0 ||
+        !text_utf8_valid((struct text){bytes, len}) || strlen(bytes) >= len ||
+        strcmp(bytes, request->order) != 0)
+        return diag_set(diag, STATUS_USAGE,
+                        "the cursor is invalid, or belongs to another order");
+    request->after_key = bytes + strlen(bytes) + 1;
+    end = request->after_key + strlen(request->after_key);
+    request->after_value = end < bytes + len ? end + 1 : NULL;
+    return STATUS_OK;
+}
+
+static void make_cursor(struct buffer *out, const char *order, struct text key,
+                        struct text state)
+{
+    struct json_value value = json_first(state);
+    struct buffer scratch = BUFFER_EMPTY;
+    struct json_members members;
+    struct text name;
+
+    buffer_append(out, order, strlen(order) + 1);
+    buffer_append_text(out, key);
+    order += order[0] == '-';
+    if (value.kind != JSON_OBJECT || strcmp(order, "key") == 0)
+        return;
+    members = json_members_of(value);
+    while (json_members_next(&members, &scratch, &name, &value)) {
+        if (!text_equal(name, text_of(order)) || value.kind == JSON_NULL)
+            continue;
+        buffer_append_char(out, '\0');
+        if (value.kind == JSON_STRING)
+            json_decode_string(value, out);
+        else
+            buffer_append_text(out, value.raw);
+    }
+    buffer_free(&scratch);
+}
+
+static enum status check_list(struct op_call *call, struct diag *diag)
+{
+    struct op_read *read = op_data(call, sizeof(*read));
+    struct read_model_request *request = &read->request;
+    struct read_model_where *where = arena_alloc(&call->arena,
+                                                 call->nargs * sizeof(*where));
+    struct buffer order = BUFFER_EMPTY;
+    const char *given = parse_order(op_text(call, "order"), &order);
+    enum status status = STATUS_OK;
+
+    request->key = op_text(call, "key");
+    request->limit = op_integer(call, "limit");
+    request->where = where;
+    request->order = arena_string(&call->arena, text_of(given));
+    buffer_free(&order);
+    while (status == STATUS_OK &&
+           (given = op_text_at(call, "where", request->nwhere)) != NULL)
+        status = read_where_parse(given, &call->arena,
+                                  &where[request->nwhere++], diag);
+    if (status == STATUS_OK && (given = op_text(call, "cursor")) != NULL)
+        status = parse_cursor(given, &call->arena, request, diag);
+    if (status == STATUS_OK && op_given(call, "wait"))
+        status = parse_wait(call, "wait", diag);
+    return status;
+}
+
+static enum status check_show(struct op_call *call, struct diag *diag)
+{
+    if (op_text(call, "key") == NULL)
+        return diag_set(diag, STATUS_USAGE, "missing argument 'key'");
+    return check_list(call, diag);
+}
+
+static enum status check_wait(struct op_call *call, struct diag *diag)
+{
+    struct op_read *read = op_data(call, sizeof(*read));
+
+    read->request.key = op_text(call, "key");
+    return parse_wait(call, "position", diag);
+}
+
+static enum status check_kind(const struct op_call *call,
+                              const struct declaration *d, struct diag *diag)
+{
+    if (call->op != &op_read_models[OP_READ_WAIT])
+        return read_model_check(d, diag);
+    if (declaration_is_projection(d))
+        return STATUS_OK;
+    return diag_set(diag, STATUS_USAGE, "'%s' is a %s, not a projection",
+                    d->name, declaration_kind_word(d->kind));
+}
+
+void op_read_waited(struct op_call *call)
+{
+    const struct op_read *read = call->data;
+    bool first = true;
+
+    buffer_append_char(&call->json, '{');
+    json_member_string(&call->json, &first, "projection",
+                       op_text(call, "projection"));
+    json_member_int64(&call->json, &first, "position", read->wait.position);
+    buffer_append_char(&call->json, '}');
+}
+
+enum status op_read_ready(const struct op_call *call,
+                          struct read_progress *progress, int64_t waited_us,
+                          bool *ready, struct diag *diag)
+{
+    struct read_chain *wait = &((struct op_read *)call->data)->wait;
+    const struct declaration *d = progress->declaration;
+    enum status status = check_kind(call, d, diag);
+
+    *ready = false;
+    if (status != STATUS_OK)
+        return status;
+    if (wait->position > 0 && wait->topic.data == NULL && d->nsources > 1)
+        return diag_set(diag, STATUS_USAGE,
+                        "projection '%s' has several sources; name the topic "
+                        "to wait for, as in %s:%" PRId64,
+                        d->name, d->source, wait->position);
+    if (wait->topic.data != NULL &&
+        !read_chain_reaches(progress->app->script, d, wait->topic))
+        return diag_set(diag, STATUS_USAGE,
+                        "projection '%s' reads %s, not " TEXT_FORMAT, d->name,
+                        d->nsources > 1 ? "other topics" : d->source,
+                        TEXT_ARGS(wait->topic));
+    status = wait->topic.data != NULL
+                 ? read_chain_check(wait, progress, op_text(call, "key"), ready,
+                                    diag)
+                 : read_progress_check(progress, op_text(call, "key"),
+                                       wait->position, wait->past_dead_letters,
+                                       ready, diag);
+    if (status != STATUS_OK || *ready ||
+        waited_us < op_integer(call, "timeout"))
+        return status;
+    return diag_set(diag, STATUS_BUSY,
+                    "projection '%s' has not applied position %" PRId64
+                    " yet; see `moontide status %s`",
+                    d->name, wait->position, d->name);
+}
+
+void op_read_json(struct buffer *out, const struct read_progress *progress,
+                  struct text key, struct text state)
+{
+    bool first = true;
+
+    buffer_append_char(out, '{');
+    json_member_text(out, &first, "key", key);
+    json_member_raw(out, &first, "state", state);
+    json_member_int64(out, &first, "position", read_progress_of(progress, key));
+    buffer_append_char(out, '}');
+}
+
+struct page {
+    struct op_call *call;
+    const struct read_progress *progress;
+    int64_t count;
+    struct buffer cursor; /* set when the page is full */
+    bool more;
+    int64_t total;
+};
+
+static enum status take_row(void *arg, struct text key, struct text state,
+                            struct diag *diag)
+{
+    struct page *page = arg;
+    const struct op_read *read = page->call->data;
+    struct buffer *out = &page->call->json;
+
+    page->more = page->cursor.len > 0;
+    if (page->more)
+        return STATUS_OK;
+    buffer_append_string(out, page->count++ > 0 ? ",\n" : "");
+    op_read_json(out, page->progress, key, state);
+    if (page->count < read->request.limit && out->len < SIZE(READ_PAGE_BYTES))
+        return STATUS_OK;
+    if (json_check(state, NULL, NULL) != STATUS_OK)
+        return diag_set(diag, STATUS_PERMANENT,
+                        "the stored state of '" TEXT_FORMAT "' is not JSON",
+                        TEXT_ARGS(key));
+    make_cursor(&page->cursor, read->request.order, key, state);
+    return STATUS_OK;
+}
+
+static enum status read_page(struct page *page,
+                             struct read_model_request request,
+                             struct diag *diag)
+{
+    struct application *app = page->progress->app;
+    enum status status = live_fields_adapt(app, &request, &page->call->arena,
+                                           diag);
+
+    if (status == STATUS_OK && op_flag(page->call, "count"))
+        status = read_model_count(app->db, &request, &page->total, diag);
+    return status == STATUS_OK
+               ? read_model_read(app->db, &request, take_row, page, diag)
+               : status;
+}
+
+enum status op_read_page(struct op_call *call,
+                         const struct read_progress *progress,
+                         struct diag *diag)
+{
+    const struct op_read *read = call->data;
+    struct read_model_request request = read->request;
+    struct page page = {.call = call, .progress = progress};
+    char *cursor = NULL;
+    bool first = false;
+    enum status status;
+
+    request.declaration = progress->declaration;
+    request.paged = true;
+    request.limit += request.limit < INT64_MAX;
+    buffer_clear(&call->json);
+    buffer_append_string(&call->json, "{\"read_models\":[");
+    status = read_page(&page, request, diag);
+    if (status == STATUS_PERMANENT &&
+        page.count == 0) /* the tables may just have switched */
+        status = read_page(&page, request, diag);
+    if (page.more) {
+        size_t size = sodium_base64_encoded_len(page.cursor.len, BASE64);
+
+        cursor = sodium_bin2base64(arena_alloc(&call->arena, size), size,
+                                   (unsigned char *)page.cursor.data,
+                                   page.cursor.len, BASE64);
+    }
+    buffer_append_char(&call->json, ']');
+    json_member_string(&call->json, &first, "cursor", cursor);
+    if (op_flag(call, "count"))
+        json_member_int64(&call->json, &first, "total", page.total);
+    buffer_append_char(&call->json, '}');
+    buffer_free(&page.cursor);
+    return status;
+}
+
+enum status op_read_one(struct op_call *call,
+                        const struct read_progress *progress, struct text state,
+                        struct diag *diag)
+{
+    const char *key = op_text(call, "key");
+
+    call->missing = state.data == NULL;
+    if (call->missing)
+        return diag_set(
+            diag, STATUS_FAILED,
+            "projection '%s' has no read model with the key '%.255s'",
+            progress->declaration->name, key);
+    op_read_json(&call->json, progress, text_of(key), state);
+    return STATUS_OK;
+}
+
+static enum status run(struct op_call *call, struct diag *diag)
+{
+    struct application *app = call->context.app;
+    struct text key = text_of(op_text(call, "key")), state;
+    const struct declaration *d = NULL;
+    struct read_progress progress;
+    bool ready;
+    enum status status = op_read_projection(
+        app->script, op_text(call, "projection"), &d, diag);
+
+    if (status == STATUS_OK)
+        status = read_progress_load(&progress, app, d, &call->arena, diag);
+    if (status == STATUS_OK)
+        status = op_read_ready(call, &progress, INT64_MAX, &ready, diag);
+    if (status != STATUS_OK)
+        return status;
+    if (call->op == &op_read_models[OP_READ_WAIT]) {
+        op_read_waited(call);
+        return STATUS_OK;
+    }
+    if (call->op == &op_read_models[OP_READ_LIST])
+        return op_read_page(call, &progress, diag);
+    status = read_model_lookup(app->db, d, &key, 1, &call->arena, &state, diag);
+    return status == STATUS_OK ? op_read_one(call, &progress, state, diag)
+                               : status;
+}
+
+const struct op op_read_models[] = {
+    [OP_READ_LIST] = {.name = "read-models.list",
+                      .doc = "List the read models of a projection",
+                      .params = params,
+                      .needs = OP_SCRIPTS,
+                      .check = check_list,
+                      .run = run},
+    [OP_READ_SHOW] = {.name = "read-models.show",
+                      .doc = "Read one read model",
+                      .params = SHOW_PARAMS,
+                      .needs = OP_SCRIPTS,
+                      .check = check_show,
+                      .run = run},
+    [OP_READ_WAIT] = {.name = "projections.wait",
+                      .doc = "Wait until a projection has applied a position",
+                      .params = wait_params,
+                      .needs = OP_SCRIPTS,
+                      .check = check_wait,
+                      .run = run},
+    {.name = NULL},
+};

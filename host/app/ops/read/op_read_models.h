@@ -1,0 +1,49 @@
+/*
+ * Operations on read models. They check `wait` once and never block; the
+ * command line and the HTTP server repeat op_read_ready themselves.
+ */
+#ifndef HOST_APP_OPS_READ_OP_READ_MODELS_H
+#define HOST_APP_OPS_READ_OP_READ_MODELS_H
+
+#include "app/ops/ops.h"
+#include "app/ops/read/read_chain.h"
+#include "model/projection/read_model.h"
+
+enum { OP_READ_LIST, OP_READ_SHOW, OP_READ_WAIT };
+extern const struct op op_read_models[];
+
+/** The data of a checked call. */
+struct op_read {
+    struct read_model_request request; /* without the declaration */
+    /* If its topic is TEXT_NONE, the wait is for the projection's source. */
+    struct read_chain wait;
+};
+
+/** Finds a projection by name. USAGE if it is unknown, suggesting the nearest
+ * name. */
+enum status op_read_projection(const struct script *script, const char *name,
+                               const struct declaration **found,
+                               struct diag *diag) MUST_CHECK;
+/** The name of the projection whose `renamed_from` lists `name`. Returns `name`
+ * if there is none, or if the scripts declare `name` itself. */
+const char *op_read_current_name(const struct script *script, const char *name);
+/** Whether the awaited position is applied. BUSY if the position is not applied
+ * and `waited_us` has reached the timeout. Other statuses are those of
+ * read_progress_check. */
+enum status op_read_ready(const struct op_call *call,
+                          struct read_progress *progress, int64_t waited_us,
+                          bool *ready, struct diag *diag) MUST_CHECK;
+/** Writes the result of projections.wait. */
+void op_read_waited(struct op_call *call);
+/** Writes the result of read-models.list. */
+enum status op_read_page(struct op_call *call,
+                         const struct read_progress *progress,
+                         struct diag *diag) MUST_CHECK;
+/** Writes the result of read-models.show. FAILED if `state` is TEXT_NONE. */
+enum status op_read_one(struct op_call *call,
+                        const struct read_progress *progress, struct text state,
+                        struct diag *diag) MUST_CHECK;
+void op_read_json(struct buffer *out, const struct read_progress *progress,
+                  struct text key, struct text state);
+
+#endif

@@ -1,0 +1,211 @@
+#include "app/ops/read/read_progress.h"
+
+#include "app/key_progress.h"
+#include "base/hash.h"
+#include "base/memory.h"
+#include "base/refusal.h"
+#include "sql_statements.h"
+#include "store/topic/event_page.h"
+#include "store/topic/high_water_mark.h"
+#include "store/topic/topic_mark.h"
+
+#include <inttypes.h>
+
+#define INTERVAL_MIN_US (INT64_C(1) << 10)
+#define INTERVAL_MAX_US (INT64_C(1) << 17)
+
+static enum status take_partition(void *arg, struct db_rows *row,
+                                  struct diag *diag)
+{
+    struct read_progress *progress = arg;
+    int64_t p = db_get_int64(row, 0);
+    struct text id = db_get_text(row, 3);
+
+    (void)diag;
+    snprintf(progress->consumer_id, sizeof(progress->consumer_id), TEXT_FORMAT,
+             TEXT_ARGS(id));
+    if (p >= 0 && p < progress->app->settings->partitions &&
+        !db_is_null(row, 1))
+        progress->partitions[p].checkpoint = progress->partitions[p]
+                                                 .clear = db_get_int64(row, 1);
+    progress->halted = !db_is_null(row, 2) &&
+                       text_equal(db_get_text(row, 2), TEXT_LITERAL("HALTED"));
+    progress->undelivered = db_get_bool(row, 4);
+    if (p == 0 && progress->declaration->stable_key && !db_is_null(row, 5))
+        progress->may_raise = !fingerprint_compare(
+                                   db_get_text(row, 5),
+                                   &progress->declaration->fingerprint)
+                                   .part[FINGERPRINT_KEY];
+    return STATUS_OK;
+}
+
+static enum status load_source(struct read_progress *progress,
+                               struct application *app,
+                               const struct declaration *declaration,
+                               struct arena *arena, struct diag *diag)
+{
+    const struct db_value params[] = {
+        db_string(declaration_consumer_type(declaration)),
+        db_string(declaration->name),
+        db_string(declaration->source),
+    };
+    size_t count = (size_t)app->settings->partitions;
+
+    *progress = (struct read_progress){
+        .app = app,
+        .declaration = declaration,
+        .partitions = arena_alloc(arena, count * sizeof(struct read_partition)),
+        .mark = -1,
+    };
+    for (size_t p = 0; p < count; p++)
+        progress->partitions[p] = (struct read_partition){.pending = INT64_MAX};
+    return db_rows_each(app->db, catalog_sql(app->catalog, SQL_READ_PROGRESS),
+                        params, 3, take_partition, progress, diag);
+}
+
+enum status read_progress_load(struct read_progress *progress,
+                               struct application *app,
+                               const struct declaration *declaration,
+                               struct arena *arena, struct diag *diag)
+{
+    for (size_t i = 0;; i++) {
+        enum status status = load_source(
+            progress, app, declaration_source(declaration, i), arena, diag);
+
+        if (status != STATUS_OK || i + 1 >= declaration->nsources)
+            return status;
+        progress->next = arena_alloc(arena, sizeof(*progress));
+        progress = progress->next;
+    }
+}
+
+int64_t read_progress_of(const struct read_progress *progress, struct text key)
+{
+    return progress
+        ->partitions[hash_partition(key, progress->app->settings->partitions)]
+        .clear;
+}
+
+static enum status raise_by_keys(struct read_progress *progress,
+                                 struct diag *diag)
+{
+    const size_t count = (size_t)progress->app->settings->partitions;
+    int64_t *positions = mem_grow(NULL, count, sizeof(*positions));
+    enum status status;
+
+    progress->may_raise = false;
+    for (size_t p = 0; p < count; p++)
+        positions[p] = progress->partitions[p].clear;
+    status = key_progress_raise(progress->app, progress->declaration, positions,
+                                diag);
+    for (size_t p = 0; p < count; p++)
+        progress->partitions[p].clear = positions[p];
+    mem_free(positions);
+    return status;
+}
+
+/* Advances the partition's `clear` to `position` if no message up to that
+ * position is pending. */
+static enum status probe(struct read_progress *progress, int64_t p,
+                         int64_t position, struct diag *diag)
+{
+    const struct declaration *d = progress->declaration;
+    struct application *app = progress->app;
+    struct read_partition *partition = &progress->partitions[p];
+    const struct event_filter filter = {
+        .types = d->stored,
+        .ntypes = declaration_filter_count(d),
+        .aggregates = d->aggregates,
+        .naggregates = d->naggregates,
+        .partitions = &p,
+        .npartitions = d->own_key ? 0 : 1,
+    };
+    struct high_water_mark mark;
+    int64_t count;
+    enum status status = STATUS_OK;
+
+    if (position > partition->clear && progress->may_raise)
+        status = raise_by_keys(progress, diag);
+    if (status != STATUS_OK || position <= partition->clear ||
+        position >= partition->pending)
+        return status;
+    if (progress->mark < 0) {
+        status = topic_mark_read(&app->topics, app->db, app->catalog, d->source,
+                                 &mark, diag);
+        if (status != STATUS_OK)
+            return status;
+        progress->mark = high_water_mark_readable(app->db, &mark);
+    }
+    if (position > progress->mark)
+        return STATUS_OK;
+    status = event_page_count(topics_find(&app->topics, d->source), app->db,
+                              &filter, partition->clear, position, 1, &count,
+                              diag);
+    if (status == STATUS_OK)
+        *(count == 0 ? &partition->clear : &partition->pending) = position;
+    return status;
+}
+
+static enum status take_undelivered(void *arg, struct db_rows *row,
+                                    struct diag *diag)
+{
+    struct text word = db_get_text(row, 1);
+
+    *(bool *)arg = false;
+    if (!text_equal(word, TEXT_LITERAL("DEAD_LETTER")) &&
+        !text_equal(word, TEXT_LITERAL("DEAD_LETTER_KEY")))
+        return STATUS_OK;
+    diag_set(diag, STATUS_REFUSED,
+             "the message at position %" PRId64
+             " is a dead letter; see `moontide dead-letters`",
+             db_get_int64(row, 0));
+    return refusal_set(diag, REFUSAL_DEAD_LETTER);
+}
+
+enum status read_progress_check(struct read_progress *progress, const char *key,
+                                int64_t position, bool past_dead_letters,
+                                bool *applied, struct diag *diag)
+{
+    const struct declaration *d = progress->declaration;
+    struct application *app = progress->app;
+    int first = 0, last = app->settings->partitions - 1;
+    enum status status = STATUS_OK;
+
+    *applied = true;
+    if (position == 0)
+        return STATUS_OK;
+    if (key != NULL)
+        first = last = hash_partition(text_of(key), last + 1);
+    for (int p = first; *applied && p <= last; p++) {
+        status = probe(progress, p, position, diag);
+        *applied = position <= progress->partitions[p].clear;
+    }
+    if (status == STATUS_OK && progress->undelivered) {
+        const struct db_value params[] = {db_string(progress->consumer_id),
+                                          db_string(d->source),
+                                          db_integer(position),
+                                          db_string(key),
+                                          db_integer(first),
+                                          db_boolean(past_dead_letters)};
+
+        status = db_rows_each(app->db,
+                              catalog_sql(app->catalog, SQL_READ_UNDELIVERED),
+                              params, 6, take_undelivered, applied, diag);
+    }
+    if (status == STATUS_OK && !*applied && progress->halted) {
+        diag_set(diag, STATUS_REFUSED,
+                 "projection '%s' is halted; see `moontide status %s`", d->name,
+                 d->name);
+        return refusal_set(diag, REFUSAL_HALTED);
+    }
+    return status;
+}
+
+int64_t read_progress_interval(int64_t waited_us)
+{
+    int64_t interval = INTERVAL_MIN_US;
+
+    while (interval < INTERVAL_MAX_US && interval < waited_us / 4)
+        interval *= 2;
+    return interval;
+}

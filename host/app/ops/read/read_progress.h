@@ -1,0 +1,54 @@
+/*
+ * Read progress -- determines whether a projection has applied a position.
+ *
+ * A checkpoint alone is not enough: it advances past undelivered messages, and
+ * it is saved late on idle partitions. A position is applied when the topic has
+ * no message for the projection between the checkpoint and that position, and
+ * no message up to that position is undelivered. The check needs no help from
+ * the owning host.
+ */
+#ifndef HOST_APP_OPS_READ_READ_PROGRESS_H
+#define HOST_APP_OPS_READ_READ_PROGRESS_H
+
+#include "app/application.h"
+
+struct read_partition {
+    int64_t checkpoint;
+    int64_t clear;   /* no message up to this position is pending */
+    int64_t pending; /* a message at or before this position is pending */
+};
+
+/** A snapshot that any number of checks can share. */
+struct read_progress {
+    struct application *app;
+    const struct declaration *declaration;
+    struct read_partition *partitions;
+    char consumer_id[UUID_TEXT_LEN + 1];
+    bool halted, undelivered;
+    bool may_raise; /* app/key_progress.h applies, and has not run yet */
+    int64_t mark;   /* readable end of the topic; -1: not read yet */
+    struct read_progress *next; /* progress in the next source topic, or NULL */
+};
+
+/** Loads the progress snapshot. Call it before reading the read models. */
+enum status read_progress_load(struct read_progress *progress,
+                               struct application *app,
+                               const struct declaration *declaration,
+                               struct arena *arena,
+                               struct diag *diag) MUST_CHECK;
+
+/** `key` is NULL for all keys. REFUSED if a halt or a dead letter prevents the
+ * position from being applied. With `past_dead_letters`, a dead letter causes
+ * REFUSED only if it is at the position itself. */
+enum status read_progress_check(struct read_progress *progress, const char *key,
+                                int64_t position, bool past_dead_letters,
+                                bool *applied, struct diag *diag) MUST_CHECK;
+
+/** The position through which the key's messages were processed. */
+int64_t read_progress_of(const struct read_progress *progress, struct text key);
+
+/** The pause before the next check, in microseconds. It is a power of two that
+ * grows with the wait, so that long-waiting requests are checked together. */
+int64_t read_progress_interval(int64_t waited_us);
+
+#endif

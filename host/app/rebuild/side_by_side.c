@@ -1,0 +1,525 @@
+#include "app/rebuild/side_by_side.h"
+
+#include "app/archived_reads.h"
+#include "app/declared_table.h"
+#include "app/rebuild/shadow_tables.h"
+#include "app/rebuild/side_by_side_check.h"
+#include "base/hash.h"
+#include "engine/rows/lost_history.h"
+#include "store/schema/schema.h"
+#include "store/schema/table_swap.h"
+#include "store/topic/models/compaction.h"
+#include "store/topic/read_model_topic.h"
+#include "store/topic/topic_mark.h"
+
+#define TRY_FOR_US (10 * CLOCK_SECOND)
+#define PROBE_SET  "*_mt_probe"
+
+struct request {
+    struct application *app;
+    const struct script *script;
+    const struct declaration *declaration;
+    const struct rebuild_order *order;
+    struct rebuild_report *report;
+    bool automatic;
+    struct shadow shadow;
+    bool trial;         /* leaves everything unchanged */
+    bool lacks_records; /* a trial has found no MOONTIDE_REBUILDS */
+};
+
+static bool is_sql(const struct declaration *d)
+{
+    return d->kind == DECLARATION_SQL_PROJECTION;
+}
+
+/* After a rollback, a declaration with the rejected shape but different code is
+ * a corrected version. It must not inherit the rejected rows. */
+bool side_by_side_is_previous(const struct shadow *s,
+                              const struct declaration *d)
+{
+    return s->phase >= SHADOW_SWITCHING && s->phase <= SHADOW_KEPT &&
+           (shadow_matches(s, &d->fingerprint) ||
+            (!s->rollback &&
+             registry_verdict(&s->row, &d->fingerprint) ==
+                 FINGERPRINT_OLDER_CODE &&
+             registry_verdict(&s->live, &d->fingerprint) ==
+                 FINGERPRINT_CHANGED));
+}
+
+static bool asks_for_rebuild(const struct shadow *s,
+                             const struct declaration *d)
+{
+    return d->side_by_side && !side_by_side_is_previous(s, d) &&
+           (registry_verdict(&s->live, &d->fingerprint) ==
+                FINGERPRINT_CHANGED ||
+            registry_verdict(&s->live, &d->fingerprint) ==
+                FINGERPRINT_REBUILD_DUE);
+}
+
+static bool is_building(const struct shadow *s, const struct declaration *d)
+{
+    return s->phase == SHADOW_BUILDING && shadow_matches(s, &d->fingerprint);
+}
+
+bool side_by_side_defers(const struct shadow *s, const struct declaration *d)
+{
+    return s->live.exists &&
+           registry_verdict(&s->live, &d->fingerprint) != FINGERPRINT_EQUAL &&
+           (is_building(s, d) || asks_for_rebuild(s, d) ||
+            side_by_side_is_previous(s, d));
+}
+
+enum status side_by_side_read_defers(struct application *app,
+                                     const struct declaration *d, bool *defers,
+                                     struct diag *diag)
+{
+    struct shadow s = shadow_step_of(app, d->name);
+    enum status status = shadow_step_read(&s, diag);
+
+    *defers = s.phase == SHADOW_SWITCHING || side_by_side_defers(&s, d);
+    shadow_free(&s);
+    return status;
+}
+
+static enum status subscribe(struct request *r, const char *source,
+                             int64_t epoch, struct diag *diag)
+{
+    struct shadow *s = &r->shadow;
+    const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, s->name};
+    const struct lost_history history = {&r->app->topics, s->db, s->catalog,
+                                         s->names, s->projection};
+    struct high_water_mark mark;
+    int64_t lost = 0;
+    enum status status = topic_mark_read(&r->app->topics, s->db, s->catalog,
+                                         source, &mark, diag);
+
+    if (status == STATUS_OK)
+        status = registry_subscribe(s->db, s->catalog, &name, source,
+                                    r->app->settings->partitions, &r->app->ids,
+                                    s->since_us, &s->row, diag);
+    if (status == STATUS_OK && r->declaration->retracts &&
+        read_model_topic_projection(source) != NULL)
+        status = compaction_hold_take(s->db, &r->app->settings->names,
+                                      s->row.id, source, diag);
+    if (status == STATUS_OK)
+        status = checkpoint_reset(s->db, s->catalog, s->row.id, source, epoch,
+                                  mark.end > 0 ? mark.end : CHECKPOINT_NONE,
+                                  diag);
+    if (status == STATUS_OK && mark.start > 0)
+        status = lost_history_read(&history, source, &lost, diag);
+    if (status != STATUS_OK || mark.start == 0 || lost > 0)
+        return status;
+    return lost_history_accept(&history, s->row.id, source, mark.start, diag);
+}
+
+static enum status name_table(struct shadow *s, const struct declaration *d,
+                              const char **name, struct diag *diag)
+{
+    size_t longest = 0;
+    char hashed[16];
+
+    if (is_sql(d)) {
+        (void)snprintf(hashed, sizeof(hashed), "*_%06x",
+                       hash_fnv1a32(text_of(d->name)) & 0xffffff);
+        return shadow_step_table_name(s, hashed, name, diag);
+    }
+    for (size_t i = 0; i < d->nfields; i++)
+        if (strlen(d->fields[i].name) > longest)
+            longest = strlen(d->fields[i].name);
+    /* The table's index names must also fit in TABLE_NAME_MAX. */
+    longest += strlen("idx___9999_") + strlen(d->table);
+    (void)snprintf(hashed, sizeof(hashed), "mt_%08x",
+                   hash_fnv1a32(text_of(d->table)));
+    return shadow_step_table_name(
+        s, longest <= TABLE_NAME_MAX ? d->table : hashed, name, diag);
+}
+
+static enum status check_swap(struct request *r, const char *incoming,
+                              struct diag *diag)
+{
+    struct shadow *s = &r->shadow;
+    struct table_swap swap = {s->db, s->catalog, s->live_table, incoming, NULL};
+    enum status status = name_table(s, r->declaration, &swap.retired, diag);
+
+    if (status == STATUS_OK)
+        status = table_swap_prepare(&swap, diag);
+    return status == STATUS_OK ? table_swap_try(&swap, diag) : status;
+}
+
+/* Creates an empty table, or set of tables, with the declaration's shape. */
+static enum status create_as(struct request *r, const char *name,
+                             struct diag *diag)
+{
+    struct declaration copy = *r->declaration;
+
+    if (is_sql(&copy))
+        return shadow_tables_create(r->app, r->script, &copy, name,
+                                    r->order->force, diag);
+    copy.table = name;
+    return declared_table_create(r->app, &copy, diag);
+}
+
+static const char *live_table_of(const struct declaration *d)
+{
+    return is_sql(d) ? TABLE_SWAP_LIVE_SET : d->table;
+}
+
+/* Writes the rebuild record with the phase DROPPING before creating the table,
+ * so that a table left by a crash or a refusal can be found and dropped. */
+static enum status create_table(struct request *r, struct diag *diag)
+{
+    struct shadow *s = &r->shadow;
+    enum status status = shadow_step_drop(s, diag);
+
+    if (status == STATUS_OK)
+        status = name_table(s, r->declaration, &s->table, diag);
+    s->phase = SHADOW_DROPPING;
+    s->live_table = live_table_of(r->declaration);
+    s->since_us = clock_now(&r->app->clock);
+    if (status == STATUS_OK)
+        status = shadow_write(s, diag);
+    return status == STATUS_OK ? create_as(r, s->table, diag) : status;
+}
+
+/* If DDL cannot be rolled back, tests the swap with a probe table first. A
+ * later refusal could not restore the second table of the previous rebuild. */
+static enum status probe_swap(struct request *r, struct diag *diag)
+{
+    struct shadow *s = &r->shadow;
+    const char *probe = is_sql(r->declaration) ? PROBE_SET : DB_PROBE_TABLE;
+    struct diag ignored;
+    enum status status;
+
+    if ((s->phase == SHADOW_NONE
+             ? !r->trial
+             : !side_by_side_check_kind(s, r->declaration)) ||
+        (db_abilities(s->db) & DB_CAN_UNDO_DDL) != 0)
+        return STATUS_OK;
+    s->live_table = live_table_of(r->declaration);
+    status = table_swap_discard(s->db, s->catalog, probe, diag);
+    if (status == STATUS_OK)
+        status = create_as(r, probe, diag);
+    if (status == STATUS_OK)
+        status = check_swap(r, probe, diag);
+    if (status == STATUS_OK)
+        return table_swap_discard(s->db, s->catalog, probe, diag);
+    db_rollback(s->db);
+    (void)!table_swap_discard(s->db, s->catalog, probe, &ignored);
+    return status;
+}
+
+/* Whether the rebuild request repeats an earlier one. A repeated request must
+ * not discard a running replay or the table kept for a rollback. */
+static bool is_repeat(const struct request *r)
+{
+    const struct shadow *s = &r->shadow;
+
+    if (r->order->restart)
+        return false;
+    if (is_building(s, r->declaration))
+        return s->rollback || !r->order->rollback;
+    return s->phase == SHADOW_KEPT && !r->order->rollback &&
+           registry_verdict(&s->live, &r->declaration->fingerprint) ==
+               FINGERPRINT_EQUAL;
+}
+
+/* Copies the read models that the replay will skip. It follows the DDL, which
+ * would release the lock on some databases. */
+static enum status keep_archived(struct request *r, struct diag *diag)
+{
+    const struct declaration *d = r->declaration;
+    struct archived_rebuild archived = {.force = false};
+    struct buffer columns = BUFFER_EMPTY;
+    enum status status = archived_reads_judge(r->app, d, true, &archived, diag);
+
+    buffer_append_string(&columns, "read_model_id, message_id, state");
+    for (size_t i = 0; i < d->nfields; i++)
+        buffer_printf(&columns, ", %s", d->fields[i].name);
+    if (status == STATUS_OK)
+        status = archived_rebuild_copy(&archived, r->shadow.row.id,
+                                       r->shadow.table, columns.data, diag);
+    buffer_free(&columns);
+    return status;
+}
+
+/* A rollback is a rebuild that starts from the kept table and checkpoints. */
+static enum status start(struct request *r, struct diag *diag)
+{
+    const struct declaration *d = r->declaration;
+    struct shadow *s = &r->shadow;
+    const struct side_by_side_check check = {r->app, d, r->order, s};
+    int64_t epoch = shadow_next_epoch(s);
+    enum status status;
+
+    if (is_repeat(r) || (r->automatic && !asks_for_rebuild(s, d)))
+        return STATUS_OK;
+    status = side_by_side_check_start(&check, diag);
+    if (status == STATUS_OK && !r->order->rollback)
+        status = probe_swap(r, diag);
+    if (r->trial && (db_abilities(s->db) & DB_CAN_UNDO_DDL) == 0)
+        return status;
+    if (status == STATUS_OK)
+        status = r->order->rollback ? shadow_lock(s, diag)
+                                    : create_table(r, diag);
+    if (status == STATUS_OK)
+        status = check_swap(r, s->table, diag);
+    s->since_us = clock_now(&r->app->clock);
+    for (size_t i = 0;
+         status == STATUS_OK && !r->order->rollback && i < d->nsources; i++)
+        status = subscribe(r, d->sources[i], epoch, diag);
+    if (status == STATUS_OK && !r->order->rollback)
+        status = keep_archived(r, diag);
+    if (status == STATUS_OK)
+        status = registry_rebuilt(s->db, s->catalog, &s->row, epoch,
+                                  s->since_us, diag);
+    if (status == STATUS_OK)
+        status = undelivered_revive(s->db, s->catalog, s->row.id, diag);
+    if (status == STATUS_OK)
+        status = registry_fingerprint_accept(s->db, s->catalog, &s->row,
+                                             &d->fingerprint, diag);
+    s->phase = SHADOW_BUILDING;
+    s->rollback = r->order->rollback;
+    s->keep_us = r->order->keep_us;
+    s->error = s->old_snapshots = NULL;
+    r->report->result.changed = true;
+    return status == STATUS_OK ? shadow_write(s, diag) : status;
+}
+
+static enum status end(struct request *r, struct diag *diag)
+{
+    struct shadow *s = &r->shadow;
+
+    if (s->phase == SHADOW_KEPT && r->order->cancel)
+        return diag_set(diag, STATUS_REFUSED,
+                        "projection '%s' has already switched to its new "
+                        "table; use --rollback to return to the previous one",
+                        s->projection);
+    if (s->phase == SHADOW_BUILDING && r->order->finish)
+        return diag_set(diag, STATUS_REFUSED,
+                        "projection '%s' has not switched to its new table "
+                        "yet; wait, or use --cancel",
+                        s->projection);
+    r->report->result.changed = s->phase != SHADOW_NONE;
+    return shadow_step_drop(s, diag);
+}
+
+static enum status clean_up(struct request *r, struct diag *diag)
+{
+    return r->shadow.phase == SHADOW_DROPPING
+               ? shadow_step_drop(&r->shadow, diag)
+               : STATUS_OK;
+}
+
+/* A trial must not leave MOONTIDE_REBUILDS behind. Unless it can undo DDL, it
+ * writes no record. */
+static enum status read_record(struct request *r, struct diag *diag)
+{
+    struct shadow *s = &r->shadow;
+    uint64_t table = TABLE_BIT(TABLE_REBUILDS);
+    enum status status = STATUS_OK;
+
+    if (!r->lacks_records)
+        return shadow_read_record(s, diag);
+    if ((db_abilities(s->db) & DB_CAN_UNDO_DDL) != 0)
+        status = schema_create(s->db, s->names, &table, diag);
+    return status == STATUS_OK ? shadow_read(s, diag) : status;
+}
+
+static enum status with_schema_lock(struct request *r,
+                                    enum status (*fn)(struct request *,
+                                                      struct diag *),
+                                    struct diag *diag)
+{
+    struct shadow *s = &r->shadow;
+    enum status status = db_begin_schema(s->db, diag);
+
+    if (status == STATUS_OK)
+        status = read_record(r, diag);
+    if (status == STATUS_OK &&
+        (s->phase == SHADOW_SWITCHING || s->phase == SHADOW_SYNCING))
+        status = diag_set(diag, STATUS_CONFLICT,
+                          "projection '%s' is switching tables", s->projection);
+    if (status == STATUS_OK)
+        status = fn(r, diag);
+    if (status == STATUS_OK && !r->trial)
+        status = db_commit(s->db, NULL, diag);
+    db_rollback(s->db);
+    return status;
+}
+
+static enum status run_once(struct request *r, struct diag *diag)
+{
+    const struct rebuild_order *order = r->order;
+    struct shadow *s = &r->shadow;
+    bool starts = order->side_by_side || order->rollback, has_records = true;
+    const struct side_by_side_check check = {r->app, r->declaration, order, s};
+    struct diag ignored;
+    enum status status = shadow_step_settle(r->app, s, diag);
+
+    *r->report = (struct rebuild_report){.side_by_side = starts ||
+                                                         order->finish};
+    if (status != STATUS_OK || (!starts && s->phase == SHADOW_NONE))
+        return status;
+    if (order->finish ||
+        (order->cancel && s->live.state != CONSUMER_REBUILDING)) {
+        r->report->side_by_side = true;
+        return with_schema_lock(r, end, diag);
+    }
+    if (!starts && s->phase == SHADOW_BUILDING && !order->cancel)
+        return diag_set(diag, STATUS_REFUSED,
+                        "projection '%s' is being rebuilt side by side; wait "
+                        "for the switch, or use --cancel first",
+                        s->projection);
+    if (!starts)
+        return STATUS_OK;
+    if (r->trial)
+        status = schema_has_table(s->db, s->names, TABLE_REBUILDS, &has_records,
+                                  diag);
+    r->lacks_records = !has_records;
+    if (status == STATUS_OK && has_records)
+        status = side_by_side_check_request(&check, diag);
+    if (status != STATUS_OK)
+        return status;
+    status = with_schema_lock(r, start, diag);
+    if (status != STATUS_OK && !r->trial)
+        (void)with_schema_lock(r, clean_up, &ignored);
+    return status;
+}
+
+static enum status run(struct request *r, struct diag *diag)
+{
+    int64_t until = clock_monotonic() + TRY_FOR_US;
+    enum status status;
+
+    do
+        status = run_once(r, diag);
+    while (status == STATUS_CONFLICT && clock_monotonic() < until);
+    r->report->phase = shadow_phase_word(r->shadow.phase);
+    return status;
+}
+
+enum status side_by_side_run(struct application *app,
+                             const struct declaration *d,
+                             const struct rebuild_order *order,
+                             struct rebuild_report *report, struct diag *diag)
+{
+    struct request r = {app,
+                        app->script,
+                        d,
+                        order,
+                        report,
+                        false,
+                        shadow_step_of(app, d->name),
+                        false,
+                        false};
+    enum status status = run(&r, diag);
+
+    shadow_free(&r.shadow);
+    return status;
+}
+
+enum status side_by_side_progress(struct application *app, const char *consumer,
+                                  struct rebuild_progress *progress,
+                                  struct diag *diag)
+{
+    struct shadow s = shadow_step_of(app, consumer);
+    enum status status = shadow_step_read(&s, diag);
+    bool building = s.phase == SHADOW_BUILDING;
+
+    *progress = (struct rebuild_progress){
+        .replaying = status != STATUS_OK ||
+                     (s.phase >= SHADOW_BUILDING && s.phase <= SHADOW_SYNCING),
+        .done = s.position,
+        .through = s.replay_through > 0 ? s.replay_through : s.position,
+        /* after the building phase, any host can complete the rebuild */
+        .hosts = building ? s.hosts : 1,
+    };
+    if (status == STATUS_OK && building && s.row.state != CONSUMER_RUNNING)
+        status = diag_set(diag, STATUS_FAILED,
+                          "the new version of projection '%s' is %s; see "
+                          "`moontide status %s`",
+                          consumer, consumer_state_word(s.row.state), s.name);
+    if (status == STATUS_OK && s.live.exists &&
+        (!building || s.replay_through == 0))
+        status = rebuild_progress_failures(app, building ? s.row.id : s.live.id,
+                                           progress, diag);
+    /* A dead letter blocks the rebuild until an operator resolves it. */
+    if (status == STATUS_OK && building && progress->dead > 0 &&
+        s.unapplied > 0)
+        status = diag_set(
+            diag, STATUS_FAILED,
+            "projection '%s' cannot switch tables: its new version has dead "
+            "letters; see `moontide status %s`",
+            consumer, s.name);
+    (void)snprintf(progress->id, sizeof(progress->id), "%s",
+                   building ? s.row.id : s.live.id);
+    shadow_free(&s);
+    return status;
+}
+
+enum status side_by_side_check_unsubscribe(struct application *app,
+                                           const char *consumer,
+                                           struct diag *diag)
+{
+    const struct text stem = {consumer, shadow_name_stem(consumer)};
+    struct arena arena = ARENA_EMPTY;
+    struct shadow s = shadow_step_of(app, arena_string(&arena, stem));
+    enum status status = stem.len > 0 ? shadow_step_read(&s, diag) : STATUS_OK;
+
+    if (status == STATUS_OK && s.phase != SHADOW_NONE && s.live.exists)
+        status = diag_set(diag, STATUS_REFUSED,
+                          "'%s' belongs to a side-by-side rebuild; use "
+                          "`moontide rebuild %s` with --cancel or --finish",
+                          consumer, s.projection);
+    shadow_free(&s);
+    arena_free(&arena);
+    return status;
+}
+
+static enum status on_change(struct application *app,
+                             const struct script *script,
+                             const struct declaration *d, bool trial,
+                             struct diag *diag)
+{
+    const struct rebuild_order order = {.side_by_side = true,
+                                        .keep_us = SIDE_BY_SIDE_KEEP_US};
+    struct rebuild_report report = {.table = NULL};
+    struct request r = {
+        app,   script, d, &order, &report, true, shadow_step_of(app, d->name),
+        trial, false};
+    enum status status = shadow_step_read(&r.shadow, diag);
+
+    /* An in-place rebuild relies on the epoch rows that the sync writes. */
+    if (status == STATUS_OK && d->rebuild_on_change &&
+        registry_verdict(&r.shadow.live, &d->fingerprint) != FINGERPRINT_EQUAL)
+        status = shadow_step_settle(app, &r.shadow, diag);
+    if (status == STATUS_OK && asks_for_rebuild(&r.shadow, d) &&
+        !is_building(&r.shadow, d))
+        status = run(&r, diag);
+    if (status == STATUS_OK && report.result.changed && !trial)
+        log_write(&app->log, LOG_INFO, &(struct log_about){.consumer = d->name},
+                  "is being rebuilt side by side because of on_change");
+    shadow_free(&r.shadow);
+    return status;
+}
+
+enum status side_by_side_try(struct application *app,
+                             const struct script *script,
+                             const struct declaration *d, struct diag *diag)
+{
+    return on_change(app, script, d, true, diag);
+}
+
+enum status side_by_side_on_change(struct application *app,
+                                   const struct script *script,
+                                   struct diag *diag)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(script, &count);
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        if (list[i].side_by_side || list[i].rebuild_on_change)
+            status = on_change(app, script, &list[i], false, diag);
+    return status;
+}

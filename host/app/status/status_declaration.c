@@ -1,0 +1,121 @@
+#include "app/status/status_declaration.h"
+
+#include "engine/rows/registry.h"
+
+static void what_to_do(const struct status_consumer *consumer,
+                       struct buffer *sentence)
+{
+    if (consumer->rebuildable)
+        buffer_printf(sentence, "`moontide rebuild %s` rebuilds them",
+                      consumer->name);
+    else
+        buffer_append_string(sentence, "add a reset function to rebuild them");
+    if (consumer->change.needs_rebuild == NULL)
+        buffer_printf(
+            sentence,
+            ", `moontide resume %s --accept` keeps them and continues",
+            consumer->name);
+}
+
+static void what_changed(const struct status_consumer *consumer,
+                         struct buffer *sentence)
+{
+    fingerprint_describe(&consumer->change, sentence);
+    buffer_append_string(sentence,
+                         " changed since its read models were derived");
+    if (consumer->change.reverted)
+        buffer_append_string(
+            sentence, " (back to the declaration before the last rebuild)");
+}
+
+void status_declaration_halted(const struct status_consumer *consumer,
+                               struct buffer *sentence)
+{
+    if (consumer->declared && consumer->registered &&
+        consumer->change.verdict != FINGERPRINT_CHANGED) {
+        buffer_printf(sentence,
+                      "; its previous declaration is restored: restart the "
+                      "host or run `moontide resume %s --accept` to continue",
+                      consumer->name);
+        return;
+    }
+    if (consumer->declared) {
+        buffer_append_string(sentence, ": ");
+        what_changed(consumer, sentence);
+    }
+    buffer_append_string(sentence, "; ");
+    what_to_do(consumer, sentence);
+    buffer_append_string(
+        sentence, ", or restore the previous declaration and restart the host");
+    fingerprint_describe_tables(&consumer->change, consumer->tables,
+                                consumer->name, sentence);
+}
+
+/* Whether the next host start compares the consumer's fingerprint. It does if
+ * the consumer is running, or if the message that halted it will be retried. */
+static bool start_compares(const struct status_consumer *consumer)
+{
+    return consumer->declared && consumer->registered &&
+           !consumer->awaits_switch &&
+           (strcmp(consumer->state, consumer_state_word(CONSUMER_RUNNING)) ==
+                0 ||
+            strcmp(consumer->halt_reason, halt_reason_word(HALT_APPLY_ERROR)) ==
+                0);
+}
+
+bool status_declaration_will_halt(const struct status_consumer *consumer)
+{
+    return start_compares(consumer) && !consumer->rebuild_on_change &&
+           consumer->change.verdict == FINGERPRINT_CHANGED;
+}
+
+void status_declaration_warn(const struct status_consumer *consumer,
+                             struct buffer *sentence)
+{
+    buffer_printf(sentence,
+                  "%s '%s' will be halted by the next start of the "
+                  "host: ",
+                  consumer->type, consumer->name);
+    what_changed(consumer, sentence);
+    /* a change can be accepted only after the halt */
+    buffer_append_string(sentence, "; once it is halted, ");
+    what_to_do(consumer, sentence);
+    fingerprint_describe_tables(&consumer->change, consumer->tables,
+                                consumer->name, sentence);
+}
+
+void status_declaration_note(const struct status_consumer *consumer,
+                             struct buffer *sentence)
+{
+    enum fingerprint_verdict verdict = consumer->change.verdict;
+    bool older = verdict == FINGERPRINT_OLDER_CODE ||
+                 (verdict == FINGERPRINT_EQUAL && consumer->has_other_code);
+    bool due = verdict == FINGERPRINT_REBUILD_DUE;
+
+    if (consumer->awaits_switch)
+        return;
+    if (consumer->rebuild_on_change && start_compares(consumer) &&
+        (due || verdict == FINGERPRINT_CHANGED)) {
+        buffer_printf(sentence,
+                      "%s '%s' will be rebuilt by the next start of the host "
+                      "because of on_change: ",
+                      consumer->type, consumer->name);
+        what_changed(consumer, sentence);
+        fingerprint_describe_tables(&consumer->change, consumer->tables,
+                                    consumer->name, sentence);
+    } else if (older) {
+        buffer_printf(sentence, "%s '%s' has data derived by older code",
+                      consumer->type, consumer->name);
+        if (consumer->rebuildable)
+            buffer_printf(sentence,
+                          "; run `moontide rebuild %s` to apply the current "
+                          "code to all events",
+                          consumer->name);
+    } else if (due) {
+        buffer_printf(
+            sentence,
+            "%s '%s' needs a rebuild because its revision was raised: until "
+            "`moontide rebuild %s` it has data derived by older code",
+            consumer->type, consumer->name, consumer->name);
+    }
+}

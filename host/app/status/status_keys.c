@@ -1,0 +1,47 @@
+#include "app/status/status_keys.h"
+
+#include "app/deploy/needed_rights.h"
+#include "app/status/status_word.h"
+#include "store/schema/keys.h"
+#include "store/schema/table_swap.h"
+
+enum status status_keys_add(struct application *app,
+                            const struct status_request *request,
+                            struct status_report *report, struct diag *diag)
+{
+    const struct names *names = &app->settings->names;
+    const uint64_t needed = KEYS_OF_APPENDS |
+                            needed_rights_keys(request->declarations,
+                                               request->ndeclarations);
+    struct keys keys = KEYS_EMPTY;
+    struct buffer sentence = BUFFER_EMPTY;
+    enum status status = db_begin_read(app->db, diag);
+
+    if (status == STATUS_OK)
+        status = keys_read(app->db, &keys, diag);
+    for (size_t i = 0; status == STATUS_OK && i < names_tables(names); i++) {
+        enum table_id like;
+        const char *name = names_table(names, i, &like);
+        struct diag missing;
+        bool exists = false;
+
+        if (name != NULL &&
+            keys_check(&keys, name, like, &missing) != STATUS_OK)
+            status = table_swap_exists(app->db, name, &exists, diag);
+        if (!exists)
+            continue;
+        buffer_append_string(&sentence, missing.message);
+        if ((needed & TABLE_BIT(like)) != 0) {
+            status_word_keep(&report->arena, &report->problems,
+                             &report->nproblems, &sentence);
+            status_word_classify(report, "missing_key", NULL, 0, NULL);
+        } else {
+            status_word_keep(&report->arena, &report->notes, &report->nnotes,
+                             &sentence);
+        }
+    }
+    db_rollback(app->db);
+    buffer_free(&sentence);
+    keys_free(&keys);
+    return status;
+}

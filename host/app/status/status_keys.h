@@ -1,0 +1,16 @@
+/*
+ * Status keys -- reports host tables that lack a unique key. Part of status.c.
+ */
+#ifndef HOST_APP_STATUS_STATUS_KEYS_H
+#define HOST_APP_STATUS_STATUS_KEYS_H
+
+#include "app/status/status.h"
+
+/** Adds a problem for a key that appends or the declared consumers need, and a
+ * note for any other. Call it outside of a transaction. */
+enum status status_keys_add(struct application *app,
+                            const struct status_request *request,
+                            struct status_report *report,
+                            struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,62 @@
+#include "app/status/status_plan.h"
+
+#include "app/deploy/plan.h"
+#include "app/status/status_word.h"
+#include "feature/jobs/status_intake.h"
+
+static bool is_reported(const struct finding *f,
+                        const struct status_report *report)
+{
+    switch (f->change) {
+    case CHANGE_DECLARATION: /* the consumers' own problems and notes */
+    case CHANGE_TOTALS:
+    case CHANGE_STOPPED:
+    case CHANGE_TABLE:
+    case CHANGE_STEP:
+    case CHANGE_REMOVED:
+    case CHANGE_NOT_CHECKED:
+        return true;
+    default:
+        break;
+    }
+    for (size_t i = 0; i < report->nproblems; i++)
+        if (strstr(report->problems[i], f->message) != NULL)
+            return true;
+    return false;
+}
+
+void status_plan_add(struct application *app, struct status_report *report)
+{
+    struct plan plan = {
+        .app = app,
+        .script = app->script,
+        .occasion = PLAN_PREVIEW,
+        .for_status = true,
+        .skips_sources = true,
+        .schedules = report->intake != NULL ? &report->intake->stored : NULL};
+    struct buffer sentence = BUFFER_EMPTY;
+    struct diag diag;
+
+    if (plan_make(&plan, &diag) != STATUS_OK) {
+        buffer_printf(&sentence, "the next deployment was not checked: %s",
+                      diag.message);
+        status_word_keep(&report->arena, &report->notes, &report->nnotes,
+                         &sentence);
+    }
+    for (size_t i = 0; i < plan.count; i++) {
+        const struct finding *f = &plan.findings[i];
+        const enum verdict start = plan_verdict(f->change, PLAN_START);
+
+        if (start == VERDICT_ALLOW || start == VERDICT_REBUILD ||
+            is_reported(f, report))
+            continue;
+        buffer_printf(&sentence, "the next start %s: %s",
+                      start == VERDICT_REFUSE ? "will be refused"
+                                              : "will report",
+                      f->message);
+        status_word_keep(&report->arena, &report->notes, &report->nnotes,
+                         &sentence);
+    }
+    buffer_free(&sentence);
+    plan_free(&plan);
+}

@@ -1,0 +1,18 @@
+/*
+ * Status problem -- describes problems and their remedies, using only the
+ * report. Part of status.c.
+ */
+#ifndef HOST_APP_STATUS_STATUS_PROBLEM_H
+#define HOST_APP_STATUS_STATUS_PROBLEM_H
+
+#include "app/status/status.h"
+
+/** Fills report->problems, the worst first, and report->notes. */
+void status_problem_find(const struct status_request *request,
+                         struct status_report *report);
+
+/** Whether messages wait for the consumer with no other known cause. */
+bool status_problem_stalled(const struct status_report *report,
+                            const struct status_consumer *consumer);
+
+#endif

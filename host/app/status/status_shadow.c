@@ -1,0 +1,146 @@
+#include "app/status/status_shadow.h"
+
+#include "app/rebuild/side_by_side.h"
+#include "app/status/status_consumer.h"
+#include "app/status/status_word.h"
+#include "base/json_member.h"
+
+static int64_t percent(const struct shadow *s)
+{
+    return s->phase != SHADOW_BUILDING || s->replay_through == 0
+               ? 100
+               : (int64_t)(100.0 * (double)s->position /
+                           (double)s->replay_through);
+}
+
+static void write_json(const struct shadow *s, struct buffer *out)
+{
+    bool first = true;
+
+    buffer_append_char(out, '{');
+    json_member_string(out, &first, "phase", shadow_phase_word(s->phase));
+    json_member_string(out, &first, "table", s->table);
+    json_member_bool(out, &first, "rollback", s->rollback);
+    json_member_int64(out, &first, "percent", percent(s));
+    json_member_bool(out, &first, "awaits_snapshots",
+                     shadow_awaits_snapshots(s));
+    json_member_time_or_null(out, &first, "kept_until",
+                             s->phase == SHADOW_KEPT ? s->since_us + s->keep_us
+                                                     : 0);
+    buffer_append_char(out, '}');
+}
+
+static void write_note(const struct shadow *s, struct buffer *out)
+{
+    char until[CLOCK_TEXT_SIZE];
+
+    clock_format(s->since_us + s->keep_us, until);
+    buffer_printf(out, "projection '%s' ", s->projection);
+    if (s->phase == SHADOW_BUILDING)
+        buffer_printf(
+            out,
+            "is being %s in table %s: %lld %% replayed, %lld positions "
+            "behind%s",
+            s->rollback ? "rolled back" : "rebuilt side by side", s->table,
+            (long long)percent(s), (long long)(s->behind > 0 ? s->behind : 0),
+            s->hosts > 0 ? "" : "; no host runs the scripts of this rebuild");
+    else if (s->phase == SHADOW_KEPT)
+        buffer_printf(out,
+                      "keeps its previous table as %s until %.19s, for "
+                      "`moontide rebuild %s --rollback`",
+                      s->table, until, s->projection);
+    else
+        buffer_printf(out, "is completing a side-by-side rebuild (%s)",
+                      shadow_phase_word(s->phase));
+    if (shadow_awaits_snapshots(s))
+        buffer_printf(out,
+                      "; the switch waits for older transactions in these "
+                      "database sessions: %s",
+                      s->old_snapshots);
+}
+
+static void describe(const struct shadow *s, const struct declaration *d,
+                     struct status_consumer *consumer,
+                     struct status_report *report)
+{
+    struct buffer text = BUFFER_EMPTY;
+
+    write_json(s, &text);
+    consumer->side_by_side = arena_string(&report->arena, buffer_text(&text));
+    buffer_clear(&text);
+    write_note(s, &text);
+    status_word_keep(&report->arena, &report->notes, &report->nnotes, &text);
+    if (d != NULL && side_by_side_defers(s, d))
+        consumer->awaits_switch = true;
+    if (!shadow_step_obstacle(s, &text) && d != NULL &&
+        consumer->change.verdict == FINGERPRINT_CHANGED &&
+        side_by_side_is_previous(s, d))
+        buffer_printf(&text,
+                      "projection '%s' has switched tables, but these scripts "
+                      "are its previous version; deploy the current scripts, "
+                      "or run `moontide rebuild %s --rollback` to reuse the "
+                      "kept table, or --side-by-side to replay the history",
+                      s->projection, s->projection);
+    if (text.len > 0)
+        status_word_keep(&report->arena, &report->problems, &report->nproblems,
+                         &text);
+    buffer_free(&text);
+}
+
+/* The projection of which `consumer` may be the live version or the shadow. */
+static const char *projection_of(const struct status_request *request,
+                                 struct status_report *report,
+                                 const struct status_consumer *consumer)
+{
+    size_t stem = shadow_name_stem(consumer->name);
+
+    if (strcmp(consumer->type, CONSUMER_TYPE_PROJECTION) != 0)
+        return NULL;
+    if (stem > 0)
+        return arena_string(&report->arena,
+                            (struct text){consumer->name, stem});
+    return request->consumer != NULL ? consumer->name : NULL;
+}
+
+static void apply(const struct shadow *s, const struct status_request *request,
+                  struct status_report *report)
+{
+    bool described = false;
+
+    for (size_t i = 0; i < report->nconsumers; i++) {
+        struct status_consumer *consumer = &report->consumers[i];
+
+        if (strcmp(consumer->name, s->name) == 0)
+            consumer->awaits_switch = true;
+        if (described || strcmp(consumer->name, s->projection) != 0)
+            continue;
+        describe(s, status_consumer_declaration(request, consumer), consumer,
+                 report);
+        described = true;
+    }
+}
+
+enum status status_shadow_read(struct application *app,
+                               const struct status_request *request,
+                               struct status_report *report, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = report->nconsumers; status == STATUS_OK && i-- > 0;) {
+        struct status_consumer *consumer = &report->consumers[i];
+        const char *projection = projection_of(request, report, consumer);
+        struct shadow s;
+
+        if (projection == NULL)
+            continue;
+        s = shadow_step_of(app, projection);
+        status = shadow_read(&s, diag);
+        if (status == STATUS_OK && s.phase != SHADOW_NONE)
+            apply(&s, request, report);
+        if (s.phase > SHADOW_BUILDING && request->consumer == NULL)
+            memmove(consumer, consumer + 1,
+                    (--report->nconsumers - i) * sizeof(*consumer));
+        shadow_free(&s);
+    }
+    return status;
+}

@@ -1,0 +1,205 @@
+#include "app/status/status_table.h"
+
+#include "app/declared_table.h"
+#include "app/status/status_consumer.h"
+#include "engine/rows/registry.h"
+#include "script/call/sql_text.h"
+
+#include <ctype.h>
+
+struct table_check {
+    struct application *app;
+    struct status_report *report;
+    struct status_consumer *consumer;
+    const struct declaration *declaration;
+};
+
+static void describe(const struct table_check *table_check,
+                     struct buffer *sentence)
+{
+    table_check->consumer->table_problem = arena_string(
+        &table_check->report->arena, buffer_text(sentence));
+}
+
+static void report_missing(const struct table_check *table_check,
+                           const char *table, const char *remedy)
+{
+    struct buffer sentence = BUFFER_EMPTY;
+
+    buffer_printf(&sentence,
+                  "%s '%s' is stalled, or will be at the next message: its "
+                  "table '%s' is missing; %s",
+                  table_check->consumer->type, table_check->consumer->name,
+                  table, remedy);
+    describe(table_check, &sentence);
+    buffer_free(&sentence);
+}
+
+/* --- keyed projections ---------------------------------------------------- */
+
+static enum status check_own(const struct table_check *table_check,
+                             struct diag *diag)
+{
+    const struct status_consumer *consumer = table_check->consumer;
+    struct buffer text = BUFFER_EMPTY;
+    struct diag fault;
+    bool missing = false;
+    enum status status = declared_table_fault(
+        table_check->app, table_check->declaration, &missing, &fault);
+
+    if (status == STATUS_OK || consumer->change.part[FINGERPRINT_SHAPE])
+        return STATUS_OK; /* a changed shape is reported elsewhere */
+    if (status != STATUS_CONFIG) {
+        *diag = fault;
+        return status;
+    }
+    if (missing) {
+        buffer_printf(&text,
+                      "`moontide rebuild %s` recreates it and a running host "
+                      "fills it from the topic, or restore it",
+                      consumer->name);
+        report_missing(table_check, table_check->declaration->table,
+                       buffer_text(&text).data);
+    } else {
+        buffer_printf(&text,
+                      "%s '%s' is stalled, or will be at the next message: %s",
+                      consumer->type, consumer->name, fault.message);
+        describe(table_check, &text);
+    }
+    buffer_free(&text);
+    return STATUS_OK;
+}
+
+/* --- SQL projections ------------------------------------------------------ */
+
+static enum status find(const struct table_check *table_check, struct text name,
+                        bool *exists, struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    struct db_shape shape;
+    enum status status = db_describe_table(table_check->app->db,
+                                           arena_string(&arena, name), &arena,
+                                           &shape, exists, diag);
+
+    arena_free(&arena);
+    return status;
+}
+
+/* A database may store an unquoted name in lower case. */
+static enum status find_either(const struct table_check *table_check,
+                               struct text name, bool *exists,
+                               struct diag *diag)
+{
+    struct buffer lower = BUFFER_EMPTY;
+    enum status status = find(table_check, name, exists, diag);
+
+    for (size_t i = 0; i < name.len; i++)
+        buffer_append_char(&lower, (char)tolower((unsigned char)name.data[i]));
+    if (status == STATUS_OK && !*exists)
+        status = find(table_check, buffer_text(&lower), exists, diag);
+    buffer_free(&lower);
+    return status;
+}
+
+static void report_sql_missing(const struct table_check *table_check,
+                               struct text table)
+{
+    const struct declaration *d = table_check->declaration;
+    struct buffer remedy = BUFFER_EMPTY;
+    struct arena arena = ARENA_EMPTY;
+
+    buffer_append_string(&remedy, "restore it");
+    if (d->resettable)
+        buffer_printf(&remedy,
+                      ", or run `moontide rebuild %s` to recreate it from %s "
+                      "and replay the topic",
+                      d->name, d->tables_file);
+    else
+        buffer_printf(&remedy,
+                      ": if recreated from %s, it would lack the earlier data",
+                      d->tables_file);
+    report_missing(table_check, arena_string(&arena, table),
+                   buffer_text(&remedy).data);
+    arena_free(&arena);
+    buffer_free(&remedy);
+}
+
+/* Checks that the tables in the DDL file exist. */
+static enum status check_file(const struct table_check *table_check,
+                              struct diag *diag)
+{
+    struct text rest = table_check->declaration->tables_sql;
+    struct text table;
+    enum status status = STATUS_OK;
+
+    if (rest.data == NULL)
+        return STATUS_OK;
+    status = db_begin_read(table_check->app->db, diag);
+    while (status == STATUS_OK &&
+           table_check->consumer->table_problem == NULL &&
+           sql_text_next_table(&rest, &table)) {
+        bool exists;
+
+        status = find_either(table_check, table, &exists, diag);
+        if (status == STATUS_OK && !exists)
+            report_sql_missing(table_check, table);
+    }
+    db_rollback(table_check->app->db);
+    return status;
+}
+
+/* --- all consumers -------------------------------------------------------- */
+
+/* The earlier report's result, reused if there is nothing to apply. */
+static const char *found_before(const struct status_request *request,
+                                const struct status_consumer *consumer)
+{
+    const struct status_report *before = request->before;
+
+    for (size_t i = 0; i < before->nconsumers; i++)
+        if (strcmp(before->consumers[i].name, consumer->name) == 0 &&
+            strcmp(before->consumers[i].type, consumer->type) == 0)
+            return before->consumers[i].table_problem;
+    return NULL;
+}
+
+/* A new consumer has no table yet, and a rebuild recreates it. */
+static bool has_table(const struct status_consumer *consumer)
+{
+    return consumer->declared && consumer->registered &&
+           !consumer->awaits_switch &&
+           strcmp(consumer->state, consumer_state_word(CONSUMER_REBUILDING)) !=
+               0;
+}
+
+enum status status_tables_read(struct application *app,
+                               const struct status_request *request,
+                               struct status_report *report, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < report->nconsumers; i++) {
+        struct status_consumer *consumer = &report->consumers[i];
+        const struct table_check table_check = {
+            .app = app,
+            .report = report,
+            .consumer = consumer,
+            .declaration = status_consumer_declaration(request, consumer),
+        };
+
+        if (!has_table(consumer) || table_check.declaration == NULL)
+            continue;
+        if (request->before != NULL && consumer->lag == 0) {
+            const char *before = found_before(request, consumer);
+
+            if (before != NULL)
+                consumer->table_problem = arena_string(&report->arena,
+                                                       text_of(before));
+        } else if (table_check.declaration->kind == DECLARATION_PROJECTION) {
+            status = check_own(&table_check, diag);
+        } else {
+            status = check_file(&table_check, diag);
+        }
+    }
+    return status;
+}

@@ -1,0 +1,16 @@
+/*
+ * Status of the tags -- a note for each tag that is not yet compared by value.
+ * Part of status.c.
+ */
+#ifndef HOST_APP_STATUS_STATUS_TAGS_H
+#define HOST_APP_STATUS_STATUS_TAGS_H
+
+#include "app/status/status.h"
+
+/** Adds to report->notes, in its own transaction. */
+enum status status_tags_read(struct application *app,
+                             const struct status_request *request,
+                             struct status_report *report,
+                             struct diag *diag) MUST_CHECK;
+
+#endif

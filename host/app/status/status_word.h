@@ -1,0 +1,30 @@
+/*
+ * Status word -- pieces of the sentences of a status report. Part of status.c.
+ */
+#ifndef HOST_APP_STATUS_STATUS_WORD_H
+#define HOST_APP_STATUS_STATUS_WORD_H
+
+#include "app/status/status.h"
+#include "base/buffer.h"
+#include "engine/rows/registry.h"
+
+/** Appends an age such as "5 s", "3 min", "2 h" or "4 d". */
+void status_word_age(struct buffer *out, int64_t us);
+
+/** Appends a count such as "1 message" or "2 messages". */
+void status_word_count(struct buffer *out, int64_t count, const char *what);
+
+bool status_word_is_in(const struct status_consumer *consumer,
+                       enum consumer_state state);
+
+/** Copies the sentence to a list in the arena, and clears the buffer. */
+void status_word_keep(struct arena *arena, const char ***list, size_t *count,
+                      struct buffer *sentence);
+
+/** Classifies the problem that was added last. The texts must live as long as
+ * the report. A problem without this call has the kind "other". */
+void status_word_classify(struct status_report *report, const char *kind,
+                          const char *subject, int64_t count,
+                          const char *error);
+
+#endif

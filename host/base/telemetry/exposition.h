@@ -1,0 +1,42 @@
+/*
+ * Exposition -- builds a document in the Prometheus text format, which requires
+ * the samples of one metric to be adjacent. They may be added in any order.
+ */
+#ifndef HOST_BASE_TELEMETRY_EXPOSITION_H
+#define HOST_BASE_TELEMETRY_EXPOSITION_H
+
+#include "base/buffer.h"
+
+#include <stdint.h>
+
+#define EXPOSITION_TYPE "text/plain; version=0.0.4; charset=utf-8"
+
+/** Starts as all zeros. The caller must call exposition_finish. */
+struct exposition {
+    struct exposition_family *families;
+    size_t count, current;
+    struct buffer labels;
+};
+
+/** Selects the metric that the next samples belong to. `name` is a string
+ * literal, without the prefix "moontide_". */
+void exposition_metric(struct exposition *e, const char *name, const char *type,
+                       const char *help);
+
+/** Sets the labels of the next samples: names and values in turn, up to the
+ * first NULL name. */
+void exposition_set_labels(struct exposition *e, const char *const *pairs);
+#define exposition_labels(e, ...)                                              \
+    exposition_set_labels(e, (const char *const[]){__VA_ARGS__, NULL})
+
+void exposition_integer(struct exposition *e, const char *suffix,
+                        int64_t value);
+/** Adds a sample of value / 1,000,000, such as microseconds as seconds. A
+ * negative value is written as 0. */
+void exposition_millionths(struct exposition *e, const char *suffix,
+                           int64_t value);
+
+/** Appends the document to `out` and frees `e`. */
+void exposition_finish(struct exposition *e, struct buffer *out);
+
+#endif

@@ -1,0 +1,122 @@
+#include "base/telemetry/traceparent.h"
+
+#include "base/json.h"
+
+#define KEY "traceparent"
+
+bool traceparent_valid(struct text value)
+{
+    const char *s = value.data;
+
+    if (value.len < TRACEPARENT_LEN)
+        return false;
+    for (size_t i = 0; i < TRACEPARENT_LEN; i++) {
+        bool dash = i + 1 == TRACEPARENT_TRACE || i + 1 == TRACEPARENT_SPAN ||
+                    i + 1 == TRACEPARENT_FLAGS;
+        bool hex = (s[i] >= '0' && s[i] <= '9') || (s[i] >= 'a' && s[i] <= 'f');
+
+        if (dash ? s[i] != '-' : !hex)
+            return false;
+    }
+    /* Versions after 00 may append fields. */
+    if (value.len > TRACEPARENT_LEN &&
+        (memcmp(s, "00", 2) == 0 || s[TRACEPARENT_LEN] != '-'))
+        return false;
+    return memcmp(s, "ff", 2) != 0 &&
+           memcmp(s + TRACEPARENT_TRACE, "00000000000000000000000000000000",
+                  32) != 0 &&
+           memcmp(s + TRACEPARENT_SPAN, "0000000000000000", 16) != 0;
+}
+
+static bool open_members(struct text metadata, struct json_members *members)
+{
+    if (metadata.data == NULL)
+        metadata = TEXT_LITERAL("{}");
+    if (json_check(metadata, NULL, NULL) != STATUS_OK ||
+        json_first(metadata).kind != JSON_OBJECT)
+        return false;
+    *members = json_members_of(json_first(metadata));
+    return true;
+}
+
+struct text traceparent_get(struct text metadata)
+{
+    struct buffer scratch = BUFFER_EMPTY;
+    struct text key, found = TEXT_NONE;
+    struct json_members members;
+    struct json_value value;
+
+    if (metadata.data == NULL ||
+        memmem(metadata.data, metadata.len, KEY, strlen(KEY)) == NULL ||
+        !open_members(metadata, &members))
+        return TEXT_NONE;
+    while (found.data == NULL &&
+           json_members_next(&members, &scratch, &key, &value))
+        if (value.kind == JSON_STRING && text_equal(key, TEXT_LITERAL(KEY)))
+            found = (struct text){value.raw.data + 1, value.raw.len - 2};
+    buffer_free(&scratch);
+    return traceparent_valid(found) ? found : TEXT_NONE;
+}
+
+/* Writes "{" and all members except the traceparent, each followed by a
+ * comma. */
+bool traceparent_write_others(struct text metadata, struct buffer *out)
+{
+    struct buffer scratch = BUFFER_EMPTY;
+    struct json_members members;
+    struct json_value value;
+    struct text key;
+
+    if (!open_members(metadata, &members))
+        return false;
+    buffer_append_char(out, '{');
+    while (json_members_next(&members, &scratch, &key, &value)) {
+        if (text_equal(key, TEXT_LITERAL(KEY)))
+            continue;
+        json_write_string(out, key);
+        buffer_append_char(out, ':');
+        buffer_append_text(out, value.raw);
+        buffer_append_char(out, ',');
+    }
+    buffer_free(&scratch);
+    return true;
+}
+
+struct text traceparent_set(struct text metadata, struct text value,
+                            int64_t limit, struct arena *arena)
+{
+    struct buffer out = BUFFER_EMPTY;
+
+    if (!traceparent_valid(value) || !traceparent_write_others(metadata, &out))
+        return metadata;
+    buffer_append_string(&out, "\"" KEY "\":\"00");
+    buffer_append(&out, value.data + 2, TRACEPARENT_LEN - 2);
+    buffer_append_string(&out, "\"}");
+    if ((int64_t)out.len <= limit)
+        metadata = arena_copy(arena, buffer_text(&out));
+    buffer_free(&out);
+    return metadata;
+}
+
+struct text traceparent_default(struct text metadata, struct text value,
+                                int64_t limit, struct arena *arena)
+{
+    if (value.data == NULL || traceparent_get(metadata).data != NULL)
+        return metadata;
+    return traceparent_set(metadata, value, limit, arena);
+}
+
+bool traceparent_same_metadata(struct text a, struct text b)
+{
+    struct buffer x = BUFFER_EMPTY, y = BUFFER_EMPTY;
+    bool same = text_equal(a, b);
+
+    if (!same &&
+        (traceparent_get(a).data != NULL || traceparent_get(b).data != NULL))
+        same = traceparent_write_others(a, &x) &&
+               traceparent_write_others(b, &y) &&
+               text_equal(buffer_text(&x), buffer_text(&y));
+    buffer_free(&x);
+    buffer_free(&y);
+    return same;
+}

@@ -1,0 +1,70 @@
+/*
+ * Catalog -- the statements and scripts of sql/<dialect>/, embedded at build
+ * time, with their ${name} placeholders replaced by the configured table names.
+ *
+ * statement/NAME.sql is one statement, known as SQL_<NAME> (see sql/README.md).
+ * schema/NN-NAME.sql is one DDL script. Parameters are written ?1, ?2 ... and
+ * the driver converts them to its own style. A placeholder's value must be an
+ * identifier. Unknown and unused names are errors.
+ *
+ * Every dialect has every statement, unless a `-- not for: DIALECT ...` line in
+ * the statement's comment excludes it. Asking for an excluded statement is a
+ * bug in the caller.
+ */
+#ifndef HOST_DRIVER_DB_CATALOG_H
+#define HOST_DRIVER_DB_CATALOG_H
+
+#include "base/buffer.h"
+#include "driver/db/db.h"
+
+/* The values are in the generated sql_statements.h. No header includes that
+ * file, so a new statement recompiles only the files that name statements. */
+enum sql_statement { SQL_NONE = -1 };
+
+struct catalog; /* driver/db/catalog.c */
+
+struct catalog_name {
+    const char *placeholder; /* without ${} */
+    const char *value;       /* a checked identifier */
+};
+
+/** Fills in the table names in every statement of the dialect. `names` ends
+ * with {NULL, NULL}. */
+enum status catalog_open(const char *dialect, const struct catalog_name *names,
+                         struct catalog **catalog,
+                         struct diag *diag) MUST_CHECK;
+void catalog_close(struct catalog *catalog);
+
+/** Adds a catalog with other table names, and takes ownership of it. `key` is
+ * borrowed. */
+void catalog_add_variant(struct catalog *catalog, const char *key,
+                         struct catalog *variant);
+/** The variant with this key, or else the catalog itself. */
+const struct catalog *catalog_variant(const struct catalog *catalog,
+                                      struct text key);
+/** Iterates from a catalog over its variants; NULL after the last. */
+const struct catalog *catalog_next(const struct catalog *catalog);
+
+/** Returns a statement, never NULL. It lives as long as the catalog. */
+const struct db_sql *catalog_sql(const struct catalog *catalog,
+                                 enum sql_statement statement);
+
+/** Replaces the placeholders in one text, such as a script or a per-table
+ * statement. CONFIG for an unknown placeholder. */
+enum status catalog_fill(struct text text, const struct catalog_name *names,
+                         struct buffer *out, struct diag *diag) MUST_CHECK;
+
+struct catalog_script {
+    const char *name; /* "event-store" for 02-event-store.sql */
+    struct text text; /* raw, with placeholders */
+};
+
+/** Returns the *count DDL scripts of a dialect in the order they are applied,
+ * or NULL if it has none. */
+const struct catalog_script *catalog_scripts(const char *dialect,
+                                             size_t *count);
+/** Returns a statement's text with its placeholders and without its leading
+ * comment, for per-table statements. */
+struct text catalog_raw(const char *dialect, enum sql_statement statement);
+
+#endif

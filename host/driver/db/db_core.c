@@ -1,0 +1,125 @@
+#include "driver/db/db_core.h"
+
+/* --- the end of a call ------------------------------------------------------
+ */
+
+#define LOST "the connection to the database is lost"
+
+static enum status say_lost(const struct db *db, struct diag *diag)
+{
+    const char *why = db->lost_why.message;
+
+    if (why[0] == '\0')
+        return diag_set(diag, STATUS_LOST, LOST);
+    if (strncmp(why, LOST, strlen(LOST)) == 0)
+        return diag_set(diag, STATUS_LOST, "%s", why);
+    return diag_set(diag, STATUS_LOST, LOST ": %s", why);
+}
+
+enum status db_core_ready(struct db *db, struct diag *diag)
+{
+    if (db->lost)
+        return say_lost(db, diag);
+    if (db->doomed) {
+        if (diag != NULL)
+            *diag = db->failure;
+        return db->failure.status;
+    }
+    return STATUS_OK;
+}
+
+void db_core_lost(struct db *db, const struct diag *why)
+{
+    if (db->lost)
+        return;
+    db->lost = true;
+    db->lost_why = why != NULL ? *why : (struct diag){0};
+}
+
+void db_core_blame(enum db_origin origin, enum status status, struct diag *diag)
+{
+    if (status != STATUS_PERMANENT || diag->blame != BLAME_UNKNOWN)
+        return;
+    if (origin == DB_SCRIPT || origin == DB_SCRIPT_READ)
+        diag->blame = diag->denied ? BLAME_GRANT : BLAME_SCRIPT;
+    else if (diag->denied || diag->malformed)
+        diag->blame = BLAME_HOST;
+}
+
+enum status db_core_settle(struct db *db, enum status status, struct diag *diag)
+{
+    if (status == STATUS_OK)
+        return STATUS_OK;
+    db_core_blame(DB_HOST, status, diag);
+    if (status == STATUS_LOST)
+        db_core_lost(db, diag);
+    if (status == STATUS_PERMANENT) /* a table may have been altered */
+        traits_expire(db);
+    if (status == STATUS_PERMANENT && diag->constraint[0] != '\0')
+        memcpy(db->missing, diag->constraint, sizeof(db->missing));
+    db->malformed |= status == STATUS_PERMANENT && diag->malformed;
+    if (db->in_transaction && !db->doomed) {
+        db->doomed = true;
+        db->failure = *diag;
+        db->failure.status = status;
+    }
+    return status;
+}
+
+struct diag *db_core_diag(struct db *db, struct diag *diag)
+{
+    return diag != NULL ? diag : &db->unseen;
+}
+
+void db_core_failed(struct db *db, const struct db_queued *item,
+                    enum status status, struct diag *diag)
+{
+    db_core_blame(item->bulk ? item->table->origin : item->sql.origin, status,
+                  diag);
+    if (!db->doomed)
+        db->failed_tag = item->tag;
+    if (item->bulk && status == STATUS_PERMANENT &&
+        strstr(diag->message, item->table->name) == NULL)
+        (void)diag_append(diag, "; table %s", item->table->name);
+}
+
+enum status db_core_send(struct db *db, enum db_end end, struct diag *diag)
+{
+    const struct db_queued *items = db->queue.items;
+    size_t count = db->queue.count;
+    size_t failed = count;
+    enum status status;
+
+    if (count == 0 && end == DB_END_NONE)
+        return STATUS_OK;
+    status = db->driver->run(db->session, items, count, end, &failed, diag);
+    if (status != STATUS_OK && failed < count)
+        db_core_failed(db, &items[failed], status, diag);
+    queue_sent(&db->queue);
+    return db_core_settle(db, status, diag);
+}
+
+enum status db_core_prepare(struct db *db, struct diag *diag)
+{
+    enum status status = db_core_clear(db, diag);
+
+    return status == STATUS_OK ? db_core_send(db, DB_END_NONE, diag) : status;
+}
+
+enum status db_core_outside(const char *what, struct diag *diag)
+{
+    return diag_set(diag, STATUS_PERMANENT, "%s outside of a transaction",
+                    what);
+}
+
+void db_core_ended(struct db *db)
+{
+    db->in_transaction = false;
+    db->depth = 0;
+    db->doomed = false;
+    db->broken = false;
+    db->failed_tag = -1;
+    queue_clear(&db->queue);
+    if (db->yield == DB_WAIT_USUAL) /* this sends no statement */
+        (void)!db_lock_wait(db, DB_WAIT_USUAL, NULL);
+}

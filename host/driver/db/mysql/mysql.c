@@ -1,0 +1,510 @@
+#include "driver/db/mysql/mysql_session.h"
+
+#include "base/clock.h"
+#include "base/memory.h"
+#include "driver/db/url.h"
+
+#include <stdio.h>
+
+/* --- session -------------------------------------------------------------- */
+
+static void disconnect(struct db_session *session)
+{
+    mysql_connect_close(session);
+    mysql_url_free(&session->url);
+    arena_free(&session->params);
+    buffer_free(&session->text);
+    mem_free(session);
+}
+
+static enum status connect_server(const struct db_options *options,
+                                  struct db_session **session,
+                                  struct diag *diag)
+{
+    struct db_session *made = mem_alloc(sizeof(*made));
+    enum status status;
+
+    made->read_only = options->read_only;
+    made->foreign = options->foreign;
+    made->busy_timeout = options->busy_timeout;
+    made->silence = options->silence;
+    made->host_tables = options->host_tables;
+    status = mysql_url_parse(options->url, &made->url, diag);
+    if (status == STATUS_OK)
+        status = mysql_connect_open(made, diag);
+    if (status != STATUS_OK) {
+        db_url_conceal(options->url, "/?", diag);
+        disconnect(made);
+        return status;
+    }
+    *session = made;
+    return STATUS_OK;
+}
+
+static uint64_t server_id(const struct db_session *session)
+{
+    return session->server_id;
+}
+
+static const char *unproven(const struct db_session *session)
+{
+    return session->unproven;
+}
+
+static enum status reconnect(struct db_session *session, struct diag *diag)
+{
+    mysql_connect_close(session);
+    return mysql_connect_open(session, diag);
+}
+
+static enum status check_usable(struct db_session *session, struct diag *diag)
+{
+    mysql_connect_revive(session);
+    if (!session->broken)
+        return STATUS_OK;
+    return diag_set(diag, STATUS_LOST,
+                    "the connection to the database is lost");
+}
+
+/* --- transactions --------------------------------------------------------- */
+
+static void begun(struct db_session *session, bool writes)
+{
+    session->writes = writes;
+    session->in_transaction = true;
+    session->schema = false;
+    session->gone = false;
+}
+
+/* Ends the implicit transaction of a statement that ran outside an explicit
+ * one. */
+static enum status end_alone(struct db_session *session, enum status status,
+                             struct diag *diag)
+{
+    struct diag unseen;
+
+    if (session->in_transaction || session->broken)
+        return status;
+    if (session->touched && status == STATUS_OK)
+        status = mysql_statement_run(session, "COMMIT", diag);
+    else if (session->touched &&
+             mysql_statement_run(session, "ROLLBACK", &unseen) != STATUS_OK)
+        session->broken = true;
+    session->touched = false;
+    return status;
+}
+
+/* Without autocommit, the first statement begins the transaction. A read-only
+ * transaction sets its isolation level and snapshot in one round trip. */
+static enum status begin(struct db_session *session, bool write,
+                         struct diag *diag)
+{
+    enum status status = check_usable(session, diag);
+
+    if (status == STATUS_OK) /* an earlier result may still be open */
+        status = end_alone(session, status, diag);
+    if (status == STATUS_OK && !write) {
+        status = mysql_statement_run_two(
+            session, "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ",
+            "START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY", diag);
+        session->touched = true;
+    } else if (status == STATUS_OK) {
+        status = mysql_galera_begin(session, diag);
+    }
+    if (status == STATUS_OK)
+        begun(session, write);
+    return status;
+}
+
+static enum status end_transaction(struct db_session *session, const char *how,
+                                   struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    mysql_rows_end_all(session);
+    session->guarded = false;
+    if (session->touched)
+        status = mysql_statement_run(session, how, diag);
+    session->touched = false;
+    return status;
+}
+
+static enum status run_query_int(struct db_session *session, const char *text,
+                                 int64_t *value, struct diag *diag)
+{
+    struct db_sql sql = db_sql_make(text_of(text), DB_HOST);
+    struct db_rows *rows;
+    enum status status;
+    bool more;
+
+    *value = 0;
+    status = mysql_rows_query(session, &sql, NULL, 0, &rows, diag);
+    if (status != STATUS_OK)
+        return status;
+    status = mysql_rows_next(rows, &more, diag);
+    if (status == STATUS_OK && more && mysql_value_type(rows, 0) != DB_NULL)
+        *value = mysql_value_int64(rows, 0);
+    mysql_rows_close(rows);
+    return status;
+}
+
+static bool release_schema_lock(struct db_session *session)
+{
+    char text[128];
+
+    (void)snprintf(text, sizeof(text), "DO RELEASE_LOCK(%s)",
+                   session->server->schema_lock);
+    return mysql_statement_run(session, text, NULL) == STATUS_OK;
+}
+
+/* DDL commits implicitly, so a transaction cannot exclude another host that
+ * creates tables. A lock named after the database is used instead. */
+static enum status begin_schema(struct db_session *session, struct diag *diag)
+{
+    int64_t seconds = session->busy_timeout / CLOCK_SECOND;
+    int64_t got = 0;
+    char text[128];
+    enum status status = check_usable(session, diag);
+
+    if (status == STATUS_OK)
+        status = mysql_fence_check(session, diag);
+    if (status != STATUS_OK)
+        return status;
+    (void)snprintf(text, sizeof(text), "SELECT GET_LOCK(%s, %d)",
+                   session->server->schema_lock,
+                   seconds < 1 ? 1 : (int)seconds);
+    status = run_query_int(session, text, &got, diag);
+    if (status != STATUS_OK)
+        return status;
+    if (got != 1)
+        return diag_set(diag, STATUS_CONFLICT,
+                        "another program is creating tables in this database; "
+                        "timed out after %.1f seconds",
+                        (double)session->busy_timeout / CLOCK_SECOND);
+    status = mysql_galera_lock_schema(session, diag);
+    if (status != STATUS_OK) {
+        session->broken = session->broken || !release_schema_lock(session);
+        return status;
+    }
+    begun(session, true);
+    session->schema = true;
+    return STATUS_OK;
+}
+
+static bool end_schema(struct db_session *session)
+{
+    if (!session->schema)
+        return true;
+    session->schema = false;
+    mysql_galera_unlock_schema(session);
+    return release_schema_lock(session);
+}
+
+static bool roll_back(struct db_session *session, struct diag *why)
+{
+    enum status status = STATUS_LOST;
+
+    session->in_transaction = false;
+    session->gone = false;
+    if (!session->broken)
+        status = end_transaction(session, "ROLLBACK", why);
+    if (session->broken || status != STATUS_OK || !end_schema(session))
+        session->broken = true;
+    session->schema = false;
+    return !session->broken;
+}
+
+/* The transaction ends whether or not COMMIT succeeds, but only some errors
+ * prove that nothing was committed. */
+static enum status commit(struct db_session *session, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    if (session->gone) {
+        (void)roll_back(session, NULL);
+        return diag_set(diag, STATUS_CONFLICT,
+                        "the server rolled the transaction back early; nothing "
+                        "was committed");
+    }
+    mysql_rows_end_all(session);
+    if (session->writes && session->touched)
+        status = mysql_fence_check(session, diag);
+    if (status == STATUS_OK)
+        status = mysql_galera_check_commit(session, diag);
+    if (status == STATUS_OK)
+        status = end_transaction(session, "COMMIT", diag);
+    if (status != STATUS_OK && status != STATUS_CONFLICT) {
+        session->broken = true;
+        if (diag != NULL)
+            diag->status = STATUS_LOST;
+        return STATUS_LOST;
+    }
+    if (status == STATUS_OK) {
+        session->in_transaction = false;
+        /* The COMMIT succeeded, so the next call reports the lost
+         * connection. */
+        if (!end_schema(session))
+            session->broken = true;
+    }
+    return status;
+}
+
+static enum status run(struct db_session *session,
+                       const struct db_queued *queue, size_t count,
+                       enum db_end end, size_t *failed, struct diag *diag)
+{
+    enum status status = mysql_queue_run(session, queue, count, failed, diag);
+
+    if (status != STATUS_OK || end == DB_END_NONE)
+        return status;
+    return commit(session, diag);
+}
+
+static enum status execute(struct db_session *session, const struct db_sql *sql,
+                           const struct db_value *params, size_t nparams,
+                           int64_t *affected, struct diag *diag)
+{
+    enum status status = check_usable(session, diag);
+
+    if (status == STATUS_OK)
+        status = mysql_statement_execute(session, sql, params, nparams,
+                                         affected, diag);
+    if (status == STATUS_OK && !session->in_transaction)
+        status = mysql_fence_check(session, diag);
+    return end_alone(session, status, diag);
+}
+
+static enum status query(struct db_session *session, const struct db_sql *sql,
+                         const struct db_value *params, size_t nparams,
+                         struct db_rows **rows, struct diag *diag)
+{
+    enum status status = check_usable(session, diag);
+
+    if (status == STATUS_OK && !session->in_transaction &&
+        mysql_statement_writes(sql->text))
+        status = mysql_fence_check(session, diag);
+    if (status != STATUS_OK)
+        return status;
+    status = mysql_rows_query(session, sql, params, nparams, rows, diag);
+    /* Rows are still streaming, so the transaction ends when the result is
+     * closed. */
+    if (status == STATUS_OK && session->streaming != NULL &&
+        !mysql_statement_writes(sql->text))
+        return STATUS_OK;
+    if (end_alone(session, status, diag) == STATUS_OK)
+        return STATUS_OK;
+    if (status == STATUS_OK) {
+        mysql_rows_close(*rows);
+        *rows = NULL;
+        return STATUS_LOST;
+    }
+    return status;
+}
+
+static void close_rows(struct db_rows *rows)
+{
+    struct db_session *session = ((struct mysql_rows *)rows)->session;
+
+    mysql_rows_close(rows);
+    (void)end_alone(session, STATUS_OK, NULL);
+}
+
+static enum status lookup(struct db_session *session,
+                          const struct db_table *table, const struct text *keys,
+                          size_t nkeys, db_lookup_fn fn, void *arg,
+                          struct diag *diag)
+{
+    enum status status = check_usable(session, diag);
+
+    if (status == STATUS_OK)
+        status = mysql_lookup(session, table, keys, nkeys, fn, arg, diag);
+    return end_alone(session, status, diag);
+}
+
+/* Refuses DDL in an ordinary transaction, because it would commit the
+ * transaction's earlier work. */
+static enum status check_ddl(struct db_session *session, struct diag *diag)
+{
+    if (!session->in_transaction || session->schema)
+        return check_usable(session, diag);
+    return diag_set(diag, STATUS_PERMANENT,
+                    "tables cannot be created inside a transaction: this "
+                    "database would commit it");
+}
+
+static enum status script(struct db_session *session, struct text text,
+                          enum db_origin origin, struct diag *diag)
+{
+    enum status status = check_ddl(session, diag);
+
+    if (status == STATUS_OK)
+        status = mysql_statement_script(session, text, origin, diag);
+    return end_alone(session, status, diag);
+}
+
+static enum status create_table(struct db_session *session,
+                                const struct db_shape *shape, struct diag *diag)
+{
+    enum status status = check_ddl(session, diag);
+
+    if (status == STATUS_OK)
+        status = mysql_shape_create(session, shape, diag);
+    return end_alone(session, status, diag);
+}
+
+static enum status alter_table(struct db_session *session,
+                               const struct db_alteration *alteration,
+                               struct diag *diag)
+{
+    enum status status = check_ddl(session, diag);
+
+    if (status == STATUS_OK)
+        status = mysql_shape_alter(session, alteration, diag);
+    return end_alone(session, status, diag);
+}
+
+static enum status describe_table(struct db_session *session, const char *name,
+                                  struct arena *arena, struct db_shape *shape,
+                                  bool *exists, struct diag *diag)
+{
+    enum status status = check_usable(session, diag);
+
+    if (status == STATUS_OK)
+        status = mysql_shape_describe(session, name, arena, shape, exists,
+                                      diag);
+    return end_alone(session, status, diag);
+}
+
+static enum status run_numbered(struct db_session *session, const char *what,
+                                int depth, struct diag *diag)
+{
+    char text[64];
+
+    if (session->gone)
+        return diag_set(diag, STATUS_CONFLICT,
+                        "the server rolled the whole transaction back");
+    if (session->broken)
+        return check_usable(session, diag);
+    (void)snprintf(text, sizeof(text), "%s moontide_%d", what, depth);
+    session->touched = true;
+    return mysql_statement_run(session, text, diag);
+}
+
+static enum status savepoint(struct db_session *session, int depth,
+                             struct diag *diag)
+{
+    return run_numbered(session, "SAVEPOINT", depth, diag);
+}
+
+static enum status release(struct db_session *session, int depth,
+                           struct diag *diag)
+{
+    return run_numbered(session, "RELEASE SAVEPOINT", depth, diag);
+}
+
+/* The savepoint needs no release: the next one at this depth replaces it. */
+static enum status rollback_to(struct db_session *session, int depth,
+                               struct diag *diag)
+{
+    return run_numbered(session, "ROLLBACK TO SAVEPOINT", depth, diag);
+}
+
+static enum status now(struct db_session *session, int64_t *now_us,
+                       struct diag *diag)
+{
+    struct db_sql sql = db_sql_make(
+        TEXT_LITERAL("SELECT CAST(UTC_TIMESTAMP(6) AS DATETIME(6))"), DB_HOST);
+    struct db_rows *rows;
+    enum status status = check_usable(session, diag);
+    bool touched = session->touched;
+    bool more;
+
+    if (status == STATUS_OK)
+        status = mysql_rows_query(session, &sql, NULL, 0, &rows, diag);
+    if (status != STATUS_OK)
+        return status;
+    status = mysql_rows_next(rows, &more, diag);
+    if (status == STATUS_OK)
+        *now_us = mysql_value_timestamp(rows, 0);
+    mysql_rows_close(rows);
+    session->touched = touched; /* reading the clock touches no table */
+    return status;
+}
+
+static enum status check_writable(struct db_session *session, struct diag *diag)
+{
+    enum status status = check_usable(session, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    session->touched = true;
+    return end_alone(session, mysql_fence_writable(session, diag), diag);
+}
+
+static int64_t round_trips(const struct db_session *session)
+{
+    return session->round_trips;
+}
+
+/* Only records the wait. mysql_connect_limit applies it before a script's next
+ * statement. */
+static const char *lock_wait(struct db_session *session, enum db_wait wait)
+{
+    session->script_wait = wait == DB_WAIT_BATCH ? DB_WAIT_SHORT : wait;
+    return NULL;
+}
+
+static void set_deadline(struct db_session *session, int64_t at_us)
+{
+    session->deadline = at_us;
+}
+
+static const struct db_dialect *dialect_of(const struct db_session *session)
+{
+    return &session->server->dialect;
+}
+
+const struct db_driver db_mysql_driver = {
+    .dialect = dialect_of,
+    .accepts = mysql_url_accepts,
+    .scratch = mysql_scratch,
+    .connect = connect_server,
+    .disconnect = disconnect,
+    .reconnect = reconnect,
+    .server_id = server_id,
+    .unproven = unproven,
+    .check_writable = check_writable,
+    .begin = begin,
+    .begin_schema = begin_schema,
+    .run = run,
+    .rollback = roll_back,
+    .savepoint = savepoint,
+    .rollback_to = rollback_to,
+    .release = release,
+    .execute = execute,
+    .query = query,
+    .lookup = lookup,
+    .script = script,
+    .now = now,
+    .round_trips = round_trips,
+    .deadline = set_deadline,
+    .lock_wait = lock_wait,
+    .traits = &mysql_traits,
+    .alter_table = alter_table,
+    .create_table = create_table,
+    .describe_table = describe_table,
+    .print_name = mysql_shape_name,
+    .print_table = mysql_shape_print,
+    .column_fits = mysql_shape_fits,
+    .next = mysql_rows_next,
+    .rows_close = close_rows,
+    .columns = mysql_rows_columns,
+    .column_name = mysql_rows_column_name,
+    .column_type = mysql_value_type,
+    .get_int64 = mysql_value_int64,
+    .get_double = mysql_value_double,
+    .get_bool = mysql_value_bool,
+    .get_text = mysql_value_text,
+    .get_timestamp = mysql_value_timestamp,
+    .get_uuid = mysql_value_uuid,
+};

@@ -1,0 +1,46 @@
+#include "driver/db/traits.h"
+
+/* Each subquery names the schema and table as constants. Otherwise the server
+ * opens every table to answer it. */
+const struct traits_source mysql_traits = {
+    .sequential = true,
+    .query =
+        "SELECT column_name,"
+        " CASE WHEN data_type IN ('tinyint', 'smallint', 'mediumint', 'int',"
+        "   'bigint')"
+        "   THEN IF(column_type LIKE '%unsigned%', 'unsigned', 'integer')"
+        "  WHEN data_type LIKE '%char' OR data_type LIKE '%text'"
+        "   OR data_type LIKE '%binary' THEN 'text'"
+        "  WHEN data_type IN ('datetime', 'timestamp') THEN 'datetime'"
+        "  WHEN data_type IN ('decimal', 'date') THEN data_type"
+        "  WHEN column_type IN ('double', 'uuid') THEN data_type"
+        "  ELSE 'other' END,"
+        " CAST(CASE data_type WHEN 'tinyint' THEN 8 WHEN 'smallint' THEN 16"
+        "  WHEN 'mediumint' THEN 24 WHEN 'int' THEN 32 WHEN 'bigint' THEN 64"
+        "  WHEN 'decimal' THEN numeric_precision - numeric_scale"
+        "  ELSE IF(character_set_name = 'utf8mb4', character_maximum_length, 0)"
+        "  END AS SIGNED),"
+        " CAST(COALESCE(numeric_scale, datetime_precision, 0) AS SIGNED),"
+        " is_nullable = 'NO',"
+        " is_nullable = 'NO' AND column_default IS NULL"
+        "  AND extra NOT LIKE '%auto_increment%',"
+        " COALESCE(collation_name, 'bin') LIKE '%bin' AND COALESCE(FIND_IN_SET("
+        "  column_name, (SELECT GROUP_CONCAT(s.column_name)"
+        "  FROM information_schema.statistics s"
+        "  WHERE s.table_schema = DATABASE() AND s.table_name = ?1"
+        "  AND non_unique = 0 AND sub_part IS NULL)), 0) > 0,"
+        " k.checks > 0 OR extra LIKE '% GENERATED%'"
+        "  OR (column_type LIKE '%unsigned%' AND data_type NOT LIKE '%int'),"
+        " CASE WHEN k.uniques = 0 OR EXISTS (SELECT 1"
+        "   FROM information_schema.triggers"
+        "   WHERE event_object_schema = DATABASE() AND event_object_table = ?1)"
+        "  THEN 3 WHEN k.links > 0 THEN 2 ELSE k.uniques > 1 END"
+        " FROM information_schema.columns, (SELECT"
+        "  COUNT(IF(constraint_type = 'CHECK', 1, NULL)) AS checks,"
+        "  COUNT(IF(constraint_type = 'FOREIGN KEY', 1, NULL)) AS links,"
+        "  COUNT(IF(constraint_type IN ('PRIMARY KEY', 'UNIQUE'), 1, NULL))"
+        "   AS uniques"
+        "  FROM information_schema.table_constraints"
+        "  WHERE table_schema = DATABASE() AND table_name = ?1) k"
+        " WHERE table_schema = DATABASE() AND table_name = ?1",
+};

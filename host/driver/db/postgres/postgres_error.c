@@ -1,0 +1,303 @@
+#include "driver/db/postgres/postgres.h"
+
+#include "driver/db/url.h"
+
+#include <stdio.h>
+
+/* The status for each SQLSTATE class or code. The first matching prefix wins,
+ * so codes come before their class. */
+static const struct {
+    const char *prefix;
+    enum status status;
+} statuses[] = {
+    {"23505", STATUS_UNIQUE},
+    {"25006", STATUS_LOST}, /* read-only: no longer the primary */
+    {"25P03", STATUS_LOST}, /* idle in transaction for too long */
+    {"25P04", STATUS_LOST}, /* transaction_timeout */
+    {"40003", STATUS_LOST}, /* completion unknown */
+    {"40", STATUS_CONFLICT},
+    {"55P03", STATUS_CONFLICT}, /* lock timeout */
+    {"55006", STATUS_CONFLICT}, /* object in use */
+    {"57014", STATUS_CONFLICT}, /* an operator cancelled it */
+    {"57P01", STATUS_LOST},
+    {"57P02", STATUS_LOST},
+    {"57P03", STATUS_LOST},
+    {"57P04", STATUS_LOST},
+    {"57P05", STATUS_LOST},
+    {"08", STATUS_LOST},
+    {"53400", STATUS_PERMANENT}, /* a configured limit was exceeded */
+    {"53", STATUS_UNAVAILABLE},  /* out of disk, memory or connections */
+    {"58", STATUS_UNAVAILABLE},  /* I/O error on the server */
+    {"72000", STATUS_CONFLICT},  /* old_snapshot_threshold */
+    {"XX001", STATUS_UNAVAILABLE},
+    {"XX002", STATUS_UNAVAILABLE},
+};
+
+static const char *field(const PGresult *result, int code)
+{
+    const char *value = PQresultErrorField(result, code);
+
+    return value != NULL ? value : "";
+}
+
+bool postgres_error_is(const PGresult *result, const char *sqlstate)
+{
+    return strcmp(field(result, PG_DIAG_SQLSTATE), sqlstate) == 0;
+}
+
+static enum status status_of(const char *sqlstate)
+{
+    for (size_t i = 0; i < sizeof(statuses) / sizeof(statuses[0]); i++) {
+        if (strncmp(sqlstate, statuses[i].prefix, strlen(statuses[i].prefix)) ==
+            0)
+            return statuses[i].status;
+    }
+    return STATUS_PERMANENT;
+}
+
+/* Whether the server has run out of transaction ids, multixact ids or
+ * notification queue space. These errors share SQLSTATE 54000 with values that
+ * are too large. */
+static bool is_exhausted(const PGresult *result)
+{
+    const char *function = field(result, PG_DIAG_SOURCE_FUNCTION);
+
+    return strcmp(function, "GetNewTransactionId") == 0 ||
+           strcmp(function, "GetNewMultiXactId") == 0 ||
+           strcmp(function, "PreCommit_Notify") == 0;
+}
+
+/* Whether a privilege is missing. A row security policy or a trigger can raise
+ * the same SQLSTATE because of a row's values. */
+static bool is_denied(const PGresult *result)
+{
+    const char *function = field(result, PG_DIAG_SOURCE_FUNCTION);
+
+    return postgres_error_is(result, "42501") &&
+           strcmp(function, "ExecWithCheckOptions") != 0 &&
+           strcmp(function, "exec_stmt_raise") != 0;
+}
+
+static enum status read_only(const struct db_session *session,
+                             struct diag *diag)
+{
+    if (session->origin == DB_SCRIPT_READ)
+        return diag_set(
+            diag, STATUS_PERMANENT,
+            "a script's statement tried to write, but here it may only read");
+    if (session->read_only ||
+        (session->in_transaction && !session->writes && !session->in_flight))
+        return diag_set(diag, STATUS_PERMANENT,
+                        "the statement writes, but the %s was opened for "
+                        "reading only",
+                        session->read_only ? "database" : "transaction");
+    return diag_set(diag, STATUS_LOST,
+                    DRIVER_READ_ONLY
+                    ": it is a replica, or "
+                    "it was set to read-only; the host needs the primary");
+}
+
+/* Recognizes the error that a statement raises for a wrong row count. */
+static bool wrong_count(const PGresult *result, struct diag *diag)
+{
+    const char *message = field(result, PG_DIAG_MESSAGE_PRIMARY);
+    const char *prefix = strstr(message, PG_COUNT_PREFIX);
+
+    if (!postgres_error_is(result, "22P02") || prefix == NULL)
+        return false;
+    prefix += strlen(PG_COUNT_PREFIX);
+    (void)diag_set(diag, STATUS_CONFLICT, "%.*s",
+                   (int)strcspn(prefix, PG_COUNT_END), prefix);
+    return true;
+}
+
+static void add_part(struct buffer *out, const char *name, const char *value)
+{
+    if (value[0] != '\0')
+        buffer_printf(out, "%s%s", name, value);
+}
+
+static void write_message(const PGresult *result, struct buffer *out)
+{
+    buffer_append_string(out, field(result, PG_DIAG_MESSAGE_PRIMARY));
+    add_part(out, "; ", field(result, PG_DIAG_MESSAGE_DETAIL));
+    add_part(out, "; hint: ", field(result, PG_DIAG_MESSAGE_HINT));
+    if (strstr(out->data, field(result, PG_DIAG_TABLE_NAME)) == NULL)
+        add_part(out, "; table ", field(result, PG_DIAG_TABLE_NAME));
+    add_part(out, "; in ", field(result, PG_DIAG_CONTEXT));
+    add_part(out, " (SQLSTATE ", field(result, PG_DIAG_SQLSTATE));
+    if (field(result, PG_DIAG_SQLSTATE)[0] != '\0')
+        buffer_append_char(out, ')');
+}
+
+static enum status report(const PGresult *result, enum status status,
+                          struct diag *diag)
+{
+    struct buffer message = BUFFER_EMPTY;
+    char clean[DIAG_MESSAGE_SIZE];
+
+    write_message(result, &message);
+    if (message.len == 0)
+        buffer_append_string(&message, PQresultErrorMessage(result));
+    text_clean(buffer_text(&message), clean, sizeof(clean));
+    buffer_free(&message);
+    return diag_set(diag, status, "%s", clean);
+}
+
+/* Suggests the missing GRANT for a read-only session, which can only lack read
+ * access. The server's English message names the object but not the
+ * privilege. */
+static void add_grant(const struct db_session *session, const PGresult *result,
+                      struct diag *diag)
+{
+    static const struct {
+        const char *denied, *grant;
+    } kinds[] = {
+        {"permission denied for sequence ", "SELECT ON SEQUENCE"},
+        {"permission denied for table ", "SELECT ON"},
+        {"permission denied for view ", "SELECT ON"},
+        {"permission denied for schema ", "USAGE ON SCHEMA"},
+    };
+    const char *message = field(result, PG_DIAG_MESSAGE_PRIMARY);
+
+    for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++) {
+        size_t len = strlen(kinds[i].denied);
+
+        if (strncmp(message, kinds[i].denied, len) == 0)
+            (void)diag_append(diag, "; GRANT %s %s TO %s", kinds[i].grant,
+                              message + len, PQuser(session->conn));
+    }
+}
+
+/* libpq's own messages end with a line break. */
+static enum status connection_message(const char *message, enum status status,
+                                      const char *what, struct diag *diag)
+{
+    struct text text = text_of(message);
+    struct buffer line = BUFFER_EMPTY;
+    char clean[DIAG_MESSAGE_SIZE];
+
+    /* Further lines are only libpq's guesses at the cause. */
+    if (status == STATUS_LOST)
+        text.len = strcspn(text.data, "\n");
+    while (text.len > 0 &&
+           (text.data[text.len - 1] == '\n' || text.data[text.len - 1] == ' '))
+        text.len--;
+    /* Join the lines of a message and its hint. */
+    for (size_t i = 0; i < text.len; i++)
+        if (text.data[i] == '\n')
+            buffer_append_string(&line, "; ");
+        else if (text.data[i] != '\t')
+            buffer_append_char(&line, text.data[i]);
+    text_clean(buffer_text(&line), clean, sizeof(clean));
+    buffer_free(&line);
+    return diag_set(diag, status, "%s: %s", what, clean);
+}
+
+static enum status lost(const char *message, struct diag *diag)
+{
+    return connection_message(message, STATUS_LOST,
+                              "the connection to the database is lost", diag);
+}
+
+enum status postgres_error(struct db_session *session, const PGresult *result,
+                           struct diag *diag)
+{
+    const char *sqlstate = field(result, PG_DIAG_SQLSTATE);
+    enum status status = status_of(sqlstate);
+
+    if (sqlstate[0] == '\0') /* an error from libpq, not from the server */
+        return lost(PQresultErrorMessage(result), diag);
+    /* An exclusion constraint on bytes stands in for a unique index. */
+    if (strcmp(sqlstate, "23P01") == 0 &&
+        strstr(field(result, PG_DIAG_MESSAGE_DETAIL), ")=(\\x") != NULL)
+        status = STATUS_UNIQUE;
+    if (is_exhausted(result))
+        status = STATUS_UNAVAILABLE;
+    if (PQstatus(session->conn) == CONNECTION_BAD)
+        status = STATUS_LOST;
+    if (strcmp(sqlstate, "25006") == 0)
+        return read_only(session, diag);
+    if (strcmp(sqlstate, "57014") == 0 && session->cancelled)
+        return diag_set(diag, STATUS_FAILED,
+                        "the statement ran past its time limit and was "
+                        "interrupted");
+    if (session->origin == DB_HOST && strcmp(sqlstate, "22P02") == 0 &&
+        strstr(field(result, PG_DIAG_MESSAGE_PRIMARY),
+               "\"" PG_OTHER_SERVER_TEXT "\"") != NULL)
+        return lost("the server behind the pooler was restarted or replaced",
+                    diag);
+    if (wrong_count(result, diag))
+        return STATUS_CONFLICT;
+    /* A table was altered after the statement was prepared. The retry prepares
+     * it again. */
+    if (strcmp(sqlstate, "0A000") == 0 &&
+        strstr(field(result, PG_DIAG_MESSAGE_PRIMARY), "cached plan") != NULL)
+        status = STATUS_CONFLICT;
+    if (strcmp(sqlstate, "26000") == 0 || strcmp(sqlstate, "42P05") == 0) {
+        (void)report(result, STATUS_PERMANENT, diag);
+        if (diag != NULL)
+            diag->blame = BLAME_HOST;
+        return diag_wrap(diag,
+                         "a pooler between host and server mixes up prepared "
+                         "statements: set prepare = false");
+    }
+    (void)report(result, status, diag);
+    if (status == STATUS_UNIQUE && diag != NULL) {
+        text_clean(text_of(field(result, PG_DIAG_CONSTRAINT_NAME)),
+                   diag->constraint, sizeof(diag->constraint));
+    }
+    if (strcmp(sqlstate, "55P03") == 0 && diag != NULL)
+        text_clean(TEXT_LITERAL(DB_LOCK_TIMEOUT), diag->constraint,
+                   sizeof(diag->constraint));
+    if (diag != NULL)
+        diag->denied = is_denied(result);
+    if (session->read_only && strcmp(sqlstate, "42501") == 0)
+        add_grant(session, result, diag);
+    /* Malformed means a syntax error, or an unknown table, column or conflict
+     * target. In a script, an unknown function may depend on a value's type. */
+    if (status == STATUS_PERMANENT && diag != NULL)
+        diag->malformed = postgres_error_is(result, "42601") ||
+                          postgres_error_is(result, "42P01") ||
+                          postgres_error_is(result, "42703") ||
+                          postgres_error_is(result, "42P10") ||
+                          (postgres_error_is(result, "42883") &&
+                           session->origin == DB_HOST);
+    /* Takes the table name from 'relation "name" does not exist', in any
+     * language. */
+    if (status == STATUS_PERMANENT && postgres_error_is(result, "42P01"))
+        diag_name_quoted(diag, field(result, PG_DIAG_MESSAGE_PRIMARY), '"');
+    return status;
+}
+
+enum status postgres_error_conn(const PGconn *conn, enum status status,
+                                const char *what, struct diag *diag)
+{
+    const char *message = PQerrorMessage(conn);
+
+    return connection_message(message[0] != '\0' ? message : "no response",
+                              status, what, diag);
+}
+
+enum status postgres_error_lost(struct db_session *session, struct diag *diag)
+{
+    return lost(PQerrorMessage(session->conn), diag);
+}
+
+/* libpq's error for connecting to a replica gives no advice, so this function
+ * adds some. */
+enum status postgres_error_connect(struct db_session *session,
+                                   struct diag *diag)
+{
+    const char *message = PQerrorMessage(session->conn);
+    enum status status = connection_message(
+        message, STATUS_UNAVAILABLE, "the database cannot be reached", diag);
+
+    db_url_conceal(session->url, PG_PASSWORD_DELIMITERS, diag);
+    if (strstr(message, "session is read-only") != NULL)
+        (void)diag_wrap(diag,
+                        "the server is a replica, or set to read-only, and "
+                        "positions and checkpoints are read from the primary "
+                        "only; name it in the URL, too");
+    return status;
+}

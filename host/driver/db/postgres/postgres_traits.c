@@ -1,0 +1,53 @@
+#include "driver/db/traits.h"
+
+/* A partition can have constraints and triggers of its own. Foreign keys are
+ * checked at the end of a statement, so one that refers to its own table counts
+ * as a trigger. */
+const struct traits_source postgres_traits = {
+    .sequential = false,
+    .query =
+        "WITH t AS (SELECT to_regclass(quote_ident(lower(?1::text))) AS id),"
+        " r AS (SELECT id FROM t"
+        "  UNION SELECT relid FROM t, pg_partition_tree(t.id)),"
+        " k AS (SELECT contype, confrelid FROM pg_constraint"
+        "  WHERE conrelid = ANY (ARRAY(SELECT id FROM r))),"
+        " u AS (SELECT * FROM pg_index WHERE (indisunique OR indisexclusion)"
+        "  AND indrelid = ANY (ARRAY(SELECT id FROM r)))"
+        " SELECT a.attname::text,"
+        " CASE WHEN y.typname IN ('int2', 'int4', 'int8') THEN 'integer'"
+        "  WHEN y.typname IN ('text', 'varchar', 'bpchar') THEN 'text'"
+        "  WHEN y.typname IN ('timestamp', 'timestamptz') THEN 'timestamp'"
+        "  WHEN y.typname IN ('uuid', 'date') THEN y.typname::text"
+        "  WHEN y.typname = 'numeric' THEN 'decimal'"
+        "  WHEN y.typname = 'float8' THEN 'double'"
+        "  WHEN y.typname = 'bool' THEN 'boolean' ELSE 'other' END,"
+        " CASE WHEN y.typlen > 0 THEN y.typlen * 8"
+        "  WHEN y.typcategory = 'S' AND getdatabaseencoding() <> 'UTF8' THEN 0"
+        "  WHEN a.atttypmod < 0 THEN 100000"
+        "  WHEN y.typname = 'numeric'"
+        "   THEN (a.atttypmod >> 16) - ((a.atttypmod - 4) & 65535)"
+        "  ELSE a.atttypmod - 4 END,"
+        " CASE WHEN y.typname = 'numeric'"
+        "   THEN greatest(a.atttypmod - 4, 0) & 65535"
+        "  WHEN a.atttypmod < 0 THEN 6 ELSE a.atttypmod END,"
+        " a.attnotnull::int,"
+        " (a.attnotnull AND NOT a.atthasdef AND a.attidentity = '')::int,"
+        " (NOT EXISTS (SELECT 1 FROM u JOIN pg_collation l"
+        "  ON l.oid = ANY (u.indcollation) AND NOT "
+        "l.collisdeterministic))::int,"
+        " (a.attgenerated <> '' OR y.typtype = 'd'"
+        "  OR EXISTS (SELECT 1 FROM k WHERE contype = 'c'))::int,"
+        " CASE WHEN c.relkind NOT IN ('r', 'p') OR c.relrowsecurity"
+        "   OR EXISTS (SELECT 1 FROM k WHERE confrelid = t.id)"
+        "   OR EXISTS (SELECT 1 FROM pg_trigger WHERE NOT tgisinternal"
+        "    AND tgrelid = ANY (ARRAY(SELECT id FROM r))) THEN 3"
+        "  WHEN EXISTS (SELECT 1 FROM k WHERE contype = 'f') THEN 2"
+        "  WHEN EXISTS (SELECT 1 FROM u GROUP BY indrelid HAVING count(*) > 1)"
+        "   OR bool_or(a.attidentity <> ''"
+        "    OR pg_get_expr(d.adbin, d.adrelid) LIKE '%nextval(%') OVER ()"
+        "  THEN 1 ELSE 0 END"
+        " FROM t JOIN pg_class c ON c.oid = t.id"
+        " JOIN pg_attribute a ON a.attrelid = t.id AND a.attnum > 0"
+        " JOIN pg_type y ON y.oid = a.atttypid"
+        " LEFT JOIN pg_attrdef d ON d.adrelid = t.id AND d.adnum = a.attnum",
+};

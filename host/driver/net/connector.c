@@ -1,0 +1,264 @@
+#include "driver/net/connector.h"
+
+#include "base/memory.h"
+#include "base/module.h"
+#include "driver/net/transport.h"
+
+struct connector {
+    struct endpoint endpoint;
+    const struct transport *transport;
+    void *session; /* NULL: not connected */
+    bool unacknowledged;
+    bool drained;
+    int64_t read_through;
+    /* `goal_at` is the monotonic time at which a backlog was measured, or 0.
+     * That backlog is consumed after `owed` more messages are acknowledged. */
+    int64_t goal_at, owed;
+    /* number of messages in the last batch, excluding placeholders for deleted
+     * ones */
+    size_t received;
+};
+
+static enum status choose_transport(struct connector *connector,
+                                    struct diag *diag)
+{
+    const struct endpoint *endpoint = &connector->endpoint;
+    const struct transport *transport = &transport_stdout;
+
+    if (endpoint->package != NULL)
+        transport = module_load(endpoint->kind, endpoint->package, diag);
+    else if (strcmp(endpoint->kind, "http") == 0)
+        transport = &transport_http;
+    if (transport == NULL)
+        return STATUS_CONFIG;
+    if (endpoint->group != NULL && transport->receive == NULL)
+        return diag_set(diag, STATUS_CONFIG, "the %s connector cannot receive",
+                        endpoint->kind);
+    connector->transport = transport;
+    return transport->check != NULL ? transport->check(endpoint, diag)
+                                    : STATUS_OK;
+}
+
+enum status connector_open(const struct connector_settings *settings,
+                           const struct connector_target *target,
+                           struct connector **out, struct diag *diag)
+{
+    struct connector *connector = mem_alloc(sizeof(*connector));
+    enum status status = endpoint_resolve(&connector->endpoint, settings,
+                                          target, diag);
+
+    if (status == STATUS_OK)
+        status = choose_transport(connector, diag);
+    if (status != STATUS_OK)
+        connector_close(connector);
+    *out = status == STATUS_OK ? connector : NULL;
+    return status;
+}
+
+static void disconnect(struct connector *connector)
+{
+    if (connector->session != NULL && connector->transport->close != NULL)
+        connector->transport->close(connector->session);
+    mem_free(connector->session);
+    connector->session = NULL;
+    connector->unacknowledged = false;
+    connector->goal_at = 0;
+}
+
+void connector_close(struct connector *connector)
+{
+    if (connector == NULL)
+        return;
+    disconnect(connector);
+    arena_free(&connector->endpoint.arena);
+    mem_free(connector);
+}
+
+void connector_interrupt(struct connector *connector)
+{
+    connector->endpoint.interrupted = true;
+}
+
+static enum status ensure_session(struct connector *connector, int64_t deadline,
+                                  struct diag *diag)
+{
+    int64_t limit = clock_monotonic() + CONNECTOR_CONNECT_US;
+
+    if (connector->endpoint.interrupted)
+        return diag_set(diag, STATUS_UNAVAILABLE, "the host is stopping");
+    if (connector->session != NULL)
+        return STATUS_OK;
+    connector->session = mem_alloc(connector->transport->session_size);
+    if (connector->transport->connect(connector->session, &connector->endpoint,
+                                      deadline < limit ? deadline : limit,
+                                      diag) != STATUS_OK)
+        return STATUS_UNAVAILABLE;
+    return STATUS_OK;
+}
+
+static enum status fail(struct connector *connector, struct diag *diag)
+{
+    const struct endpoint *endpoint = &connector->endpoint;
+
+    disconnect(connector);
+    if (endpoint->servers != NULL)
+        diag_wrap(diag, "%s:%s at %s", endpoint->kind, endpoint->destination,
+                  endpoint->servers);
+    diag->status = STATUS_UNAVAILABLE;
+    return STATUS_UNAVAILABLE;
+}
+
+static void add_send(const struct connector *connector,
+                     struct transport_batch *batch,
+                     const struct cloudevent *event,
+                     struct connector_result *result)
+{
+    /* A signature covers only the body, so the attributes must be in it. */
+    enum cloudevent_binding binding = connector->endpoint.secret != NULL
+                                          ? CLOUDEVENT_STRUCTURED
+                                          : connector->transport->binding;
+    struct transport_send *send = &batch->sends[batch->count];
+    struct diag diag;
+
+    *result = (struct connector_result){.outcome = CONNECTOR_UNTRIED};
+    *send = (struct transport_send){.event = event, .result = result};
+    batch->unsettled++;
+    if (cloudevent_encode(event, binding, batch->arena, &send->wire, &diag) ==
+        STATUS_OK)
+        batch->count++;
+    else
+        transport_settle(batch, send, CONNECTOR_REJECTED, diag.message);
+}
+
+void connector_publish(struct connector *connector,
+                       const struct cloudevent *events, size_t count,
+                       int64_t timeout_us, struct arena *arena,
+                       struct connector_result *results)
+{
+    struct transport_batch batch = {
+        .sends = arena_alloc(arena, (count + 1) * sizeof(*batch.sends)),
+        .deadline = clock_monotonic() + timeout_us,
+        .arena = arena,
+    };
+    enum connector_outcome rest = CONNECTOR_UNTRIED;
+    const char *error = "the batch ended before this message was confirmed";
+    struct diag diag;
+    enum status status;
+
+    for (size_t i = 0; i < count; i++)
+        add_send(connector, &batch, &events[i], &results[i]);
+    if (batch.count == 0)
+        return;
+    status = ensure_session(connector, batch.deadline, &diag);
+    if (status == STATUS_OK)
+        status = connector->transport->publish(connector->session, &batch,
+                                               &diag);
+    if (status != STATUS_OK)
+        fail(connector, &diag);
+    if (status != STATUS_OK && status != STATUS_LIMIT &&
+        !connector->endpoint.interrupted) {
+        rest = status == STATUS_BUSY ? CONNECTOR_TIMEOUT : CONNECTOR_OUTAGE;
+        error = diag.message;
+    }
+    for (size_t i = 0; batch.unsettled > 0; i++)
+        transport_settle(&batch, &batch.sends[i], rest, error);
+}
+
+bool connector_shares_source(const struct connector *connector)
+{
+    return connector->transport->shares_source;
+}
+
+enum status connector_receive(struct connector *connector,
+                              struct connector_batch *batch, int64_t wait_us,
+                              struct diag *diag)
+{
+    struct transport_receipt receipt = {
+        .messages = batch->messages,
+        .max = batch->max,
+        .arena = batch->arena,
+        .has_stored = batch->has_stored,
+        .stored = batch->stored,
+        .stored_count = batch->stored_count,
+    };
+    int64_t began = clock_monotonic();
+
+    batch->count = batch->cursor_count = 0;
+    batch->has_stored = batch->wants_cursors = connector->drained = false;
+    /* A new session starts with the unacknowledged messages. */
+    if (connector->unacknowledged)
+        disconnect(connector);
+    if (ensure_session(connector, INT64_MAX, diag) != STATUS_OK)
+        return fail(connector, diag);
+    receipt.deadline = clock_monotonic() + wait_us;
+    if (connector->transport->receive(connector->session, &receipt, diag) !=
+        STATUS_OK)
+        return fail(connector, diag);
+    if (receipt.restart) {
+        disconnect(connector);
+        return STATUS_OK;
+    }
+    batch->count = receipt.count;
+    batch->cursors = receipt.cursors;
+    batch->cursor_count = receipt.cursor_count;
+    batch->wants_cursors = receipt.wants_cursors;
+    connector->received = receipt.count - receipt.gaps;
+    connector->unacknowledged = receipt.count > 0;
+    connector->drained = receipt.count == 0 && !receipt.catching_up &&
+                         !receipt.wants_cursors;
+    if (connector->drained && !connector_shares_source(connector)) {
+        connector->read_through = began;
+        connector->goal_at = 0;
+    }
+    return STATUS_OK;
+}
+
+enum status connector_measure(struct connector *connector, int64_t *lag,
+                              struct diag *diag)
+{
+    struct transport_backlog backlog = {.lag = -1,
+                                        .reached = connector->owed <= 0};
+    int64_t began = clock_monotonic();
+
+    *lag = -1;
+    if (ensure_session(connector, INT64_MAX, diag) != STATUS_OK ||
+        connector->transport->measure(connector->session, &backlog, diag) !=
+            STATUS_OK)
+        return fail(connector, diag);
+    *lag = backlog.lag;
+    if (backlog.lag < 0)
+        return STATUS_OK;
+    if (backlog.reached && connector->goal_at != 0)
+        connector->read_through = connector->goal_at;
+    if (backlog.reached || connector->goal_at == 0) {
+        connector->goal_at = began;
+        connector->owed = backlog.lag + backlog.unseen;
+    }
+    if (backlog.lag + backlog.unseen == 0)
+        connector->read_through = connector->goal_at = began;
+    return STATUS_OK;
+}
+
+int64_t connector_read_through(const struct connector *connector)
+{
+    return connector->read_through;
+}
+
+bool connector_drained(const struct connector *connector)
+{
+    return connector->drained;
+}
+
+enum status connector_acknowledge(struct connector *connector,
+                                  int64_t timeout_us, struct diag *diag)
+{
+    if (connector->unacknowledged &&
+        connector->transport->acknowledge(connector->session,
+                                          clock_monotonic() + timeout_us,
+                                          diag) != STATUS_OK)
+        return fail(connector, diag);
+    if (connector->unacknowledged)
+        connector->owed -= (int64_t)connector->received;
+    connector->unacknowledged = false;
+    return STATUS_OK;
+}

@@ -1,0 +1,139 @@
+#include "engine/batch/rival.h"
+
+#include "base/json.h"
+#include "engine/batch/parked.h"
+#include "sql_statements.h"
+
+struct row {
+    struct text id, key;
+    int64_t position;
+    const struct message *message; /* NULL until it is read */
+};
+
+struct rivals {
+    struct row *rows;
+    size_t count;
+};
+
+static bool has_scalar(struct json_value json, struct text value,
+                       struct buffer *scratch)
+{
+    struct json_members members;
+    struct json_value inner;
+    struct text name;
+
+    if (json.kind == JSON_STRING) {
+        buffer_clear(scratch);
+        json_decode_string(json, scratch);
+        return text_equal(buffer_text(scratch), value);
+    }
+    if (json.kind != JSON_OBJECT && json.kind != JSON_ARRAY)
+        return text_equal(json.raw, value);
+    members = json_members_of(json);
+    while (json.kind == JSON_ARRAY
+               ? json_items_next(&members, &inner)
+               : json_members_next(&members, scratch, &name, &inner))
+        if (has_scalar(inner, value, scratch))
+            return true;
+    return false;
+}
+
+static bool contains(const struct message *message, struct text value)
+{
+    struct buffer scratch = BUFFER_EMPTY;
+    struct diag ignored;
+    bool found = (message->key.data != NULL &&
+                  text_equal(message->key, value)) ||
+                 (json_check(message->payload, NULL, &ignored) == STATUS_OK &&
+                  has_scalar(json_first(message->payload), value, &scratch));
+
+    buffer_free(&scratch);
+    return found;
+}
+
+static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct consumer *c = arg;
+    struct rivals *all = c->batch.rivals;
+
+    (void)diag;
+    all->rows = arena_grow(&c->arena, all->rows, all->count,
+                           sizeof(*all->rows));
+    all->rows[all->count++] = (struct row){
+        .id = arena_copy(&c->arena, db_get_text(row, 0)),
+        .key = arena_copy(&c->arena, db_get_text(row, 1)),
+        .position = db_get_int64(row, 2)};
+    return STATUS_OK;
+}
+
+static enum status list_once(struct consumer *c, struct diag *diag)
+{
+    const struct db_value params[] = {db_string(c->row.id),
+                                      db_string(c->source),
+                                      db_string(APPLIER_ALIAS_PREFIX)};
+
+    if (c->batch.rivals != NULL)
+        return STATUS_OK;
+    c->batch.rivals = arena_alloc_zero(&c->arena, sizeof(struct rivals));
+    return db_rows_each(c->env->db,
+                        catalog_sql(c->env->catalog, SQL_ALIAS_RIVALS), params,
+                        3, take_row, c, diag);
+}
+
+static bool competes(const struct unit *unit, struct text key, int64_t position,
+                     int64_t before)
+{
+    const struct consumer *c = unit->consumer;
+
+    for (size_t i = 0; i < c->batch.nskipping; i++)
+        if (c->batch.skipping[i].message->position == position)
+            return false;
+    return position < before && !applier_is_alias(key) &&
+           !text_equal(key, unit->key) && !parked_was_applied(c, position);
+}
+
+/* A rival is only a guess, which must not cause a message to be skipped. */
+static bool may_yield(const struct unit *unit)
+{
+    const struct failure_policy *policy = &unit->consumer->options.policy;
+
+    return unit->deadline == NULL &&
+           ((policy->on_error != ON_ERROR_SKIP && !policy->decides) ||
+            retry_policy_allows(&policy->retry, unit->attempt));
+}
+
+enum status rival_find(const struct unit *unit, struct text alias,
+                       struct text value, struct text *key, struct diag *diag)
+{
+    struct consumer *c = unit->consumer;
+    int64_t before = 0;
+    enum status status = STATUS_OK;
+
+    *key = TEXT_NONE;
+    if (c != NULL && may_yield(unit))
+        status = parked_last(c, alias, &before, diag);
+    if (status != STATUS_OK || before == 0)
+        return status;
+    if (before > unit->message->position)
+        before = unit->message->position;
+    for (size_t i = 0; i < c->batch.nentries; i++) {
+        const struct undelivered_entry *e = &c->batch.entries[i];
+
+        if (competes(unit, e->key, e->message->position, before) &&
+            contains(e->message, value))
+            *key = e->key;
+    }
+    status = list_once(c, diag);
+    for (size_t i = 0; status == STATUS_OK && i < c->batch.rivals->count; i++) {
+        struct row *row = &c->batch.rivals->rows[i];
+
+        if (!competes(unit, row->key, row->position, before))
+            continue;
+        if (row->message == NULL)
+            status = undelivered_message(c->env->db, c->env->names, row->id,
+                                         &c->arena, &row->message, diag);
+        if (row->message != NULL && contains(row->message, value))
+            *key = row->key;
+    }
+    return status;
+}

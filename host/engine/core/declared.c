@@ -1,0 +1,236 @@
+#include "engine/core/declared.h"
+
+#include "engine/rows/code_note.h"
+#include "engine/rows/owner.h"
+
+/* Changes the consumer's state. Locks the checkpoints first, as every state
+ * change does, so that the change cannot overlap a batch or an operator
+ * action. */
+static enum status set_state(struct consumer *c, enum consumer_state state,
+                             enum halt_reason reason, struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    struct checkpoint_lock lock = {.epoch = 0};
+    enum status status = checkpoint_lock(env->db, env->catalog, c->row.id,
+                                         c->source, &c->checkpoints.stored,
+                                         &lock, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    if (lock.state != c->row.state || lock.halt_reason != c->row.halt_reason)
+        return diag_set(diag, STATUS_CONFLICT,
+                        "the state of %s '%s' was changed concurrently",
+                        c->name.type, c->name.name);
+    c->row.state = state;
+    c->row.halt_reason = reason;
+    return registry_set_state(env->db, env->catalog, &c->row, state, reason,
+                              clock_now(env->clock), diag);
+}
+
+static bool is_halted_by_change(const struct consumer *c)
+{
+    return c->row.state == CONSUMER_HALTED &&
+           c->row.halt_reason == HALT_DECLARATION_CHANGED;
+}
+
+/* Halts the consumer for a changed declaration, and requests a rebuild if
+ * on_change says so. */
+static enum status changed(struct consumer *c, struct declared_outcome *outcome,
+                           struct diag *diag)
+{
+    c->declaration.asks_rebuild = c->declaration.rebuild_on_change;
+    outcome->kind = c->declaration.rebuild_on_change ? DECLARED_REBUILDING
+                                                     : DECLARED_HALTED;
+    if (is_halted_by_change(c))
+        return STATUS_OK;
+    return set_state(c, CONSUMER_HALTED, HALT_DECLARATION_CHANGED, diag);
+}
+
+enum status declared_check(struct consumer *c, bool starting,
+                           struct declared_outcome *outcome, struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    bool halted = is_halted_by_change(c);
+
+    *outcome = (struct declared_outcome){.kind = DECLARED_NOTHING};
+    c->declaration.asks_rebuild = false;
+    if (c->declaration.fingerprint == NULL)
+        return STATUS_OK;
+    outcome->change = fingerprint_compare(registry_fingerprint(&c->row),
+                                          c->declaration.fingerprint);
+    if (outcome->change.verdict == FINGERPRINT_NEW)
+        return registry_fingerprint_accept(env->db, env->catalog, &c->row,
+                                           c->declaration.fingerprint, diag);
+    if (c->row.state != CONSUMER_RUNNING && !(halted && starting))
+        return STATUS_OK;
+    if (outcome->change.verdict == FINGERPRINT_CHANGED &&
+        c->declaration.takes_over && !c->declaration.rebuild_on_change &&
+        !halted && outcome->change.needs_rebuild == NULL) {
+        outcome->kind = DECLARED_ACCEPTED;
+        return registry_fingerprint_accept(env->db, env->catalog, &c->row,
+                                           c->declaration.fingerprint, diag);
+    }
+    if (outcome->change.verdict == FINGERPRINT_CHANGED ||
+        (outcome->change.verdict == FINGERPRINT_REBUILD_DUE &&
+         c->declaration.rebuild_on_change))
+        return changed(c, outcome, diag);
+    if (!halted)
+        return STATUS_OK;
+    outcome->kind = DECLARED_RELEASED;
+    return set_state(c, CONSUMER_RUNNING, HALT_NONE, diag);
+}
+
+enum status declared_overtaken(const struct consumer *c,
+                               const struct consumer_row *row,
+                               struct diag *diag)
+{
+    struct fingerprint_change change;
+    struct buffer what = BUFFER_EMPTY;
+
+    if (c->declaration.fingerprint == NULL ||
+        code_note_is_same(registry_fingerprint(&c->row),
+                          registry_fingerprint(row)))
+        return STATUS_OK;
+    change = fingerprint_compare(registry_fingerprint(row),
+                                 c->declaration.fingerprint);
+    if (change.verdict == FINGERPRINT_EQUAL ||
+        change.verdict == FINGERPRINT_NEW)
+        return STATUS_OK;
+    fingerprint_describe(&change, &what);
+    diag_set(diag, STATUS_REFUSED,
+             "%s '%s' now has a different declaration than this host loaded "
+             "(%s changed): run `moontide reload` or restart this host",
+             c->name.type, c->name.name, what.data);
+    buffer_free(&what);
+    return STATUS_REFUSED;
+}
+
+enum status declared_owns(struct consumer *c, struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    struct owner owner;
+    enum status status;
+
+    if (env->instance == NULL || env->deploying)
+        return STATUS_OK;
+    status = owner_read(env->db, env->catalog, &c->name, &owner, diag);
+    if (status != STATUS_OK)
+        return status;
+    c->declaration.superseded = !owner_allows(&owner, c->declaration.version) ||
+                                (c->declaration.joins &&
+                                 owner.consumer_id[0] == '\0');
+    if (!c->declaration.superseded)
+        return STATUS_OK;
+    return diag_set(diag, STATUS_REFUSED,
+                    "%s '%s' now has a different declaration than this host "
+                    "loaded, from a later deployment: update the scripts, then "
+                    "run `moontide reload` or restart this host",
+                    c->name.type, c->name.name);
+}
+
+void declared_log_halted(const struct consumer *c)
+{
+    if (!is_halted_by_change(c))
+        return;
+    log_write(c->env->log, LOG_WARN,
+              &(struct log_about){.consumer = c->name.name, .topic = c->source},
+              "was halted with DECLARATION_CHANGED by a host with a different "
+              "declaration; give all hosts the same scripts, then run "
+              "`moontide rebuild %s`, or `moontide resume %s --accept` to keep "
+              "the existing data",
+              c->name.name, c->name.name);
+}
+
+void declared_log(const struct consumer *c,
+                  const struct declared_outcome *outcome)
+{
+    const struct log_about about = {.consumer = c->name.name,
+                                    .topic = c->source};
+    struct buffer what = BUFFER_EMPTY;
+    struct diag refusal;
+
+    buffer_append_string(&what, "");
+    fingerprint_describe(&outcome->change, &what);
+    switch (outcome->kind) {
+    case DECLARED_NOTHING:
+        break;
+    case DECLARED_HALTED:
+        if (fingerprint_check_accept(&outcome->change, c->name.name,
+                                     &refusal) != STATUS_OK)
+            log_write(c->env->log, LOG_ERROR, &about,
+                      "halted with DECLARATION_CHANGED: %s", refusal.message);
+        else
+            log_write(
+                c->env->log, LOG_ERROR, &about,
+                "halted with DECLARATION_CHANGED: %s changed since its read "
+                "models were derived; `moontide rebuild %s` rebuilds them, "
+                "`moontide resume %s --accept` keeps them and continues",
+                what.data, c->name.name, c->name.name);
+        break;
+    case DECLARED_RELEASED:
+        log_write(c->env->log, LOG_INFO, &about,
+                  "has its previous declaration again and continues");
+        break;
+    case DECLARED_ACCEPTED:
+        log_write(c->env->log, LOG_WARN, &about,
+                  "continues with the accepted declaration: %s changed since "
+                  "its read models were derived, and they are kept unchanged",
+                  what.data);
+        break;
+    case DECLARED_REBUILDING:
+        log_write(c->env->log, LOG_INFO, &about,
+                  "is being rebuilt because of on_change: %s changed since its "
+                  "read models were derived",
+                  what.data);
+        break;
+    }
+    buffer_free(&what);
+}
+
+static enum status check_fits(const struct consumer *c, struct diag *diag)
+{
+    const struct applier *applier = &c->applier;
+
+    return applier->ops->fits == NULL
+               ? STATUS_OK
+               : applier->ops->fits(applier->self, c->env->db, diag);
+}
+
+enum status declared_check_again(struct consumer *c, struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    struct declared_outcome outcome;
+    struct consumer_row row;
+    enum status status = db_begin(env->db, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    status = registry_read(env->db, env->catalog, &c->name, &row, diag);
+    if (status == STATUS_OK && row.epoch > 0 && strcmp(row.id, c->row.id) != 0)
+        status = diag_set(diag, STATUS_FENCED,
+                          "a side-by-side rebuild replaced this version");
+    if (status == STATUS_OK)
+        status = declared_owns(c, diag);
+    /* If both checks refuse, report the error of declared_overtaken, which is
+     * more precise. */
+    if ((status == STATUS_OK || status == STATUS_REFUSED) &&
+        declared_overtaken(c, &row, diag) != STATUS_OK)
+        status = STATUS_REFUSED;
+    if (status == STATUS_OK)
+        status = check_fits(c, diag);
+    if (status == STATUS_OK) {
+        /* The cached epoch changes only when the checkpoints are reloaded. */
+        row.epoch = c->row.epoch;
+        c->row = row;
+        status = declared_check(c, false, &outcome, diag);
+    }
+    if (status == STATUS_OK)
+        status = db_commit(env->db, NULL, diag);
+    if (status != STATUS_OK) {
+        db_rollback(env->db);
+        return status;
+    }
+    declared_log(c, &outcome);
+    c->declaration.unchecked = false;
+    return STATUS_OK;
+}

@@ -1,0 +1,112 @@
+#include "engine/rows/checkpoint_moves.h"
+
+#include "sql_statements.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+static int by_row(const void *left, const void *right)
+{
+    const struct checkpoint_move *a = left, *b = right;
+    int order = strcmp(a->consumer_id, b->consumer_id);
+
+    return order != 0 ? order : a->partition - b->partition;
+}
+
+/* An id is a UUID, so it needs no escapes. */
+static void print_moves(const struct checkpoint_move *moves, size_t count,
+                        struct buffer *json)
+{
+    for (size_t i = 0; i < count; i++)
+        buffer_printf(json,
+                      "%c{\"id\":\"%s\",\"part\":%d,\"former\":%" PRId64
+                      ",\"generation\":%" PRId64 ",\"epoch\":%" PRId64
+                      ",\"undelivered\":%d,\"topic\":%d}",
+                      i == 0 ? '[' : ',', moves[i].consumer_id,
+                      moves[i].partition, moves[i].from, moves[i].generation,
+                      moves[i].epoch, moves[i].undelivered, moves[i].topic_on);
+    buffer_append_char(json, ']');
+}
+
+/* The statements' parameters. Without JSON, ?1 has only the ids, and the other
+ * members follow as lists. */
+enum { COMMON_PARAMS = 4, LISTS = 6 };
+
+static void list_moves(const struct checkpoint_move *moves, size_t count,
+                       struct arena *arena, struct db_value *params)
+{
+    struct text *ids = arena_alloc(arena, count * sizeof(*ids));
+    int64_t *numbers = arena_alloc(arena, LISTS * count * sizeof(*numbers));
+
+    for (size_t i = 0; i < count; i++) {
+        const int64_t row[LISTS] = {moves[i].partition,   moves[i].from,
+                                    moves[i].generation,  moves[i].epoch,
+                                    moves[i].undelivered, moves[i].topic_on};
+
+        ids[i] = text_of(moves[i].consumer_id);
+        for (size_t list = 0; list < LISTS; list++)
+            numbers[list * count + i] = row[list];
+    }
+    params[0] = db_texts(ids, count);
+    for (size_t list = 0; list < LISTS; list++)
+        params[COMMON_PARAMS + list] = db_integers(numbers + list * count,
+                                                   count);
+}
+
+static enum status count_row(void *arg, struct db_rows *row, struct diag *diag)
+{
+    (void)row;
+    (void)diag;
+    (*(size_t *)arg)++;
+    return STATUS_OK;
+}
+
+static enum status verify(struct db *db, const struct catalog *catalog,
+                          const struct db_value *params, size_t nparams,
+                          size_t count, struct diag *diag)
+{
+    const struct db_sql *sql = catalog_sql(catalog, SQL_CHECKPOINTS_VERIFY);
+    size_t valid = 0;
+    enum status status;
+
+    /* Only a database with DB_SEES_EARLIER can check the row count of a queued
+     * query. */
+    if ((db_abilities(db) & DB_SEES_EARLIER) != 0)
+        return db_queue(db, sql, params, nparams, (int64_t)count, -1, diag);
+    status = db_rows_each(db, sql, params, nparams, count_row, &valid, diag);
+    if (status != STATUS_OK || valid == count)
+        return status;
+    return diag_set(diag, STATUS_CONFLICT,
+                    "a consumer was changed by another process");
+}
+
+enum status checkpoint_moves_queue(struct db *db, const struct catalog *catalog,
+                                   const char *source, const char *instance,
+                                   struct checkpoint_move *moves, size_t count,
+                                   int64_t position, struct diag *diag)
+{
+    struct buffer json = BUFFER_EMPTY;
+    struct arena arena = ARENA_EMPTY;
+    size_t lists = (db_abilities(db) & DB_READS_NO_JSON) != 0 ? LISTS : 0;
+    struct db_value params[COMMON_PARAMS + LISTS] = {
+        db_null(), db_string(source), db_integer(position),
+        db_string(instance)};
+    enum status status;
+
+    qsort(moves, count, sizeof(*moves), by_row);
+    if (lists > 0) {
+        list_moves(moves, count, &arena, params);
+    } else {
+        print_moves(moves, count, &json);
+        params[0] = db_text_value(buffer_text(&json));
+    }
+    status = db_queue(db, catalog_sql(catalog, SQL_CHECKPOINTS_MOVE), params,
+                      lists > 0 ? COMMON_PARAMS + lists : 3, (int64_t)count, -1,
+                      diag);
+    if (status == STATUS_OK)
+        status = verify(db, catalog, params, COMMON_PARAMS + lists, count,
+                        diag);
+    arena_free(&arena);
+    buffer_free(&json);
+    return status;
+}

@@ -1,0 +1,109 @@
+#include "engine/rows/failure.h"
+
+#include "base/text.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+void failure_set(struct failure *failure, bool permanent, const char *class,
+                 const char *format, ...)
+{
+    char raw[FAILURE_REASON_SIZE];
+    int used = snprintf(raw, sizeof(raw), "%s: ", class);
+    size_t cut;
+    va_list args;
+
+    failure->permanent = permanent;
+    failure->waits = failure->dead_letter = false;
+    failure->snooze_us = 0;
+    failure->blame = BLAME_UNKNOWN;
+    failure->trace[0] = '\0';
+    va_start(args, format);
+    vsnprintf(raw + used, sizeof(raw) - (size_t)used, format, args);
+    va_end(args);
+    text_clean(text_of(raw), failure->reason, sizeof(failure->reason));
+    cut = text_utf8_prefix_chars(text_of(failure->reason),
+                                 FAILURE_REASON_CHARS);
+    failure->reason[cut] = '\0';
+}
+
+void failure_of_statement(struct failure *failure, const char *class,
+                          const char *where, const struct diag *error)
+{
+    failure_set(failure, false, class, "%s%s%s", where,
+                *where != '\0' ? ": " : "", error->message);
+    failure->blame = error->blame;
+}
+
+enum status failure_check_blame(const struct failure *failure,
+                                struct diag *diag)
+{
+    if (failure->blame != BLAME_HOST)
+        return STATUS_OK;
+    return diag_set(diag, STATUS_CONFIG,
+                    "the database refuses a statement of the host; check its "
+                    "tables and privileges: %s",
+                    failure->reason);
+}
+
+void failure_of_flaw(struct failure *failure, struct text flaw)
+{
+    failure_set(failure, true, "row", TEXT_FORMAT, TEXT_ARGS(flaw));
+    failure->dead_letter = true;
+}
+
+void failure_add(struct failure *failure, const char *format, ...)
+{
+    static const char cut[] = "...";
+    char raw[FAILURE_REASON_SIZE], added[FAILURE_REASON_SIZE];
+    size_t len = strlen(failure->reason);
+    size_t chars;
+    va_list args;
+
+    va_start(args, format);
+    vsnprintf(raw, sizeof(raw), format, args);
+    va_end(args);
+    text_clean(text_of(raw), added, sizeof(added));
+    chars = text_utf8_length(text_of(added));
+    if (chars + sizeof(cut) > FAILURE_REASON_CHARS)
+        /* The addition is too long. Keep the reason, which is more useful. */
+        return;
+    if (text_utf8_length(text_of(failure->reason)) + chars >
+        FAILURE_REASON_CHARS) {
+        len = text_utf8_prefix_chars(text_of(failure->reason),
+                                     FAILURE_REASON_CHARS - chars -
+                                         (sizeof(cut) - 1));
+        memcpy(failure->reason + len, cut, sizeof(cut));
+        len += sizeof(cut) - 1;
+    }
+    memcpy(failure->reason + len, added, strlen(added) + 1);
+}
+
+void failure_recorded(struct failure *failure, struct text reason)
+{
+    failure->permanent = failure->waits = failure->dead_letter = false;
+    failure->snooze_us = 0;
+    failure->blame = BLAME_UNKNOWN;
+    failure->trace[0] = '\0';
+    text_clean(reason, failure->reason, sizeof(failure->reason));
+}
+
+void failure_cause(const struct failure *failure, char out[FAILURE_CAUSE_SIZE])
+{
+    const char *reason = failure->reason;
+    const char *end = strstr(reason, ": ");
+
+    end = end != NULL ? strstr(end + 2, ": ") : NULL;
+    (void)snprintf(out, FAILURE_CAUSE_SIZE, "%.*s",
+                   (int)(end != NULL ? (size_t)(end - reason) : strlen(reason)),
+                   reason);
+}
+
+bool failure_is_crash(struct text reason)
+{
+    static const char class[] = "crash:";
+
+    return reason.len >= sizeof(class) - 1 &&
+           memcmp(reason.data, class, sizeof(class) - 1) == 0;
+}

@@ -1,0 +1,27 @@
+/*
+ * Former -- records that a projection was renamed or unsubscribed. Its tables
+ * keep their rows, so the name must not start at the first event as if it were
+ * new.
+ *
+ * A record is a row of READ_MODEL_EPOCHS with the epoch -1, so it needs no
+ * further table. Its projection is "@former:" and a digest of the name, and its
+ * key is the successor. Every function needs a transaction.
+ */
+#ifndef HOST_ENGINE_ROWS_FORMER_H
+#define HOST_ENGINE_ROWS_FORMER_H
+
+#include "base/arena.h"
+#include "driver/db/catalog.h"
+
+/** Replaces the record of `name`. The successor is the new name, or `name`
+ * itself after an unsubscribe. A NULL successor removes the record. */
+enum status former_write(struct db *db, const struct catalog *catalog,
+                         const char *name, const char *successor,
+                         struct diag *diag) MUST_CHECK;
+
+/** Sets *successor to a copy in `arena`, or to NULL if there is no record. */
+enum status former_read(struct db *db, const struct catalog *catalog,
+                        const char *name, struct arena *arena,
+                        const char **successor, struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,22 @@
+/*
+ * Narrow -- while messages keep arriving, a page locks and writes only the
+ * checkpoints of the partitions that its messages go to. The other partitions
+ * advance in memory, until a later page or a save writes them all.
+ */
+#ifndef HOST_ENGINE_STEP_NARROW_H
+#define HOST_ENGINE_STEP_NARROW_H
+
+#include "engine/core/poll.h"
+
+/** With a key function, no checkpoint lags for this long after a fence. A
+ * deployment can thereby bring them to one position. */
+#define NARROW_FENCED_US (3 * CLOCK_SECOND)
+
+/** Removes the partitions for which the consumer's page has no message, if they
+ * may lag. This can remove all of them. It may call the key function. */
+void narrow_poll(struct consumer *consumer, struct poll *poll);
+
+/** Whether a removed partition is still unwritten. */
+bool narrow_lags(const struct consumer *consumer);
+
+#endif

@@ -1,0 +1,187 @@
+#include "feature/erasure/copies/erasure_texts.h"
+
+#include "feature/erasure/events/erasure_recall.h"
+#include "sql_statements.h"
+#include "store/schema/rights.h"
+
+struct place {
+    const char *word;
+    enum table_id table;
+    const char *column;
+    const char *keys[2]; /* the primary key; its last column is first */
+    bool is_id;          /* the column is only reported */
+};
+
+/* clang-format off */
+static const struct place PLACES[] = {
+    {"errors", TABLE_OUTBOX_PUBLISHERS, "outage", {"publisher_name"}, false},
+    {"errors", TABLE_OUTBOX_PUBLISHERS, "pause_reason", {"publisher_name"}, false},
+    {"errors", TABLE_OUTBOX_CLAIMS, "last_error", {"row_id", "outbox_name"}, false},
+    {"errors", TABLE_INBOX_STATE, "last_error", {"inbox_name"}, false},
+    {"errors", TABLE_SCHEDULES, "last_error", {"schedule_name"}, false},
+    {"errors", TABLE_REBUILDS, "last_error", {"projection"}, false},
+    {"unique-texts", TABLE_JOB_UNIQUES, "unique_text", {"unique_text"}, false},
+    {"ids", TABLE_INBOX, "message_id", {"inbox_name"}, true},
+    {"ids", TABLE_SKIPPED, "resolved_key", {"source_name"}, true},
+    {"ids", TABLE_COMMAND_RESULTS, "aggregate_id", {"aggregate_type"}, true},
+};
+/* clang-format on */
+
+struct search {
+    struct erasure_work *work;
+    const struct place *place;
+    const char *table;
+    bool recalls;
+    struct db_value *cells; /* per row: the text, then the keys */
+    size_t count;
+};
+
+static size_t width_of(const struct place *place)
+{
+    return place->keys[1] != NULL ? 3 : 2;
+}
+
+static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct search *s = arg;
+    struct erasure_work *work = s->work;
+    const struct text text = db_get_text(row, 2);
+
+    (void)diag;
+    if (s->recalls)
+        erasure_recall_find(work, erasure_recall_words(work, s->table, text),
+                            text);
+    if (!erased_values_any(work->values, text))
+        return STATUS_OK;
+    for (size_t i = 0; i < width_of(s->place); i++) {
+        s->cells = arena_grow(&work->arena, s->cells, s->count,
+                              sizeof(*s->cells));
+        s->cells[s->count++] = db_text_value(
+            erasure_work_text(work, row, 2 - i));
+    }
+    return STATUS_OK;
+}
+
+static enum status read_rows(struct search *s, struct diag *diag)
+{
+    const struct place *place = s->place;
+    const struct text all = TEXT_LITERAL("");
+    const struct db_value values = s->recalls
+                                       ? db_texts(&all, 1)
+                                       : erased_values_param(s->work->values);
+    struct buffer source = BUFFER_EMPTY;
+    struct db_sql sql;
+
+    buffer_printf(&source,
+                  "(SELECT %s AS topic, %s AS read_model_key, %s AS payload "
+                  "FROM %s)",
+                  place->keys[width_of(place) - 2], place->keys[0],
+                  place->column, s->table);
+    sql = erasure_work_sql(s->work, SQL_ERASURE_TEXTS, source.data);
+    sql.large = true;
+    buffer_free(&source);
+    return db_rows_each(s->work->app->db, &sql, &values, 1, take_row, s, diag);
+}
+
+static enum status redact_rows(struct search *s, struct diag *diag)
+{
+    const struct place *place = s->place;
+    const size_t width = width_of(place), rows = s->count / width;
+    const struct db_column columns[] = {{place->column, DB_TEXT, DB_SET},
+                                        {place->keys[0], DB_TEXT, DB_KEY},
+                                        {place->keys[1], DB_TEXT, DB_KEY}};
+    const struct db_table table = {s->table, columns, width, DB_HOST};
+    struct db *db = s->work->app->db;
+    enum status status;
+
+    for (size_t i = 0; i < s->count; i += width)
+        s->cells[i] = db_text_value(
+            erased_values_redact(s->work->values, s->cells[i].as.text));
+    erasure_work_erased(s->work, place->word, s->table, NULL, (int64_t)rows);
+    status = db_queue_bulk(db, DB_UPDATE, &table, s->cells, rows, -1, diag);
+    return status == STATUS_OK ? db_flush(db, NULL, diag) : status;
+}
+
+/* A text that a job still has stays, and that job is reported. */
+static enum status delete_uniques(struct search *s, struct diag *diag)
+{
+    struct application *app = s->work->app;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < s->count; i += 2) {
+        int64_t deleted = 0;
+
+        status = db_execute(
+            app->db, catalog_sql(app->catalog, SQL_ERASURE_UNIQUES_DELETE),
+            &s->cells[i], 1, &deleted, diag);
+        erasure_work_erased(s->work, s->place->word, s->table, NULL, deleted);
+    }
+    return status;
+}
+
+static void report_ids(const struct search *s)
+{
+    struct erasure_work *work = s->work;
+
+    for (size_t i = 0; i < s->count; i += 2) {
+        const struct text id = s->cells[i].as.text;
+        const struct erasure_entry entry = {
+            .place = s->place->word,
+            .table = s->table,
+            .name = s->cells[i + 1].as.text.data,
+            .reason = "an id holds an erased value, and stays until its row "
+                      "expires or is deleted",
+            .count = 1,
+            .unclear = true};
+
+        erasure_report_add(work->report, &work->report->remaining, &entry,
+                           erased_values_redact(work->values, id));
+        if (i / 2 < ERASURE_RECALL_ROWS)
+            erasure_recall_keep(work, erasure_recall_words(work, s->table, id),
+                                id);
+    }
+}
+
+static enum status redact_place(struct search *s, struct diag *diag)
+{
+    struct erasure_work *work = s->work;
+    bool exists = false, held = false;
+    enum status status;
+
+    s->recalls = erasure_recall_has_rows(work, s->table);
+    if (work->values->count == 0 && !s->recalls)
+        return STATUS_OK;
+    status = erasure_work_has_table(work, s->table, &exists, diag);
+    if (status == STATUS_OK && exists)
+        status = rights_held(work->app->db, s->table,
+                             s->place->is_id ? RIGHT_SELECT
+                                             : RIGHT_SELECT | RIGHT_UPDATE,
+                             &held, diag);
+    if (status == STATUS_OK && exists && !held)
+        erasure_work_unclear(work, s->place->word, s->table, NULL,
+                             "the user lacks SELECT or UPDATE on the table; "
+                             "check its texts yourself");
+    if (status == STATUS_OK && held)
+        status = read_rows(s, diag);
+    if (status == STATUS_OK && s->place->is_id)
+        report_ids(s);
+    if (status != STATUS_OK || s->count == 0 || s->place->is_id)
+        return status;
+    return s->place->table == TABLE_JOB_UNIQUES ? delete_uniques(s, diag)
+                                                : redact_rows(s, diag);
+}
+
+enum status erasure_texts_redact(struct erasure_work *work, struct diag *diag)
+{
+    const struct names *names = &work->app->settings->names;
+    enum status status = db_flush(work->app->db, NULL, diag);
+
+    for (size_t i = 0;
+         status == STATUS_OK && i < sizeof(PLACES) / sizeof(PLACES[0]); i++)
+        status = redact_place(
+            &(struct search){.work = work,
+                             .place = &PLACES[i],
+                             .table = names->table[PLACES[i].table]},
+            diag);
+    return status;
+}

@@ -1,0 +1,477 @@
+#include "feature/erasure/erasure.h"
+
+#include "app/tagging.h"
+#include "base/system.h"
+#include "feature/erasure/copies/erasure_abandoned.h"
+#include "feature/erasure/copies/erasure_calls.h"
+#include "feature/erasure/copies/erasure_copies.h"
+#include "feature/erasure/copies/erasure_letters.h"
+#include "feature/erasure/copies/erasure_namesakes.h"
+#include "feature/erasure/copies/erasure_texts.h"
+#include "feature/erasure/erasure_announce.h"
+#include "feature/erasure/erasure_applied.h"
+#include "feature/erasure/erasure_fence.h"
+#include "feature/erasure/erasure_indexes.h"
+#include "feature/erasure/erasure_rights.h"
+#include "feature/erasure/erasure_statistics.h"
+#include "feature/erasure/events/erasure_events.h"
+#include "feature/erasure/events/erasure_strays.h"
+#include "feature/erasure/events/erasure_streams.h"
+#include "feature/erasure/events/erasure_tags.h"
+#include "feature/erasure/events/erasure_undeclared.h"
+#include "feature/erasure/models/erasure_projections.h"
+#include "feature/erasure/models/erasure_states.h"
+#include "model/field_value.h"
+#include "model/tags/tag_values.h"
+
+#include <ctype.h>
+#include <stdio.h>
+
+#define TRIES      20 /* of a transaction that conflicts with others */
+#define ECHO_TURNS 5
+
+struct run {
+    struct application *app;
+    const struct erasure_order *order;
+    struct erasure_report *report;
+    struct erasure_report attempt; /* of the latest transaction */
+    struct erasure_subject subject;
+    struct erased_values values;
+    struct erasure_namesakes namesakes;
+    struct erasure_strays strays;
+    struct erasure_request prior;   /* the row before this run */
+    enum erasure_state reached;     /* by the latest turn that wrote */
+    struct erasure_request written; /* by that turn */
+    bool resumes;
+    bool announced, awaits; /* see struct erasure_work */
+    int64_t now;
+    int turn;     /* the turns after the first erase only echoes */
+    bool erasing; /* the latest turn erased new events */
+};
+
+/* --- the subject ---------------------------------------------------------- */
+
+/* Splits TAG=VALUE. Without a tag, all types must use the same one. */
+static enum status split_subject(struct run *r, struct diag *diag)
+{
+    const struct event_types *types = script_event_types(r->app->script);
+    const char *given = r->order->subject;
+    struct text other = TEXT_NONE;
+
+    r->subject.value = text_of(given);
+    for (size_t i = 0; i < types->count; i++) {
+        const struct event_personal *personal = types->items[i].personal;
+        const struct text tag = personal ? personal->subject : TEXT_NONE;
+
+        if (tag.data == NULL)
+            continue;
+        if (strncmp(given, tag.data, tag.len) == 0 && given[tag.len] == '=') {
+            r->subject.tag = tag;
+            r->subject.value = text_of(given + tag.len + 1);
+            return STATUS_OK;
+        }
+        if (r->subject.tag.data == NULL)
+            r->subject.tag = tag;
+        else if (!text_equal(r->subject.tag, tag))
+            other = tag;
+    }
+    if (r->subject.tag.data == NULL)
+        return diag_set(diag, STATUS_USAGE,
+                        "no event type declares `personal`, so nothing can be "
+                        "erased");
+    if (other.data == NULL && strchr(given, '=') == NULL)
+        return STATUS_OK;
+    return diag_set(diag, STATUS_USAGE,
+                    "give the subject as TAG=VALUE, with the personal.subject "
+                    "of an event type, such as %s=VALUE%s%s%s",
+                    r->subject.tag.data, other.data != NULL ? " or " : "",
+                    other.data != NULL ? other.data : "",
+                    other.data != NULL ? "=VALUE" : "");
+}
+
+/* The longest part that every spelling of the subject has. */
+static struct text common_part(const struct erasure_subject *subject, bool uuid)
+{
+    struct text best = TEXT_LITERAL("");
+
+    if (!uuid && subject->as_tag.kind == CANONICAL_NONE)
+        return erased_values_plain(subject->value);
+    for (const char *at = subject->value.data; uuid && *at != '\0'; at++)
+        if (strspn(at, "-0123456789") > best.len)
+            best = (struct text){at, strspn(at, "-0123456789")};
+    return best;
+}
+
+/* Clients write UUIDs in either case, and UUID columns return lower case. */
+static void list_spellings(struct erasure_subject *subject, struct arena *arena)
+{
+    struct uuid ignored;
+    const bool uuid = uuid_parse(subject->value, &ignored);
+
+    subject->spellings[subject->nspellings++] = subject->value;
+    for (int upper = 0; upper < 2 && uuid; upper++) {
+        char *text = arena_alloc_zero(arena, subject->value.len + 1);
+
+        for (size_t i = 0; i < subject->value.len; i++)
+            text[i] = (char)(upper ? toupper : tolower)(
+                (unsigned char)subject->value.data[i]);
+        if (!text_equal(text_of(text), subject->value))
+            subject->spellings[subject->nspellings++] = text_of(text);
+    }
+    if (!uuid && subject->as_tag.kind != CANONICAL_NONE &&
+        !text_equal(subject->as_tag.canonical, subject->value))
+        subject->spellings[subject->nspellings++] = subject->as_tag.canonical;
+    subject->plain = common_part(subject, uuid);
+}
+
+/* Typed events have no tags, so their fields give the kind. */
+static void take_kind(struct erasure_subject *subject,
+                      const struct event_types *types, struct arena *arena)
+{
+    subject->as_tag = (struct tag){.name = subject->tag,
+                                   .value = subject->value};
+    tag_values_fill(types, &subject->as_tag, arena);
+    for (size_t i = 0; i < types->count; i++) {
+        const struct event_type *type = &types->items[i];
+
+        if (type->layout != NULL && type->personal != NULL &&
+            text_equal(type->personal->subject, subject->tag))
+            tag_values_fill_as(
+                field_value_kind(erasure_indexes_subject(type)->field),
+                &subject->as_tag, arena);
+    }
+}
+
+void erasure_complete_subject(struct erasure_subject *subject,
+                              const struct script *script, struct arena *arena)
+{
+    static const struct uuid space = {{0x5b, 0x0d, 0x7a, 0x36, 0x92, 0xc4, 0x4e,
+                                       0x1f, 0xa8, 0x53, 0x27, 0xe9, 0x6c, 0xb0,
+                                       0x41, 0xd7}};
+    struct uuid of_tag;
+
+    take_kind(subject, script_event_types(script), arena);
+    list_spellings(subject, arena);
+    of_tag = uuid_v5(&space, subject->tag);
+    subject->id = uuid_v5(&of_tag, subject->value);
+    for (size_t i = 0; i < PERSONAL_TOKEN_LEN / 2; i++)
+        (void)snprintf(subject->token + 2 * i, 3, "%02x",
+                       subject->id.bytes[8 + i]);
+}
+
+static enum status take_subject(struct run *r, struct diag *diag)
+{
+    struct erasure_subject *subject = &r->subject;
+    enum status status = split_subject(r, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    if (subject->value.len == 0 || !text_utf8_valid(subject->value) ||
+        text_utf8_length(subject->value) > MESSAGE_KEY_MAX)
+        return diag_set(diag, STATUS_USAGE,
+                        "the subject must be UTF-8 text of 1 to %d characters",
+                        MESSAGE_KEY_MAX);
+    erasure_complete_subject(subject, r->app->script, r->report->arena);
+    return STATUS_OK;
+}
+
+/* --- transactions --------------------------------------------------------- */
+
+/* Runs `body` in a transaction, again after a conflict. It commits only if
+ * `body` sets *keep. */
+static enum status transact(struct run *r,
+                            enum status (*body)(struct run *, bool *keep,
+                                                struct diag *),
+                            struct diag *diag)
+{
+    struct db *db = r->app->db;
+
+    for (int try = 1;; try++) {
+        bool keep = false;
+        enum status status = db_begin(db, diag);
+
+        if (status == STATUS_OK)
+            status = body(r, &keep, diag);
+        if (status == STATUS_OK && keep)
+            status = db_commit(db, NULL, diag);
+        db_rollback(db);
+        if ((status != STATUS_CONFLICT && status != STATUS_BUSY) ||
+            try == TRIES)
+            return status;
+        system_sleep(try * CLOCK_SECOND / 100);
+    }
+}
+
+/* Records the request first, so that it survives a crash. */
+static enum status record(struct run *r, bool *keep, struct diag *diag)
+{
+    const struct erasure_order *order = r->order;
+    struct erasure_request request;
+    enum status status = erasure_request_lock(r->app, &r->subject,
+                                              r->report->arena, &request, diag);
+
+    r->prior = request;
+    r->resumes = request.state >= ERASURE_PARTIAL &&
+                 (order->resume ||
+                  (order->requested_at != 0 &&
+                   order->requested_at <= request.requested_at));
+    *keep = !r->resumes && !order->dry_run;
+    if (status != STATUS_OK || !*keep)
+        return status;
+    if (request.state == ERASURE_NONE)
+        request.requested_at = order->requested_at != 0 ? order->requested_at
+                                                        : r->now;
+    request.state = ERASURE_PENDING;
+    return erasure_request_write(r->app, &r->subject, &request, diag);
+}
+
+/* Undoes `record` after a refusal. */
+static enum status withdraw(struct run *r, bool *keep, struct diag *diag)
+{
+    struct erasure_request request;
+    enum status status = erasure_request_lock(r->app, &r->subject,
+                                              r->report->arena, &request, diag);
+
+    *keep = request.state == ERASURE_PENDING;
+    if (status != STATUS_OK || !*keep)
+        return status;
+    return erasure_request_write(r->app, &r->subject, &r->prior, diag);
+}
+
+static enum status conclude(struct run *r, struct erasure_work *work,
+                            struct diag *diag)
+{
+    struct erasure_request request = work->request;
+    const bool is_new = r->turn == 0 &&
+                        (request.erased_at == 0 || work->fresh > 0);
+    enum status status = is_new || work->announces
+                             ? erasure_announce(work, diag)
+                             : STATUS_OK;
+
+    if (r->order->requested_at > request.requested_at)
+        request.requested_at = r->order->requested_at;
+    else if (is_new && request.erased_at != 0 && !r->resumes)
+        request.requested_at = r->now;
+    if (work->changed)
+        request.erased_at = r->now;
+    r->announced |= is_new || work->announces;
+    r->awaits = work->awaits;
+    r->reached = work->report->partial || work->awaits ? ERASURE_PARTIAL
+                                                       : ERASURE_DONE;
+    /* The request stays pending until a turn has found no echo. */
+    request.state = r->erasing && r->turn + 1 < ECHO_TURNS ? ERASURE_PENDING
+                                                           : r->reached;
+    request.copies = arena_copy(r->report->arena, buffer_text(&work->copies));
+    r->written = request;
+    if (status == STATUS_OK && work->changed)
+        status = erasure_fence_raise(work, diag);
+    if (status != STATUS_OK)
+        return status;
+    return erasure_request_write(r->app, &r->subject, &request, diag);
+}
+
+static enum status erase_rest(struct erasure_work *work, struct diag *diag)
+{
+    static enum status (*const steps[])(struct erasure_work *,
+                                        struct diag *) = {
+        erasure_undeclared_report,  erasure_strays_check,
+        erasure_calls_warn,         erasure_namesakes_update,
+        erasure_streams_check,      erasure_fence_survey,
+        erasure_projections_update, erasure_states_report,
+        erasure_abandoned_redact,   erasure_fence_wait,
+        erasure_namesakes_update,   erasure_streams_drop_snapshots,
+        erasure_letters_rewrite,    erasure_copies_redact,
+        erasure_texts_redact,       erasure_tags_replace,
+    };
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0;
+         status == STATUS_OK && i < sizeof(steps) / sizeof(steps[0]); i++)
+        status = steps[i](work, diag);
+    if (status == STATUS_OK && erasure_namesakes_missed(work)) {
+        db_rollback(work->app->db);
+        status = erasure_namesakes_read(work, diag);
+        return status != STATUS_OK
+                   ? status
+                   : diag_set(diag, STATUS_CONFLICT,
+                              "further erased values were found");
+    }
+    return status == STATUS_OK ? erasure_work_check_stop(work, diag) : status;
+}
+
+static enum status erase(struct run *r, bool *keep, struct diag *diag)
+{
+    struct erasure_report *report = &r->attempt;
+    struct erasure_work work = {
+        .app = r->app,
+        .order = r->order,
+        .subject = &r->subject,
+        .report = report,
+        .values = &r->values,
+        .namesakes = &r->namesakes,
+        .strays = &r->strays,
+        .takes_new = r->turn == 0 && !r->resumes,
+        .takes_echoes = r->turn > 0,
+        .takes_caused = r->resumes && r->prior.state != ERASURE_DONE,
+    };
+    enum status status = erasure_request_lock(r->app, &r->subject, &work.arena,
+                                              &work.request, diag);
+
+    *report = (struct erasure_report){.arena = r->report->arena,
+                                      .dry_run = r->order->dry_run};
+    work.repeats = r->turn == 0 && r->prior.state == ERASURE_DONE;
+    if (status == STATUS_OK)
+        status = erasure_copies_recall(&work, diag);
+    if (status == STATUS_OK)
+        status = erasure_events_rewrite(&work, diag);
+    r->erasing = work.fresh > 0 || (r->turn > 0 && work.changed);
+    if (status == STATUS_OK && (r->turn == 0 || r->erasing)) {
+        status = erase_rest(&work, diag);
+        report->partial = erasure_report_is_open(report, r->order->accept);
+        report->refused = report->obstacles.count > 0 && !r->order->force &&
+                          r->turn == 0 && !r->resumes;
+        if (r->order->dry_run &&
+            (work.request.erased_at == 0 || r->erasing || work.announces))
+            (void)erasure_announce_list(&work);
+        *keep = !report->refused && !r->order->dry_run;
+        if (status == STATUS_OK && *keep)
+            status = conclude(r, &work, diag);
+    } else if (status == STATUS_OK) {
+        *keep = true;
+        work.request.state = r->reached;
+        status = erasure_request_write(r->app, &r->subject, &work.request,
+                                       diag);
+    }
+    if (status == STATUS_OK && *keep) /* the queue borrows from the work */
+        status = db_flush(r->app->db, NULL, diag);
+    else
+        db_rollback(r->app->db);
+    erasure_work_free(&work);
+    return status;
+}
+
+static enum status update_tags(struct run *r, struct diag *diag)
+{
+    struct tag_index index = tagging_index(r->app, r->app->script);
+    bool done = !tagging_is_used(r->app->script);
+    enum status status = STATUS_OK;
+
+    while (status == STATUS_OK && !done) {
+        status = tagging_update(&index, CLOCK_SECOND, &done, diag);
+        if (status == STATUS_OK && r->order->stop != NULL && *r->order->stop)
+            status = diag_set(diag, STATUS_STOPPED, "interrupted");
+    }
+    return status;
+}
+
+/* The later turn has the current list of what remains. */
+static void merge_report(struct run *r)
+{
+    const struct erasure_report earlier = *r->report;
+
+    *r->report = r->attempt;
+    for (size_t i = 0; i < earlier.erased.count; i++)
+        erasure_report_add(r->report, &r->report->erased,
+                           &earlier.erased.items[i], TEXT_NONE);
+    if (r->turn > 0)
+        r->report->notified = earlier.notified;
+    if (r->report->refused)
+        r->report->erased.count = r->report->notified.count = 0;
+}
+
+/* A command or listener that was running during the erasure may have copied an
+ * old value into a new event of the subject. Later turns erase these echoes. */
+static enum status run_turns(struct run *r, struct diag *diag)
+{
+    for (r->turn = 0; r->turn < ECHO_TURNS; r->turn++) {
+        enum status status = update_tags(r, diag);
+
+        if (status == STATUS_OK)
+            status = transact(r, erase, diag);
+        if (status != STATUS_OK)
+            return status;
+        if (r->turn > 0 && !r->erasing)
+            break;
+        merge_report(r);
+        if (r->report->refused || r->order->dry_run)
+            break;
+        /* An interrupted run may have committed, but not analyzed. */
+        status = erasure_statistics_refresh(r->app,
+                                            r->prior.state == ERASURE_PENDING &&
+                                                r->prior.erased_at != 0,
+                                            r->report, diag);
+        if (status != STATUS_OK || !r->erasing)
+            return status;
+    }
+    return STATUS_OK;
+}
+
+/* Another run of the same request may have found more since. */
+static enum status finish(struct run *r, bool *keep, struct diag *diag)
+{
+    struct erasure_request request;
+    enum status status = erasure_request_lock(r->app, &r->subject,
+                                              r->report->arena, &request, diag);
+
+    *keep = request.state == ERASURE_PARTIAL &&
+            request.erased_at == r->written.erased_at &&
+            (request.copies.len + r->written.copies.len == 0 ||
+             text_equal(request.copies, r->written.copies));
+    if (status != STATUS_OK || !*keep)
+        return status;
+    request.state = ERASURE_DONE;
+    return erasure_request_write(r->app, &r->subject, &request, diag);
+}
+
+static enum status await_projections(struct run *r, struct diag *diag)
+{
+    struct erasure_work work = {.app = r->app,
+                                .order = r->order,
+                                .subject = &r->subject,
+                                .report = r->report};
+    bool applied = false;
+    const enum status status = erasure_applied_await(
+        &work, r->order->waits && r->announced, &applied, diag);
+
+    erasure_work_free(&work);
+    r->report->partial |= !applied;
+    return status == STATUS_OK && !r->report->partial
+               ? transact(r, finish, diag)
+               : status;
+}
+
+enum status erasure_run(struct application *app,
+                        const struct erasure_order *order,
+                        struct erasure_report *report, struct diag *diag)
+{
+    struct run r = {.app = app,
+                    .order = order,
+                    .report = report,
+                    .values.arena = report->arena};
+    enum status status = take_subject(&r, diag);
+
+    if (status == STATUS_OK)
+        status = erasure_rights_check(app, diag);
+    if (status == STATUS_OK)
+        status = tagging_add(app, app->script, diag);
+    if (status == STATUS_OK)
+        status = application_clock(app, &r.now, diag);
+    if (status == STATUS_OK)
+        status = transact(&r, record, diag);
+    if (status != STATUS_OK)
+        return status;
+    if (!order->dry_run)
+        status = erasure_indexes_try(app, diag);
+    if (status == STATUS_OK)
+        status = run_turns(&r, diag);
+    if (status == STATUS_OK && r.awaits)
+        status = await_projections(&r, diag);
+    if (status == STATUS_OK && report->refused && !order->dry_run)
+        status = transact(&r, withdraw, diag);
+    if (status != STATUS_OK && !order->dry_run)
+        diag_append(diag, "; the request is recorded, so finish it with "
+                          "`moontide forget --resume`");
+    erasure_namesakes_free(&r.namesakes);
+    erased_values_free(&r.values);
+    return status;
+}

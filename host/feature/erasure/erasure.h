@@ -1,0 +1,43 @@
+/*
+ * Erasure -- forgets a subject: rewrites its events and every copy that can be
+ * reached, and reports the rest. docs/internals.md explains the order.
+ */
+#ifndef HOST_FEATURE_ERASURE_ERASURE_H
+#define HOST_FEATURE_ERASURE_ERASURE_H
+
+#include "feature/erasure/erasure_report.h"
+#include "feature/erasure/erasure_request.h"
+
+#include <signal.h>
+
+struct erasure_order {
+    const char *subject; /* TAG=VALUE, or VALUE if all types use one tag */
+    bool dry_run;
+    bool force;  /* erase what can be erased, despite obstacles */
+    bool accept; /* the operator has checked the unclear entries */
+    bool scan;   /* search all events for undeclared copies */
+    bool waits;  /* give running hosts time to apply subject.Forgotten */
+    /* Continue a recorded request, and leave later events unchanged. */
+    bool resume;
+    /* The time of an exported request, or 0. If the database already has that
+     * request, the order resumes it. */
+    int64_t requested_at;
+    const volatile sig_atomic_t *stop; /* may be NULL */
+};
+
+/**
+ * Runs an erasure in its own transactions. The application needs its database
+ * and scripts. Obstacles are no error: they are in the report. USAGE for an
+ * invalid subject, and REFUSED if a privilege is missing. No error quotes the
+ * subject.
+ */
+enum status erasure_run(struct application *app,
+                        const struct erasure_order *order,
+                        struct erasure_report *report,
+                        struct diag *diag) MUST_CHECK;
+
+/** Derives the other members of a subject from its tag and value. */
+void erasure_complete_subject(struct erasure_subject *subject,
+                              const struct script *script, struct arena *arena);
+
+#endif

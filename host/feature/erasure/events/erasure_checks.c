@@ -1,0 +1,247 @@
+#include "feature/erasure/events/erasure_checks.h"
+
+#include "feature/erasure/events/erasure_recall.h"
+#include "feature/erasure/events/json_splice.h"
+
+struct presence {
+    bool named, filled;
+};
+
+static void take_value(void *arg, struct json_value value)
+{
+    struct presence *presence = arg;
+
+    presence->named = true;
+    presence->filled |= value.kind != JSON_NULL;
+}
+
+static struct presence presence_of(struct text json, struct text path)
+{
+    struct presence presence = {false, false};
+
+    if (json.data != NULL)
+        json_splice_find(json_first(json), path, take_value, &presence);
+    return presence;
+}
+
+static size_t parts_of(struct erasure_work *work, const struct message *event,
+                       struct arena *arena, struct event_part **parts)
+{
+    struct diag ignored; /* the rewrite reports such an event */
+    size_t count = 0;
+
+    return json_check(event->payload, NULL, &ignored) == STATUS_OK &&
+                   script_event_parts(work->app->script, event, arena, parts,
+                                      &count, &ignored) == STATUS_OK
+               ? count
+               : 0;
+}
+
+static const struct event_personal *rule_of(const struct erasure_work *work,
+                                            struct text name)
+{
+    const struct event_type *type = event_types_find(
+        script_event_types(work->app->script), name);
+
+    return type != NULL && erasure_work_erases(work, type) ? type->personal
+                                                           : NULL;
+}
+
+bool erasure_checks_is_orphan(struct erasure_work *work,
+                              const struct message *event, struct arena *arena)
+{
+    struct event_part *parts = NULL;
+    const size_t count = parts_of(work, event, arena, &parts);
+
+    for (size_t p = 0; p < count; p++) {
+        const struct event_personal *rule = rule_of(work, parts[p].type);
+
+        if (rule == NULL || rule->stream ||
+            presence_of(parts[p].payload, rule->member).filled)
+            continue;
+        for (size_t i = 0; i < rule->erase.count; i++)
+            if (presence_of(parts[p].payload, rule->erase.items[i].path).filled)
+                return true;
+    }
+    return false;
+}
+
+struct people {
+    struct erased_values *personal;
+    struct erasure_names ids;
+};
+
+static void add_person(struct people *p, struct text id)
+{
+    struct arena *arena = p->personal->arena;
+
+    if (id.len == 0)
+        return;
+    p->ids.items = arena_grow(arena, p->ids.items, p->ids.count,
+                              sizeof(*p->ids.items));
+    p->ids.items[p->ids.count++] = arena_string(arena, id);
+}
+
+static void take_person(void *arg, struct json_value value)
+{
+    struct buffer id = BUFFER_EMPTY;
+
+    if (value.kind == JSON_STRING)
+        json_decode_string(value, &id);
+    else if (value.kind == JSON_NUMBER)
+        buffer_append_text(&id, value.raw);
+    else if (value.kind == JSON_ARRAY)
+        json_splice_children(value, take_person, arg);
+    add_person(arg, buffer_text(&id));
+    buffer_free(&id);
+}
+
+static void take_personal(void *arg, struct json_value value)
+{
+    erased_values_add_json(arg, value, TEXT_NONE);
+}
+
+static void add_members(struct erased_values *personal, struct text json,
+                        const struct personal_members *members)
+{
+    struct diag ignored;
+
+    if (json.data == NULL || json_check(json, NULL, &ignored) != STATUS_OK)
+        return;
+    for (size_t i = 0; i < members->count; i++)
+        json_splice_find(json_first(json), members->items[i].path,
+                         take_personal, personal);
+}
+
+struct erasure_names erasure_checks_people(struct erasure_work *work,
+                                           const struct message *event,
+                                           struct erased_values *personal)
+{
+    struct people people = {.personal = personal};
+    struct event_part *parts = NULL;
+    const size_t count = parts_of(work, event, personal->arena, &parts);
+
+    for (size_t p = 0; p < count; p++) {
+        const struct event_personal *rule = rule_of(work, parts[p].type);
+
+        if (rule == NULL)
+            continue;
+        if (rule->stream)
+            add_person(&people, event->key);
+        else
+            json_splice_find(json_first(parts[p].payload), rule->member,
+                             take_person, &people);
+        add_members(personal, parts[p].payload, &rule->erase);
+        add_members(personal, event->metadata, &rule->metadata);
+    }
+    return people.ids;
+}
+
+bool erasure_checks_concerns(struct erasure_work *work,
+                             const struct message *event)
+{
+    struct arena scratch = ARENA_EMPTY;
+    struct erased_values removed = {.arena = &scratch};
+    struct message after;
+    struct diag ignored;
+    bool concerns;
+    const enum status status = event_rewrite(work->app->script, work->subject,
+                                             event, &after, &concerns, &removed,
+                                             &ignored);
+
+    erased_values_free(&removed);
+    arena_free(&scratch);
+    return status != STATUS_OK || concerns ||
+           event_rewrite_is_subject(work->subject, event->key);
+}
+
+/* The map knows a declared member by its address. */
+static struct text name_of(const struct personal_member *const *member)
+{
+    return (struct text){(const char *)member, sizeof(void *)};
+}
+
+void erasure_checks_note(struct erasure_work *work, const struct message *event)
+{
+    struct event_part *parts = NULL;
+    const size_t count = parts_of(work, event, &work->arena, &parts);
+
+    for (size_t p = 0; p < count; p++) {
+        const struct event_personal *rule = rule_of(work, parts[p].type);
+
+        for (size_t i = 0; rule != NULL && i < rule->erase.count; i++) {
+            const struct personal_member *member = &rule->erase.items[i];
+            const struct text name = arena_copy(&work->arena, name_of(&member));
+            bool added;
+
+            (void)map_put(&work->members, name, false, &added);
+            if (presence_of(parts[p].payload, member->path).named)
+                map_set(&work->members, name, true);
+        }
+    }
+}
+
+static void warn(struct erasure_work *work, const char *place, const char *name,
+                 const char *reason)
+{
+    const struct erasure_entry entry = {
+        .place = place, .name = name, .reason = reason};
+
+    erasure_report_add(work->report, &work->report->warnings, &entry,
+                       TEXT_NONE);
+}
+
+void erasure_checks_keys(struct erasure_work *work)
+{
+    const struct erasure_entry entry = {
+        .place = "ids",
+        .reason = "the id of a stream or the key of an event holds an erased "
+                  "value; ids cannot be erased",
+        .count = 1,
+        .permanent = true};
+
+    for (size_t i = 0; i < work->nkeys; i++) {
+        const struct text key = work->keys[i];
+        const char *words = erasure_recall_words(work, "keys", key);
+
+        erasure_recall_find(work, words, key);
+        if (event_rewrite_is_subject(work->subject, key) ||
+            !erased_values_any(work->values, key))
+            continue;
+        erasure_report_add(work->report, &work->report->remaining, &entry,
+                           erased_values_redact(work->values, key));
+        erasure_recall_keep(work, words, key);
+    }
+}
+
+void erasure_checks_warn(struct erasure_work *work)
+{
+    const struct event_types *types = script_event_types(work->app->script);
+    struct buffer reason = BUFFER_EMPTY;
+
+    if (work->order->scan && work->covered && !work->takes_echoes)
+        warn(work, "scan", NULL,
+             "--scan cannot find the values that an earlier run has erased");
+    if (!work->takes_new && !work->takes_echoes)
+        return;
+    if (work->report->events == 0 && work->report->obstacles.count == 0)
+        warn(work, "subject", NULL,
+             "no personal event has this subject; check its spelling");
+    for (size_t t = 0; t < types->count; t++) {
+        const struct event_personal *rule = types->items[t].personal;
+
+        for (size_t i = 0; rule != NULL && i < rule->erase.count; i++) {
+            const struct personal_member *member = &rule->erase.items[i];
+
+            if (map_get(&work->members, name_of(&member)) != false)
+                continue;
+            buffer_clear(&reason);
+            buffer_printf(&reason,
+                          "none of the subject's events has the member '%s'; "
+                          "check its spelling in personal.erase",
+                          member->path.data);
+            warn(work, "members", types->items[t].name, reason.data);
+        }
+    }
+    buffer_free(&reason);
+}

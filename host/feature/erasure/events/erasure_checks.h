@@ -1,0 +1,34 @@
+/*
+ * Erasure checks -- notices declarations that do not fit the stored events,
+ * which would otherwise let an erasure succeed without erasing.
+ */
+#ifndef HOST_FEATURE_ERASURE_EVENTS_ERASURE_CHECKS_H
+#define HOST_FEATURE_ERASURE_EVENTS_ERASURE_CHECKS_H
+
+#include "feature/erasure/erasure_work.h"
+
+/** Whether the event has personal members to erase, but names no subject. */
+bool erasure_checks_is_orphan(struct erasure_work *work,
+                              const struct message *event, struct arena *arena);
+
+/** Notes which members of `erase` an event of the subject has. */
+void erasure_checks_note(struct erasure_work *work,
+                         const struct message *event);
+
+/** Warns of an unknown subject, and of members that no noted event has. */
+void erasure_checks_warn(struct erasure_work *work);
+
+/** Reports the keys of the subject's events that hold an erased value. */
+void erasure_checks_keys(struct erasure_work *work);
+
+/** Whether the event has the subject as its key, or may be the subject's. */
+bool erasure_checks_concerns(struct erasure_work *work,
+                             const struct message *event);
+
+/** Returns the event's subjects, and adds its personal values to `personal`.
+ * Both use the arena of `personal`. */
+struct erasure_names erasure_checks_people(struct erasure_work *work,
+                                           const struct message *event,
+                                           struct erased_values *personal);
+
+#endif

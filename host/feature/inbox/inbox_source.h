@@ -1,0 +1,71 @@
+/*
+ * Inbox source -- an inbox's pause, its lag, and the cursors of its reader. The
+ * two tables are newer than the other inbox tables, and an inbox works without
+ * them.
+ */
+#ifndef HOST_FEATURE_INBOX_INBOX_SOURCE_H
+#define HOST_FEATURE_INBOX_INBOX_SOURCE_H
+
+#include "feature/inbox/inbox.h"
+
+#define INBOX_SOURCE_TABLES                                                    \
+    (TABLE_BIT(TABLE_INBOX_SOURCES) | TABLE_BIT(TABLE_INBOX_MARKS))
+
+struct inbox_source {
+    int64_t paused_at;   /* 0: not paused */
+    int64_t lag;         /* -1: unknown */
+    int64_t measured_at; /* 0: never */
+};
+
+/** Whether the tables exist and may be written. Call it outside a transaction.
+ * A positive result is cached permanently, and a negative one for a few
+ * seconds. */
+enum status inbox_source_usable(const struct inbox_env *env, bool *usable,
+                                struct diag *diag) MUST_CHECK;
+
+/** Reads the inbox's row, if the table exists. Inside a transaction, a missing
+ * privilege counts as a missing table. */
+enum status inbox_source_read(const struct inbox_env *env, const char *inbox,
+                              struct inbox_source *out,
+                              struct diag *diag) MUST_CHECK;
+/** Reads whether the inbox is paused. For hosts: it uses the cached result of
+ * inbox_source_usable. */
+enum status inbox_source_paused(const struct inbox_env *env, const char *inbox,
+                                bool *paused, struct diag *diag) MUST_CHECK;
+
+/** Whether the two inboxes would split one source between them. */
+bool inbox_source_is_shared(const struct inbox_declaration *a,
+                            const struct inbox_declaration *b);
+/** REFUSED if another inbox has cursors for the same source and group. Call it
+ * outside a transaction. */
+enum status inbox_source_check_group(const struct inbox_env *env,
+                                     const struct inbox_declaration *inbox,
+                                     struct diag *diag) MUST_CHECK;
+
+/* The remaining functions need the tables. */
+
+/** inbox_source_pause and inbox_source_report each run their own transaction. A
+ * `paused_at` of 0 resumes the inbox. */
+enum status inbox_source_pause(const struct inbox_env *env, const char *inbox,
+                               int64_t paused_at, struct diag *diag) MUST_CHECK;
+enum status inbox_source_report(const struct inbox_env *env, const char *inbox,
+                                int64_t lag, struct diag *diag) MUST_CHECK;
+
+/** The cursors are allocated in `arena`. */
+enum status inbox_source_read_cursors(const struct inbox_env *env,
+                                      const struct inbox_declaration *inbox,
+                                      struct arena *arena,
+                                      struct connector_cursor **cursors,
+                                      size_t *count,
+                                      struct diag *diag) MUST_CHECK;
+/** Queues the batch's cursors in the open transaction. */
+enum status inbox_source_queue_cursors(const struct inbox_env *env,
+                                       const struct inbox_batch *batch,
+                                       struct diag *diag) MUST_CHECK;
+/** Stores the cursors of a batch without messages, in a transaction of its own.
+ */
+enum status inbox_source_store_cursors(const struct inbox_env *env,
+                                       const struct inbox_batch *batch,
+                                       struct diag *diag) MUST_CHECK;
+
+#endif

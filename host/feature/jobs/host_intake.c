@@ -1,0 +1,258 @@
+#include "feature/jobs/host_intake.h"
+
+#include "app/typed_events.h"
+#include "base/memory.h"
+#include "feature/jobs/job_requests.h"
+#include "feature/jobs/schedules.h"
+#include "run/host/host_parts.h"
+
+/* Polling interval while other work keeps the host busy, or a lock is taken. */
+#define BUSY_POLL_US (CLOCK_SECOND / 20)
+/* Polling interval for changes to schedules, such as a resume. */
+#define SCHEDULE_POLL_US (CLOCK_SECOND / 2)
+/* The longest wait before a host looks again for a requests table that it could
+ * not use. */
+#define REOPEN_US (30 * CLOCK_SECOND)
+
+/* All times are monotonic. */
+struct host_intake {
+    int64_t schedules_at;
+    int64_t *retry_at; /* per schedule; 0 unless its last step has failed */
+    bool *removed;     /* per schedule: its row was deleted */
+    struct diag schedule_error;
+    bool serves, has_table;
+    int64_t requests_at;
+    struct backoff reopen;
+    struct job_requests requests;
+};
+
+void host_intake_open(struct host *host)
+{
+    const struct script *script = host->app->script;
+
+    if (host->intake != NULL)
+        return;
+    host->intake = mem_alloc(sizeof(*host->intake));
+    host->intake->retry_at = mem_alloc(
+        script_schedules(script)->count * sizeof(int64_t) + 1);
+    host->intake->removed = mem_alloc(script_schedules(script)->count + 1);
+    host->intake->reopen = backoff_make(CLOCK_SECOND, REOPEN_US);
+    host->intake->serves = job_requests_are_served(script);
+}
+
+void host_intake_close(struct host *host)
+{
+    if (host->intake == NULL)
+        return;
+    mem_free(host->intake->removed);
+    mem_free(host->intake->retry_at);
+    mem_free(host->intake);
+    host->intake = NULL;
+}
+
+static bool can_continue(enum status status)
+{
+    return status == STATUS_OK || status == STATUS_CONFLICT;
+}
+
+/* Combines two statuses, so that a success does not hide an earlier conflict.
+ */
+static enum status add_status(enum status status, enum status next,
+                              const struct diag *why, struct diag *diag)
+{
+    if (next == STATUS_OK)
+        return status;
+    return diag_set(diag, next, "%s", why->message);
+}
+
+static enum status step_schedule(struct host *host, size_t index,
+                                 const char *stored_as, bool *worked,
+                                 struct diag *diag)
+{
+    struct host_intake *intake = host->intake;
+    const struct schedule_declaration *s = &script_schedules(host->app->script)
+                                                ->items[index];
+    enum status status = schedules_step(host->app, s, stored_as, worked, diag);
+
+    intake->retry_at[index] = 0;
+    if (status == STATUS_OK || backoff_helps(status))
+        return status;
+    intake->retry_at[index] = clock_monotonic() + SCHEDULES_RETRY_US;
+    host->before.failed++;
+    diag_set(&intake->schedule_error, STATUS_BUSY,
+             "schedule '%s' cannot emit %s, and will try again: %s", s->name,
+             s->type, diag->message);
+    log_write(&host->app->log, LOG_ERROR, &(struct log_about){.alike = s->name},
+              "%s", intake->schedule_error.message);
+    return STATUS_OK;
+}
+
+/* A row that disappears together with the server was not replicated. Otherwise
+ * a later deployment has removed the schedule. */
+static enum status check_row(struct host *host, const struct typed_env *env,
+                             size_t index, const struct schedule_rows *rows,
+                             struct diag *diag)
+{
+    struct application *app = host->app;
+    const struct schedule_declaration *s = &script_schedules(app->script)
+                                                ->items[index];
+    const bool missing = schedule_store_find(rows, s->name) == NULL;
+    bool *removed = &host->intake->removed[index];
+    struct schedule_row *row;
+    enum status status;
+
+    *removed &= missing;
+    if (!missing || *removed)
+        return STATUS_OK;
+    if (host->may_lack_schedules)
+        return schedules_register(app, s, diag);
+    /* Behind a pooler, only a write transaction notices another server. */
+    status = schedule_store_lock(env, s->name, false, &row, diag);
+    db_rollback(app->db);
+    *removed = status == STATUS_OK && row == NULL;
+    if (*removed)
+        log_write(
+            &app->log, LOG_WARN, &(struct log_about){.alike = s->name},
+            "schedule '%s' does not fire, because the database no longer has "
+            "it; unless a later deployment has removed it, reload this host",
+            s->name);
+    return status;
+}
+
+static enum status step_schedules(struct host *host, bool *worked,
+                                  struct diag *diag)
+{
+    struct application *app = host->app;
+    const struct schedule_declarations *list = script_schedules(app->script);
+    struct arena arena = ARENA_EMPTY;
+    const struct typed_env env = typed_events_env(app, app->script, &arena);
+    struct schedule_rows rows;
+    int64_t now = 0, began, wait = SCHEDULE_POLL_US;
+    bool fired = false;
+    struct diag why;
+    enum status status = schedule_store_list(&env, &rows, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < list->count; i++)
+        status = check_row(host, &env, i, &rows, diag);
+    host->may_lack_schedules &= status != STATUS_OK;
+    if (status == STATUS_OK)
+        status = application_clock(app, &now, diag);
+    if (status != STATUS_OK)
+        rows.count = 0;
+    began = clock_monotonic();
+    for (size_t i = 0; can_continue(status) && i < list->count; i++) {
+        const struct schedule_row *row = schedule_store_find(
+            &rows, list->items[i].name);
+
+        if (row == NULL || !schedules_is_due(app, &list->items[i], row, now)) {
+            host->intake->retry_at[i] = 0;
+            if (row != NULL && row->next_at > now && row->next_at - now < wait)
+                wait = row->next_at - now;
+        } else if (host->intake->retry_at[i] <= began) {
+            status = add_status(status,
+                                step_schedule(host, i, row->name, &fired, &why),
+                                &why, diag);
+        }
+    }
+    host->intake->schedules_at = fired || status != STATUS_OK ? 0
+                                                              : began + wait;
+    *worked |= fired;
+    arena_free(&arena);
+    if (status == STATUS_OK || backoff_helps(status))
+        return status;
+    host->intake->schedules_at = began + SCHEDULES_RETRY_US;
+    log_write(&app->log, LOG_ERROR, NULL, "cannot read the schedules: %s",
+              diag->message);
+    return STATUS_OK;
+}
+
+static enum status step_requests(struct host *host, bool *worked,
+                                 struct diag *diag)
+{
+    struct host_intake *intake = host->intake;
+    const bool had_table = intake->has_table;
+    bool took = false;
+    enum status status = had_table ? STATUS_OK
+                                   : job_requests_open(host->app, diag);
+
+    intake->has_table = status == STATUS_OK;
+    if (intake->has_table)
+        status = job_requests_step(host->app, &intake->requests, &took, diag);
+    if (status == STATUS_OK)
+        backoff_reset(&intake->reopen);
+    *worked |= took;
+    host->before.failed += intake->requests.refused;
+    intake->requests_at = took ? 0 : clock_monotonic() + BUSY_POLL_US;
+    if (status == STATUS_OK || backoff_helps(status))
+        return status;
+    log_write(&host->app->log, intake->has_table ? LOG_ERROR : LOG_DEBUG, NULL,
+              "cannot take job requests: %s", diag->message);
+    intake->requests = (struct job_requests){.waiting = false};
+    intake->has_table = false;
+    intake->requests_at = clock_monotonic() + backoff_next(&intake->reopen);
+    return STATUS_OK;
+}
+
+static bool has_schedules(const struct host *host)
+{
+    return host->intake != NULL &&
+           script_schedules(host->app->script)->count > 0;
+}
+
+enum status host_intake_step(struct host *host, enum status status,
+                             bool *worked, struct diag *diag)
+{
+    const struct host_intake *intake = host->intake;
+    const int64_t now = clock_monotonic();
+    const bool schedules = has_schedules(host) && now >= intake->schedules_at;
+    const bool requests = intake != NULL && intake->serves &&
+                          (now >= intake->requests_at ||
+                           (intake->has_table && !*worked));
+    struct diag why;
+
+    if (can_continue(status) && schedules)
+        status = add_status(status, step_schedules(host, worked, &why), &why,
+                            diag);
+    if (can_continue(status) && requests)
+        status = add_status(status, step_requests(host, worked, &why), &why,
+                            diag);
+    return status;
+}
+
+void host_intake_wake(struct host *host)
+{
+    if (host->intake == NULL)
+        return;
+    host->intake->schedules_at = host->intake->requests_at = 0;
+    memset(host->intake->retry_at, 0,
+           script_schedules(host->app->script)->count * sizeof(int64_t));
+}
+
+int64_t host_intake_due(const struct host *host, int64_t us)
+{
+    int64_t left = has_schedules(host)
+                       ? host->intake->schedules_at - clock_monotonic()
+                       : us;
+
+    if (!host_intake_is_idle(host) && left > BUSY_POLL_US)
+        left = BUSY_POLL_US;
+    if (left < 0)
+        return 0;
+    return left < us ? left : us;
+}
+
+bool host_intake_is_idle(const struct host *host)
+{
+    return host->intake == NULL || !host->intake->requests.waiting;
+}
+
+enum status host_intake_report(const struct host *host, struct diag *diag)
+{
+    for (size_t i = 0;
+         has_schedules(host) && i < script_schedules(host->app->script)->count;
+         i++)
+        if (host->intake->retry_at[i] != 0)
+            return diag_set(diag, STATUS_BUSY, "%s",
+                            host->intake->schedule_error.message);
+    return STATUS_OK;
+}

@@ -1,0 +1,347 @@
+#include "feature/jobs/host_jobs.h"
+
+#include "app/typed_events.h"
+#include "base/memory.h"
+#include "driver/net/http_client.h"
+#include "feature/jobs/job_claim.h"
+#include "feature/jobs/job_lane.h"
+#include "feature/jobs/job_upkeep.h"
+#include "model/http/caller.h"
+#include "run/host/host_parts.h"
+
+/* Polling interval for jobs while only consumers have work. */
+#define BUSY_POLL_US  (CLOCK_SECOND / 20)
+#define UPKEEP_US     (2 * CLOCK_SECOND)
+#define STALL_US      CLOCK_SECOND
+#define DRAIN_POLL_US (CLOCK_SECOND / 100)
+
+struct deferred {
+    const struct declaration *declaration;
+    struct job_lane *lane;
+    struct job cursor;
+    /* if not OK, the listener is stalled until the next upkeep */
+    struct diag error;
+};
+
+struct host_jobs {
+    struct typed_env env;
+    struct arena arena; /* memory for one step */
+    struct job_heads heads;
+    struct deferred *listeners; /* ordered by priority */
+    size_t count;
+    bool stores; /* some typed event is stored */
+    int64_t poll_at, upkeep_at, due_at, stalled_until; /* monotonic */
+};
+
+static void add_listener(struct host *host, const struct declaration *d)
+{
+    struct application *app = host->app;
+    const struct job_lane_options options = {
+        .listener = {d, script_handler(app->script), app->db,
+                     declared_consumer_effects(app),
+                     app->settings->limit_time_us},
+        .lease_us = app->settings->lease_duration_us,
+        .batch = app->settings->batch,
+        .in_kit = app->stand_in != NULL,
+        .log = &app->log,
+        .tracer = app->telemetry.tracer,
+        .slot = host->options.slot,
+    };
+    struct deferred *listeners = host->jobs->listeners;
+    size_t at = host->jobs->count++;
+
+    for (; at > 0 && listeners[at - 1].declaration->delivery.priority >
+                         d->delivery.priority;
+         at--)
+        listeners[at] = listeners[at - 1];
+    listeners[at] = (struct deferred){.declaration = d,
+                                      .lane = job_lane_new(&options)};
+}
+
+enum status host_jobs_open(struct host *host, struct diag *diag)
+{
+    struct application *app = host->app;
+    const struct event_types *types = script_event_types(app->script);
+    char **allow = app->settings->http_allow;
+    const bool calls = allow != NULL && *allow != NULL;
+    struct host_jobs *jobs;
+
+    if (host->jobs != NULL)
+        return STATUS_OK;
+    if (calls && host_wakeup_open(host, diag) != STATUS_OK)
+        return STATUS_FAILED;
+    if (calls && !http_client_options(app->http)->keeps_keys)
+        log_write(&app->log, LOG_WARN, NULL,
+                  "idempotency keys cannot be stored, so a retry that takes "
+                  "another branch can change them; run `moontide schema "
+                  "upgrade`, grant SELECT, INSERT, UPDATE and DELETE on %s, "
+                  "and restart the host",
+                  app->settings->names.table[TABLE_CALL_KEYS]);
+    http_client_set_wake(app->http, host_wakeup_send, host);
+    host->jobs = jobs = mem_alloc(sizeof(*jobs));
+    jobs->env = typed_events_env(app, app->script, &jobs->arena);
+    jobs->due_at = JOB_NEVER;
+    jobs->listeners = mem_alloc(types->nlisteners * sizeof(*jobs->listeners) +
+                                1);
+    for (size_t i = 0; i < types->nlisteners; i++)
+        if (types->listeners[i].delivery.mode == DELIVERY_DEFERRED)
+            add_listener(host, &types->listeners[i]);
+    for (size_t i = 0; i < types->count; i++)
+        jobs->stores |= typed_is_stored(types, &types->items[i]);
+    return STATUS_OK;
+}
+
+/* Finishes the work whose HTTP responses have arrived. Returns whether any work
+ * still waits for a response. */
+static bool drain(struct host *host)
+{
+    struct job_progress progress = {.worked = false};
+    struct diag ignored;
+    bool waits = false, unused;
+
+    for (size_t i = 0; i < host->jobs->count; i++) {
+        struct job_lane *lane = host->jobs->listeners[i].lane;
+
+        waits |= job_lane_has_jobs(lane) &&
+                 job_lane_step(lane, NULL, &progress, &ignored) == STATUS_OK &&
+                 job_lane_has_jobs(lane);
+    }
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        struct host_consumer *w = &host->consumers[i];
+        struct caller *caller = w->declared.caller;
+
+        waits |= caller != NULL && caller_is_suspended(caller) &&
+                 caller_step(caller, &w->declared.consumer,
+                             &w->topic->watch.mark, &unused,
+                             &ignored) == STATUS_OK &&
+                 caller_is_suspended(caller);
+    }
+    host->before.applied += progress.completed;
+    return waits;
+}
+
+void host_jobs_close(struct host *host, int64_t timeout_us)
+{
+    struct host_jobs *jobs = host->jobs;
+    int64_t until = clock_monotonic() + timeout_us;
+    struct diag ignored;
+
+    if (jobs == NULL)
+        return;
+    while (drain(host) && clock_monotonic() < until)
+        host_pause(host, DRAIN_POLL_US);
+    for (size_t i = 0; i < jobs->count; i++) {
+        /* If the release fails, the jobs' leases expire. */
+        (void)!job_lane_release(jobs->listeners[i].lane, &ignored);
+        job_lane_free(jobs->listeners[i].lane);
+    }
+    http_client_set_wake(host->app->http, NULL, NULL);
+    arena_free(&jobs->arena);
+    mem_free(jobs->listeners);
+    mem_free(jobs);
+    host->jobs = NULL;
+}
+
+static enum status upkeep(struct host *host, int64_t now, struct diag *diag)
+{
+    struct host_jobs *jobs = host->jobs;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < jobs->count; i++) {
+        struct deferred *d = &jobs->listeners[i];
+
+        d->error.status = STATUS_OK;
+        status = job_claim_supersede(
+            &jobs->env, d->declaration,
+            now + 2 * UPKEEP_US + host->app->settings->lease_duration_us, diag);
+        if (status == STATUS_OK)
+            status = job_upkeep_listener(&jobs->env, d->declaration,
+                                         &jobs->heads, &d->cursor, diag);
+    }
+    if (backoff_helps(status))
+        return status;
+    if (status != STATUS_OK)
+        log_write(&host->app->log, LOG_ERROR, NULL,
+                  "the upkeep of jobs failed: %s", diag->message);
+    jobs->upkeep_at = clock_monotonic() + UPKEEP_US;
+    return job_store_heads(&jobs->env, &jobs->heads, diag);
+}
+
+/* Steps one listener. It claims no job if its priority is less urgent than
+ * *urgent, the priority of a listener that is working off its queue. */
+static enum status step_listener(struct host *host, const struct deferred *d,
+                                 struct job_head head, int *urgent,
+                                 struct job_progress *total, struct diag *diag)
+{
+    struct job_progress own = {.worked = false};
+    int priority = d->declaration->delivery.priority;
+    enum status status;
+
+    head.paused |= priority > *urgent;
+    status = job_lane_step(d->lane, &head, &own, diag);
+    metrics_add(host->app->telemetry.metrics, METRIC_EVENTS_HANDLED,
+                d->declaration->name, "", own.completed);
+    if (own.worked && !head.paused)
+        *urgent = priority;
+    total->completed += own.completed;
+    total->failed += own.failed;
+    total->worked |= own.worked;
+    return status;
+}
+
+static enum status step_listeners(struct host *host, int64_t now,
+                                  struct job_progress *progress,
+                                  struct diag *diag)
+{
+    struct host_jobs *jobs = host->jobs;
+    int64_t began = clock_monotonic();
+    int urgent = APPEND_PRIORITY_MAX;
+    enum status result = STATUS_OK;
+
+    for (size_t i = 0;
+         i < jobs->count && (result == STATUS_OK || result == STATUS_CONFLICT);
+         i++) {
+        struct deferred *d = &jobs->listeners[i];
+        const struct job_head *head = job_upkeep_head(&jobs->heads,
+                                                      d->declaration->name);
+        enum status status;
+        struct diag own;
+        int64_t due;
+
+        if (head == NULL || d->error.status != STATUS_OK)
+            continue;
+        status = step_listener(host, d, *head, &urgent, progress, &own);
+        due = job_lane_due(d->lane, head, now);
+        if (due != JOB_NEVER && began + (due - now) < jobs->due_at)
+            jobs->due_at = began + (due - now);
+        if (backoff_helps(status)) {
+            result = diag_set(diag, status, "%s", own.message);
+        } else if (status != STATUS_OK) {
+            diag_set(&d->error, status, "listener '%s' is stalled: %s",
+                     d->declaration->name, own.message);
+            log_write(&host->app->log, LOG_ERROR, NULL, "%s", d->error.message);
+            (void)!job_lane_release(d->lane, &own);
+        }
+    }
+    return result;
+}
+
+enum status host_jobs_step(struct host *host, bool *worked, struct diag *diag)
+{
+    struct host_jobs *jobs = host->jobs;
+    struct job_progress progress = {.worked = false};
+    int64_t now = 0;
+    enum status status;
+
+    if (jobs == NULL || !jobs->stores ||
+        clock_monotonic() < jobs->stalled_until ||
+        (*worked && clock_monotonic() < jobs->poll_at))
+        return STATUS_OK;
+    arena_reset(&jobs->arena);
+    jobs->heads.count = 0;
+    jobs->due_at = JOB_NEVER;
+    status = job_store_heads(&jobs->env, &jobs->heads, diag);
+    if (status == STATUS_OK)
+        status = job_store_now(&jobs->env, &now, diag);
+    if (status == STATUS_OK && clock_monotonic() >= jobs->upkeep_at)
+        status = upkeep(host, now, diag);
+    if (status == STATUS_OK)
+        status = step_listeners(host, now, &progress, diag);
+    jobs->poll_at = progress.worked ? 0 : clock_monotonic() + BUSY_POLL_US;
+    host->before.applied += progress.completed;
+    host->before.failed += progress.failed;
+    *worked |= progress.worked;
+    if (!host_awaits_repair(host, status, diag))
+        return status;
+    jobs->stalled_until = clock_monotonic() + STALL_US;
+    log_write(&host->app->log, LOG_ERROR, NULL, "jobs are stalled: %s",
+              diag->message);
+    return STATUS_OK;
+}
+
+void host_jobs_note_outage(struct host *host)
+{
+    for (size_t i = 0; host->jobs != NULL && i < host->jobs->count; i++)
+        job_lane_note_outage(host->jobs->listeners[i].lane);
+}
+
+void host_jobs_wake(struct host *host)
+{
+    if (host->jobs != NULL)
+        host->jobs->upkeep_at = 0;
+}
+
+int64_t host_jobs_due(const struct host *host, int64_t us)
+{
+    int64_t left = host->jobs != NULL ? host->jobs->due_at - clock_monotonic()
+                                      : us;
+
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        const struct caller *caller = host->consumers[i].declared.caller;
+
+        if (caller != NULL && caller_delay(caller) > 0 &&
+            caller_delay(caller) < us)
+            us = caller_delay(caller);
+    }
+    if (left < 0)
+        return 0;
+    return left < us ? left : us;
+}
+
+/* The name of a working listener that has jobs in this status, or NULL. */
+static const char *listener_with(const struct host_jobs *jobs,
+                                 enum job_status status)
+{
+    for (size_t i = 0; jobs != NULL && i < jobs->count; i++) {
+        const struct deferred *d = &jobs->listeners[i];
+        const struct job_head *head = job_upkeep_head(&jobs->heads,
+                                                      d->declaration->name);
+
+        if (head != NULL && head->due_at[status] != JOB_NEVER &&
+            (!head->paused || status == JOB_RUNNING || status == JOB_FAILING) &&
+            d->error.status == STATUS_OK)
+            return d->declaration->name;
+    }
+    return NULL;
+}
+
+bool host_jobs_is_idle(const struct host *host)
+{
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        const struct caller *caller = host->consumers[i].declared.caller;
+
+        if (caller != NULL && !host->consumers[i].stalled &&
+            (caller_is_suspended(caller) || caller_delay(caller) > 0))
+            return false;
+    }
+    for (size_t i = 0; host->jobs != NULL && i < host->jobs->count; i++)
+        if (host->jobs->listeners[i].error.status == STATUS_OK &&
+            job_lane_awaits_lock(host->jobs->listeners[i].lane))
+            return false;
+    return listener_with(host->jobs, JOB_PENDING) == NULL &&
+           listener_with(host->jobs, JOB_FAILING) == NULL &&
+           listener_with(host->jobs, JOB_RUNNING) == NULL;
+}
+
+enum status host_jobs_stalled(const struct host *host, struct diag *diag)
+{
+    for (size_t i = 0; host->jobs != NULL && i < host->jobs->count; i++) {
+        const struct diag *error = &host->jobs->listeners[i].error;
+
+        if (error->status != STATUS_OK)
+            return diag_set(diag, error->status, "%s", error->message);
+    }
+    return STATUS_OK;
+}
+
+enum status host_jobs_report(const struct host *host, struct diag *diag)
+{
+    const char *name = listener_with(host->jobs, JOB_DELAYED);
+
+    if (name == NULL)
+        return STATUS_OK;
+    return diag_set(diag, STATUS_BUSY,
+                    "jobs of listener '%s' are waiting for a retry; see "
+                    "`moontide jobs`, and run again later",
+                    name);
+}

@@ -1,0 +1,452 @@
+#include "feature/jobs/job_batch.h"
+
+#include "base/telemetry/span.h"
+#include "driver/db/db_cluster.h"
+#include "feature/jobs/job_failing.h"
+#include "feature/jobs/job_lock.h"
+#include "feature/jobs/job_rivals.h"
+#include "model/typed/job_detail.h"
+
+#include <stdlib.h>
+
+/* A transaction starts no further job after running this long. */
+#define HANDLERS_US (CLOCK_SECOND / 20)
+/* A step starts no further transaction after running this long. */
+#define STEP_US (CLOCK_SECOND / 2)
+/* A lock wait that fails after at least this duration is treated as a long
+ * wait. */
+#define LONG_WAIT_US (CLOCK_SECOND / 5)
+/* For this duration after a long lock wait, further lock waits are kept
+ * short. */
+#define SHORT_WAITS_US (2 * CLOCK_SECOND)
+#define LOSSES_ALONE   3
+#define LOSSES_MAX     13
+
+#define CONFIRMED "; requests that had succeeded: "
+
+/* What the transactions of one step share. */
+struct step {
+    int64_t until; /* monotonic; the end of the step */
+    bool decided;  /* the step has decided the outcome of a job */
+    struct job_rivals rivals;
+};
+
+struct pass {
+    struct job_batch *batch;
+    struct step *step;
+    struct applier applier;
+    struct task **tasks;
+    struct unit *units;
+    size_t count;
+    struct failure failure;
+    bool explained; /* `failure` says why the transaction failed */
+};
+
+/* Returns the number of requests that succeeded in the job's earlier attempts,
+ * as recorded in its last error. */
+static int confirmed_before(const struct job *job)
+{
+    const char *note = job->error != NULL && job->gave_up == NULL
+                           ? strstr(job->error, CONFIRMED)
+                           : NULL;
+
+    return note != NULL ? (int)strtol(note + strlen(CONFIRMED), NULL, 10) : 0;
+}
+
+static void fail(const struct pass *p, struct task *task)
+{
+    int confirmed = journal_confirmed(&task->journal);
+    struct buffer error = BUFFER_EMPTY;
+
+    if (confirmed < confirmed_before(&task->job))
+        confirmed = confirmed_before(&task->job);
+    buffer_append_string(&error, p->failure.reason);
+    if (confirmed > 0)
+        buffer_printf(&error, CONFIRMED "%d", confirmed);
+    p->step->decided = true;
+    task->state = TASK_FAILED;
+    task->permanent = p->failure.permanent;
+    task->snooze_us = p->failure.snooze_us;
+    task->job.error = arena_string(p->batch->env->arena, buffer_text(&error));
+    task->job.trace = arena_string(p->batch->env->arena,
+                                   text_of(p->failure.trace));
+    buffer_free(&error);
+}
+
+/* Completes a task. If it did not repeat all requests of an earlier attempt,
+ * this only logs a warning, because a retry may skip a call on purpose. */
+static void complete(const struct pass *p, struct task *task)
+{
+    int before = confirmed_before(&task->job);
+
+    task->state = TASK_GONE;
+    journal_complete(&task->journal);
+    p->batch->completed += task->job.gave_up == NULL;
+    if (before > journal_confirmed(&task->journal))
+        log_write(
+            p->batch->log, LOG_WARN,
+            &(struct log_about){.consumer = task->job.listener, .every = true},
+            "job %s completed without repeating all %d requests that "
+            "succeeded in an earlier attempt; their results may not be "
+            "recorded",
+            typed_store_id(p->batch->env->arena, &task->job.id).data, before);
+}
+
+bool job_batch_is_ready(const struct task *task)
+{
+    if (task->state == TASK_LOCKED)
+        return clock_monotonic() >= task->resume_at;
+    return task->state == TASK_OPEN && !journal_waits(&task->journal);
+}
+
+/* A job can expire while those before it run. It then returns to the queue,
+ * and its next claim fails it. */
+static bool has_expired(const struct pass *p, const struct task *task)
+{
+    const struct typed_env *env = p->batch->env;
+    int64_t now;
+
+    return !task->started && task->job.gave_up == NULL &&
+           db_clock_known(env->db, &now) &&
+           job_is_expired(&task->job, p->batch->declaration,
+                          clock_shift(env->clock, now));
+}
+
+static bool may_run(const struct pass *p, const struct task *task)
+{
+    return job_batch_is_ready(task) &&
+           (task->journal.count > 0 ||
+            (p->batch->room > 0 && !has_expired(p, task)));
+}
+
+/* Chooses how long to wait for locks. One transaction often blocks many jobs,
+ * and each wait delays the remaining jobs. */
+static enum db_wait lock_wait(const struct pass *p)
+{
+    if (clock_monotonic() < *p->batch->short_waits_until)
+        return DB_WAIT_LEAST;
+    return p->count > 1 ? DB_WAIT_YIELD : DB_WAIT_BRIEF;
+}
+
+static enum status acknowledge(const struct pass *p, struct diag *diag)
+{
+    const struct typed_env *env = p->batch->env;
+    struct jobs jobs = {.count = 0};
+    int64_t now = 0;
+    enum status status = job_store_now(env, &now, diag);
+
+    for (size_t i = 0; i < p->count; i++) {
+        struct job *job = job_add(&jobs, &p->tasks[i]->job, env->arena);
+
+        job_set(job, JOB_DONE, now);
+        if (job_lock_waits(job) > 0)
+            job->error = NULL;
+        if (job->gave_up != NULL)
+            job_failing_end(job, now);
+    }
+    if (status == STATUS_OK)
+        status = db_begin(env->db, diag);
+    if (status == STATUS_OK)
+        status = job_store_write(env, JOB_UPDATE_IF_OWNED, &jobs, diag);
+    if (status == STATUS_OK)
+        status = db_lock_wait(env->db, lock_wait(p), diag);
+    return status == STATUS_OK ? db_flush(env->db, NULL, diag) : status;
+}
+
+/* on_failed has its own delivery id, so that its idempotency keys differ from
+ * those of the handler. */
+static struct effects_scope begin_run(const struct pass *p, struct task *task)
+{
+    const struct job *job = &task->job;
+    struct effects_scope scope;
+
+    if (job->gave_up == NULL)
+        return journal_begin(&task->journal, p->batch->calls, &job->id,
+                             p->count == 1);
+    task->hook_id = uuid_v5(&job->id, TEXT_LITERAL("on_failed"));
+    scope = journal_begin(&task->journal, p->batch->calls, &task->hook_id,
+                          p->count == 1);
+    scope.gave_up = job->gave_up;
+    return scope;
+}
+
+static enum status run_handler(struct pass *p, size_t i,
+                               enum apply_verdict *verdict, struct diag *diag)
+{
+    const struct job_batch *batch = p->batch;
+    struct message *message = (struct message *)p->units[i].message;
+    struct task *task = p->tasks[i];
+    struct span span = {.tracer = NULL};
+    enum status status;
+
+    if (batch->tracer != NULL &&
+        span_continue(&span, batch->tracer, SPAN_CONSUMER,
+                      traceparent_get(message->metadata)))
+        message->span = span.traceparent;
+    listener_set_scope(batch->listener, begin_run(p, task));
+    status = p->applier.ops->apply(p->applier.self, batch->env->db, i, verdict,
+                                   &p->failure, diag);
+    message->span = NULL;
+    if (span.tracer == NULL)
+        return status;
+    if (status != STATUS_OK || task->journal.suspended) {
+        buffer_free(&span.json); /* the handler runs again */
+        return status;
+    }
+    span_message(&span, &(struct span_message){
+                            "process", NULL, batch->declaration->source,
+                            typed_store_id(batch->env->arena, &message->id),
+                            message->type});
+    span_text(&span, "moontide.key", message->key);
+    span_integer(&span, "moontide.attempt", task->job.attempts);
+    span_end(&span, "process", task->job.listener,
+             *verdict != APPLY_DONE ? p->failure.reason : NULL);
+    return status;
+}
+
+/* A batch that cannot yield at once would hold one job's locks while it waits
+ * for those of another job. */
+static bool may_deadlock(const struct job_batch *batch)
+{
+    return (db_abilities(batch->env->db) & DB_ALWAYS_WAITS) != 0 &&
+           batch->declaration->delivery.batch == 0 &&
+           listener_may_lock(batch->listener);
+}
+
+static enum status run_handlers(struct pass *p, struct diag *diag)
+{
+    struct job_batch *batch = p->batch;
+    struct db *db = batch->env->db;
+    int64_t until = clock_monotonic() + HANDLERS_US;
+    enum status status = p->applier.ops->begin(p->applier.self, db, p->units,
+                                               p->count, 0, diag);
+
+    for (size_t i = 0;
+         status == STATUS_OK && i < p->count && p->step->rivals.count == 0 &&
+         (i == 0 || (clock_monotonic() < until && !batch->isolates));
+         i++) {
+        struct task *task = p->tasks[i];
+        bool fresh = task->journal.count == 0;
+        enum apply_verdict verdict = APPLY_DONE;
+
+        if (!may_run(p, task))
+            continue;
+        task->state = TASK_OPEN;
+        status = run_handler(p, i, &verdict, diag);
+        batch->started += !task->started;
+        task->started = true;
+        batch->room -= fresh && task->journal.suspended &&
+                       task->journal.count > 0;
+        batch->blocked |= task->journal.blocks;
+        batch->isolates |= task->journal.blocks || may_deadlock(batch);
+        if (status != STATUS_OK)
+            return status;
+        p->explained = verdict == APPLY_STUCK ||
+                       (verdict == APPLY_FAILED &&
+                        p->failure.blame == BLAME_HOST);
+        if (p->explained)
+            return STATUS_FAILED;
+        task->done = verdict == APPLY_DONE;
+        if (task->done)
+            status = job_rivals_find(&p->step->rivals, diag);
+        else if (!task->journal.suspended)
+            fail(p, task);
+    }
+    return status;
+}
+
+static enum status commit(struct pass *p, struct diag *diag)
+{
+    const struct typed_env *env = p->batch->env;
+    struct job_rivals *rivals = &p->step->rivals;
+    struct jobs done = {.count = 0}, others = {.count = 0};
+    const bool cut = rivals->count > 0;
+    enum status status;
+
+    for (size_t i = 0; i < p->count; i++)
+        job_add(p->tasks[i]->done ? &done : &others, &p->tasks[i]->job,
+                env->arena);
+    if (done.count == 0)
+        return STATUS_OK;
+    for (size_t i = 0; i < done.count; i++)
+        if (done.items[i].gave_up != NULL)
+            job_failing_end(&done.items[i], 0);
+    status = job_store_write(env, JOB_UPDATE, &others, diag);
+    if (status == STATUS_OK)
+        status = job_rivals_expose(rivals, diag);
+    if (status == STATUS_OK)
+        status = p->applier.ops->finish(p->applier.self, env->db, &p->failure,
+                                        diag);
+    p->explained = status == STATUS_FAILED;
+    db_deadline(env->db, clock_monotonic() + p->batch->time_limit);
+    if (status == STATUS_OK)
+        status = db_flush(env->db, NULL, diag);
+    db_deadline(env->db, 0);
+    if (status == STATUS_OK)
+        status = job_rivals_reclaim(rivals, diag);
+    if (status == STATUS_OK)
+        status = job_detail_update(env, &done, diag);
+    if (status == STATUS_OK && job_limits_keys(p->batch->declaration))
+        status = db_lock_wait(env->db, DB_WAIT_USUAL, diag);
+    if (status == STATUS_OK && job_limits_keys(p->batch->declaration))
+        status = job_store_pass_keys(env, &done, diag);
+    if (status == STATUS_OK)
+        status = db_commit(env->db, NULL, diag);
+    if (status != STATUS_OK)
+        return status;
+    p->step->decided = true;
+    for (size_t i = 0; i < p->count; i++)
+        if (p->tasks[i]->done)
+            complete(p, p->tasks[i]);
+    for (size_t i = 0; i < rivals->count; i++)
+        rivals->found[i]->state = TASK_GONE;
+    /* The other half of a split batch must not overtake the jobs that this
+     * transaction has left out. */
+    if (cut)
+        p->step->until = 0;
+    return STATUS_OK;
+}
+
+static void explain(struct pass *p, enum status status, const struct diag *diag)
+{
+    const char *where = p->applier.ops->where(p->applier.self,
+                                              db_failed_tag(p->batch->env->db));
+    const char *class = status == STATUS_FAILED ? "timeout" : "sql";
+
+    if (status == STATUS_UNIQUE || !applier_is_fault(status))
+        class = status_word(status);
+    failure_of_statement(&p->failure, class, where, diag);
+}
+
+static enum status run(struct pass *p, struct diag *diag);
+
+static enum status run_halves(const struct pass *p, struct diag *diag)
+{
+    struct pass half = *p;
+    enum status status;
+
+    half.count = p->count / 2;
+    status = run(&half, diag);
+    half.tasks += half.count;
+    half.units += half.count;
+    half.count = p->count - half.count;
+    return status == STATUS_OK ? run(&half, diag) : status;
+}
+
+static void postpone(const struct pass *p, struct task *task, bool counts)
+{
+    const char *cause = strchr(p->failure.reason, ' ') + 1;
+    int64_t delay = job_lock_postpone(&task->job, cause, counts,
+                                      p->batch->env->arena);
+
+    p->step->decided = true;
+    task->state = TASK_LOCKED;
+    task->resume_at = clock_monotonic() + delay;
+    if (delay == 0)
+        fail(p, task);
+}
+
+/* Runs the jobs in one transaction. Sets *blamed if one of the jobs caused the
+ * returned error. */
+static enum status transact(struct pass *p, bool *blamed, struct diag *diag)
+{
+    struct db *db = p->batch->env->db;
+    enum status status = acknowledge(p, diag);
+    bool began = status == STATUS_OK;
+
+    p->explained = false;
+    if (began)
+        status = run_handlers(p, diag);
+    if (status == STATUS_OK)
+        status = commit(p, diag);
+    if (began && status != STATUS_OK && !p->explained)
+        explain(p, status, diag);
+    db_rollback(db);
+    p->step->rivals.count = 0;
+    for (size_t i = 0; i < p->count; i++)
+        p->tasks[i]->done = false;
+    if (began)
+        p->applier.ops->end(p->applier.self);
+    if (began && applier_is_fault(status) &&
+        failure_check_blame(&p->failure, diag) != STATUS_OK)
+        status = diag->status;
+    if (began && status == STATUS_LOST && !db_is_fenced(db) &&
+        ++p->tasks[0]->losses >= LOSSES_MAX)
+        fail(p, p->tasks[0]);
+    *blamed = began && (status == STATUS_CONFLICT || applier_is_fault(status));
+    return status;
+}
+
+static enum status run(struct pass *p, struct diag *diag)
+{
+    struct job_batch *batch = p->batch;
+    struct task *first = p->tasks[0];
+    int64_t began = clock_monotonic();
+    size_t size = (size_t)batch->declaration->delivery.batch;
+    bool blamed;
+    enum status status;
+
+    if ((p->step->decided && began >= p->step->until) ||
+        (p->count == 1 && !may_run(p, first)))
+        return STATUS_OK;
+    if (p->count > 1 && (batch->isolates || first->losses >= LOSSES_ALONE ||
+                         (size > 0 && p->count > size)))
+        return run_halves(p, diag);
+    status = transact(p, &blamed, diag);
+    if (status != STATUS_OK && !blamed)
+        return status;
+    if (status == STATUS_CONFLICT && began >= *batch->short_waits_until &&
+        clock_monotonic() - began >= LONG_WAIT_US)
+        *batch->short_waits_until = clock_monotonic() + SHORT_WAITS_US;
+    if (p->count > 1)
+        return blamed || batch->isolates ? run_halves(p, diag) : STATUS_OK;
+    if (status == STATUS_CONFLICT && first->state == TASK_OPEN)
+        postpone(p, first, !db_cluster_is_conflict(diag));
+    else if (blamed && first->state == TASK_OPEN && !first->journal.suspended)
+        fail(p, first);
+    return STATUS_OK;
+}
+
+enum status job_batch_run(struct job_batch *batch, struct task *tasks,
+                          size_t count, struct diag *diag)
+{
+    struct arena *arena = batch->env->arena;
+    struct step step = {
+        .until = clock_monotonic() + STEP_US,
+        .rivals = {.batch = batch, .tasks = tasks, .ntasks = count}};
+    struct pass p = {
+        .batch = batch,
+        .step = &step,
+        .applier = listener_applier(batch->listener),
+        .tasks = arena_alloc(arena, count * sizeof(void *)),
+        .units = arena_alloc(arena, count * sizeof(*p.units)),
+    };
+    struct jobs ready = {.count = 0};
+    struct typed_event *events;
+    enum status status;
+
+    for (size_t i = 0; i < count; i++) {
+        p.tasks[ready.count] = &tasks[i];
+        if (job_batch_is_ready(&tasks[i]))
+            job_add(&ready, &tasks[i].job, arena);
+    }
+    status = job_store_events(batch->env, &ready, &events, diag);
+    for (size_t i = 0; status == STATUS_OK && i < ready.count; i++) {
+        if (ready.items[i].gave_up != NULL &&
+            (events[i].error != NULL || events[i].type == NULL)) {
+            /* on_failed must also learn of a job whose event is unreadable. */
+            events[i].message.type = text_of(ready.items[i].type);
+            events[i].message.key = text_of(ready.items[i].key);
+            events[i].message.payload = TEXT_LITERAL("{}");
+        } else if (events[i].error != NULL) {
+            failure_set(&p.failure, true, "decode", "%s", events[i].error);
+            fail(&p, p.tasks[i]);
+            continue;
+        }
+        p.tasks[p.count] = p.tasks[i];
+        p.units[p.count++] = (struct unit){.message = &events[i].message,
+                                           .key = events[i].message.key,
+                                           .attempt = ready.items[i].attempts};
+    }
+    return status == STATUS_OK && p.count > 0 ? run(&p, diag) : status;
+}

@@ -1,0 +1,376 @@
+#include "feature/jobs/job_claim.h"
+
+#include "base/map.h"
+#include "base/sizes.h"
+#include "driver/net/rate.h"
+#include "feature/jobs/job_failing.h"
+#include "model/typed/job_detail.h"
+#include "sql_statements.h"
+
+#define LEASE_EXPIRED                                                          \
+    "crash: the worker stopped responding during this attempt, and its lease " \
+    "expired"
+
+struct ordering {
+    struct jobs *jobs;
+    struct map places;
+};
+
+static enum status take_held(void *arg, struct db_rows *row, struct diag *diag)
+{
+    const struct ordering *o = arg;
+    const struct uuid id = db_get_uuid(row, 0);
+    int64_t place = map_get(&o->places, uuid_bytes(&id));
+
+    (void)diag;
+    if (place != MAP_ABSENT)
+        job_set(&o->jobs->items[place], JOB_HELD, 0);
+    return STATUS_OK;
+}
+
+/* The number of jobs per key that run or are about to. */
+struct key_counts {
+    struct map counts;
+    struct arena *arena;
+};
+
+static int64_t count_key(struct key_counts *keys, struct text key)
+{
+    bool added;
+    int64_t count;
+
+    key = arena_copy(keys->arena, key);
+    count = map_put(&keys->counts, key, 0, &added) + 1;
+    map_set(&keys->counts, key, count);
+    return count;
+}
+
+static enum status take_key(void *arg, struct db_rows *row, struct diag *diag)
+{
+    (void)diag;
+    if (!db_is_null(row, 0))
+        count_key(arg, db_get_text(row, 0));
+    return STATUS_OK;
+}
+
+static enum status hold_excess(const struct typed_env *env,
+                               const struct declaration *listener,
+                               struct jobs *jobs, struct diag *diag)
+{
+    const struct db_value name = db_string(listener->name);
+    struct key_counts keys = {.arena = env->arena};
+    enum status status = db_rows_each(
+        env->db, catalog_sql(env->catalog, SQL_JOB_RUNNING_KEYS), &name, 1,
+        take_key, &keys, diag);
+
+    for (struct job *job = jobs->items; job < jobs->items + jobs->count; job++)
+        if (job->key != NULL && count_key(&keys, text_of(job->key)) >
+                                    listener->delivery.key_concurrency)
+            job_set(job, JOB_HELD, 0);
+    map_free(&keys.counts);
+    return status;
+}
+
+enum status job_claim_order(const struct typed_env *env,
+                            const struct declaration *listener,
+                            struct jobs *jobs, struct diag *diag)
+{
+    struct ordering ordering = {.jobs = jobs};
+    struct db_value ids;
+    enum status status;
+    bool added;
+
+    for (size_t i = 0; i < jobs->count; i++)
+        job_set(&jobs->items[i], JOB_PENDING, 0);
+    if (!job_limits_keys(listener) || jobs->count == 0)
+        return STATUS_OK;
+    if (!listener->delivery.ordered)
+        return hold_excess(env, listener, jobs, diag);
+    for (size_t i = 0; i < jobs->count; i++)
+        map_put(&ordering.places, uuid_bytes(&jobs->items[i].id), (int64_t)i,
+                &added);
+    ids = job_ids(jobs, env->arena);
+    status = db_rows_each(env->db, catalog_sql(env->catalog, SQL_JOB_HELD),
+                          &ids, 1, take_held, &ordering, diag);
+    map_free(&ordering.places);
+    return status;
+}
+
+enum status job_claim_write(const struct typed_env *env,
+                            const struct declaration *listener,
+                            enum job_write how, const struct jobs *jobs,
+                            struct diag *diag)
+{
+    struct jobs stopped = {.count = 0};
+    enum status status = job_store_write(env, how, jobs, diag);
+
+    for (size_t i = 0; job_limits_keys(listener) && i < jobs->count; i++) {
+        const struct job *job = &jobs->items[i];
+
+        /* With `ordered`, a stopped job keeps its key, but its on_failed may
+         * have held back an earlier job. */
+        if (job->status != JOB_PENDING && job->status != JOB_HELD &&
+            job->status != JOB_RUNNING &&
+            (!listener->delivery.ordered || job->gave_up != NULL))
+            job_add(&stopped, job, env->arena);
+    }
+    if (status == STATUS_OK)
+        status = job_detail_update(env, jobs, diag);
+    return status == STATUS_OK ? job_store_pass_keys(env, &stopped, diag)
+                               : status;
+}
+
+static bool is_exclusive(const struct delivery_rule *rule)
+{
+    return rule->ordered || rule->concurrency > 0 || rule->key_concurrency > 0;
+}
+
+enum status job_claim_supersede(const struct typed_env *env,
+                                const struct declaration *listener,
+                                int64_t until, struct diag *diag)
+{
+    const struct delivery_rule *rule = &listener->delivery;
+    enum status status;
+
+    if (!is_exclusive(rule) || rule->nformer == 0)
+        return STATUS_OK;
+    status = db_begin(env->db, diag);
+    for (size_t i = 0; status == STATUS_OK && i < rule->nformer; i++)
+        status = job_store_set_rate(env, rule->former[i].data,
+                                    until + JOB_SUPERSEDED_US, diag);
+    return job_store_end(env, status, diag);
+}
+
+/* Takes over the jobs under the listener's former names. The limits must also
+ * count the jobs that outdated hosts have just emitted. */
+static enum status adopt_former(const struct typed_env *env,
+                                const struct declaration *listener,
+                                struct diag *diag)
+{
+    const struct delivery_rule *rule = &listener->delivery;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0;
+         status == STATUS_OK && is_exclusive(rule) && i < rule->nformer; i++)
+        status = job_store_change(env, SQL_JOB_RENAME, listener->name,
+                                  rule->former[i].data, diag);
+    return status;
+}
+
+static enum status apply_limits(const struct typed_env *env,
+                                struct job_claim *claim, int64_t *now,
+                                struct diag *diag)
+{
+    const struct delivery_rule *rule = &claim->listener->delivery;
+    enum status status = STATUS_OK;
+    int64_t running = 0;
+
+    if (is_exclusive(rule) || rule->interval_us > 0 || rule->throttles)
+        status = job_store_lock(env, claim->listener->name, &claim->rate_at,
+                                diag);
+    if (status == STATUS_OK)
+        status = job_store_now(env, now, diag);
+    if (claim->rate_at > *now + JOB_SUPERSEDED_US) {
+        claim->rate_at -= JOB_SUPERSEDED_US;
+        claim->limit = 0;
+        claim->superseded = true;
+        return status;
+    }
+    if (rule->throttles && claim->rate_at > *now + rule->interval_us) {
+        claim->limit = 0;
+        return status;
+    }
+    if (status == STATUS_OK && rule->concurrency > 0) {
+        status = job_store_count(env, claim->listener->name, JOB_RUNNING,
+                                 &running, diag);
+        if (rule->concurrency - running < claim->limit)
+            claim->limit = rule->concurrency - running;
+    }
+    if (rule->interval_us > 0) {
+        int64_t allowed = rate_allowance(&claim->rate_at, rule->interval_us,
+                                         *now);
+
+        if (allowed < claim->limit)
+            claim->limit = allowed;
+    } else {
+        claim->rate_at = 0;
+    }
+    return status;
+}
+
+static void screen(const struct typed_env *env,
+                   const struct declaration *listener, struct job *job,
+                   int64_t now)
+{
+    struct failure failure;
+
+    if (!declaration_reads(listener, text_of(job->type))) {
+        job_set(job, JOB_BLOCKED, 0);
+    } else if (job_is_expired(job, listener, now)) {
+        failure_set(&failure, true, "expired",
+                    "the job is older than max_age; last error: %s",
+                    job->error != NULL ? job->error : "none");
+        job->error = arena_string(env->arena, text_of(failure.reason));
+        job->erred = true;
+        job_failing_begin(job, listener, now);
+    }
+}
+
+/* A crash costs every job of its batch an attempt. A job therefore runs alone
+ * on its last attempt or after an expired lease, so that it cannot fail because
+ * of another job. */
+static bool runs_alone(const struct declaration *listener,
+                       const struct job *job)
+{
+    return job->attempts + 1 >= listener->policy.retry.attempts ||
+           (job->error != NULL && strcmp(job->error, LEASE_EXPIRED) == 0);
+}
+
+static void choose(const struct typed_env *env, struct job_claim *claim,
+                   struct jobs *window, int64_t now)
+{
+    const struct uuid token = uuid_v7(env->ids, now);
+    int64_t taken = 0, bytes = 0;
+
+    for (size_t i = 0; i < window->count; i++) {
+        struct job *job = &window->items[i];
+
+        screen(env, claim->listener, job, now);
+        if (job->status == JOB_PENDING) {
+            if (runs_alone(claim->listener, job) ||
+                bytes >= SIZE(JOB_BATCH_BYTES))
+                claim->limit = taken > 0 ? taken : 1;
+            if (taken == claim->limit)
+                continue;
+            taken++;
+            bytes += job->size;
+            job->attempts++;
+            job->attempted_at = now;
+            job->token = token;
+            job_set(job, JOB_RUNNING, now + claim->lease_us);
+        }
+        job_add(&claim->changed, job, env->arena);
+    }
+    claim->rate_at += taken * claim->listener->delivery.interval_us;
+}
+
+enum status job_claim(const struct typed_env *env, struct job_claim *claim,
+                      struct diag *diag)
+{
+    const struct declaration *d = claim->listener;
+    struct jobs window = {.count = 0};
+    int64_t now = 0;
+    enum status status = db_begin(env->db, diag);
+
+    if (status == STATUS_OK)
+        status = adopt_former(env, d, diag);
+    if (status == STATUS_OK)
+        status = apply_limits(env, claim, &now, diag);
+    if (status == STATUS_OK && claim->limit > 0)
+        status = job_store_take(
+            env, d->name, JOB_PENDING, CLOCK_MAX,
+            claim->limit + (job_limits_keys(d) ? SIZE(JOB_ORDERED_WINDOW) : 0),
+            &window, diag);
+    if (status == STATUS_OK)
+        status = job_claim_order(env, d, &window, diag);
+    if (status == STATUS_OK) {
+        choose(env, claim, &window, now);
+        status = job_claim_write(env, d, JOB_UPDATE, &claim->changed, diag);
+    }
+    if (status == STATUS_OK && d->delivery.interval_us > 0 &&
+        !claim->superseded)
+        status = job_store_set_rate(env, d->name, claim->rate_at, diag);
+    return job_store_end(env, status, diag);
+}
+
+/* Decides what becomes of a failing job. Returns false if it must wait for the
+ * next claim: after a crash, on_failed runs alone. */
+static bool choose_failing(const struct typed_env *env,
+                           const struct job_claim *claim, struct job *job,
+                           int64_t now)
+{
+    if (job->hook_tries > 0 && claim->changed.count > 0)
+        return false;
+    if (job->gave_up == NULL)
+        job->gave_up = job->error != NULL ? job->error : "";
+    if (!claim->listener->delivery.on_failed) {
+        job_failing_end(job, now);
+    } else if (job->hook_tries >= JOB_HOOK_TRIES) {
+        job_failing_abandon(job, now, env->arena);
+    } else {
+        job->hook_tries++;
+        job->token = uuid_v7(env->ids, now);
+        job_set(job, JOB_RUNNING, now + claim->lease_us);
+    }
+    return true;
+}
+
+enum status job_claim_failing(const struct typed_env *env,
+                              struct job_claim *claim, struct diag *diag)
+{
+    struct jobs window = {.count = 0};
+    int64_t now = 0, bytes = 0;
+    enum status status = job_store_now(env, &now, diag);
+
+    if (status == STATUS_OK)
+        status = db_begin(env->db, diag);
+    if (status == STATUS_OK)
+        status = job_store_take(env, claim->listener->name, JOB_FAILING, now,
+                                claim->limit < SIZE(JOB_FAILING_BATCH)
+                                    ? claim->limit
+                                    : SIZE(JOB_FAILING_BATCH),
+                                &window, diag);
+    if (status == STATUS_OK)
+        status = job_detail_load(env, &window, diag);
+    for (size_t i = 0; status == STATUS_OK && i < window.count &&
+                       bytes < SIZE(JOB_BATCH_BYTES);
+         i++) {
+        struct job *job = &window.items[i];
+
+        if (!choose_failing(env, claim, job, now))
+            break;
+        job_add(&claim->changed, job, env->arena);
+        bytes += job->hook_tries > 1 ? SIZE(JOB_BATCH_BYTES) : job->size;
+    }
+    if (status == STATUS_OK)
+        status = job_claim_write(env, claim->listener, JOB_UPDATE,
+                                 &claim->changed, diag);
+    return job_store_end(env, status, diag);
+}
+
+static void requeue(const struct declaration *listener, struct job *job,
+                    int64_t now)
+{
+    if (job->status == JOB_RUNNING) {
+        job->error = LEASE_EXPIRED;
+        job->erred = job->gave_up == NULL;
+    }
+    if (job->status == JOB_RUNNING && job->gave_up != NULL)
+        job_set(job, JOB_FAILING, now);
+    else if (retry_policy_allows(&listener->policy.retry, job->attempts))
+        job_set(job, JOB_PENDING, 0);
+    else
+        job_failing_begin(job, listener, now);
+}
+
+enum status job_claim_requeue(const struct typed_env *env,
+                              const struct declaration *listener,
+                              enum job_status from, int64_t until,
+                              struct jobs *changed, struct diag *diag)
+{
+    int64_t now = 0;
+    enum status status = job_store_now(env, &now, diag);
+
+    if (status == STATUS_OK)
+        status = db_begin(env->db, diag);
+    if (status == STATUS_OK)
+        status = job_store_take(env, listener->name, from, until,
+                                SIZE(TYPED_PAGE_ROWS), changed, diag);
+    if (status == STATUS_OK)
+        status = job_detail_load(env, changed, diag);
+    for (size_t i = 0; i < changed->count; i++)
+        requeue(listener, &changed->items[i], now);
+    if (status == STATUS_OK)
+        status = job_claim_write(env, listener, JOB_UPDATE, changed, diag);
+    return job_store_end(env, status, diag);
+}

@@ -1,0 +1,62 @@
+/*
+ * Job claim -- the short transactions that decide which jobs of a listener
+ * run: claims, and the return of retries and expired leases to the queue.
+ */
+#ifndef HOST_FEATURE_JOBS_JOB_CLAIM_H
+#define HOST_FEATURE_JOBS_JOB_CLAIM_H
+
+#include "model/typed/job_store.h"
+
+/* A renamed listener prevents hosts that use its former name from claiming
+ * jobs. It stores an expiry time plus this offset as the former name's next
+ * start time. The offset distinguishes an expiry from a real start time. */
+#define JOB_SUPERSEDED_US (INT64_C(365000) * 86400 * CLOCK_SECOND)
+
+struct job_claim {
+    const struct declaration *listener;
+    int64_t lease_us;
+    int64_t limit;
+    /* Results of the claim, allocated in env->arena. */
+    struct jobs changed; /* the jobs with status running are the claimed ones */
+    int64_t rate_at; /* earliest time at which the rate limit allows the next
+                        start */
+    bool superseded; /* a host runs the listener under a newer name */
+};
+
+/** Claims the oldest pending jobs that the listener's rules allow. */
+enum status job_claim(const struct typed_env *env, struct job_claim *claim,
+                      struct diag *diag) MUST_CHECK;
+
+/** Claims jobs that wait for the listener's on_failed function. */
+enum status job_claim_failing(const struct typed_env *env,
+                              struct job_claim *claim,
+                              struct diag *diag) MUST_CHECK;
+
+/** Stops claims under the listener's former names until `until`, if the
+ * listener limits its running jobs. */
+enum status job_claim_supersede(const struct typed_env *env,
+                                const struct declaration *listener,
+                                int64_t until, struct diag *diag) MUST_CHECK;
+
+/** Requeues a batch of the scheduled, delayed or running jobs that are due by
+ * `until`. */
+enum status job_claim_requeue(const struct typed_env *env,
+                              const struct declaration *listener,
+                              enum job_status from, int64_t until,
+                              struct jobs *changed,
+                              struct diag *diag) MUST_CHECK;
+
+/** Sets each job in memory to JOB_HELD if it must wait for its key, or else to
+ * JOB_PENDING. */
+enum status job_claim_order(const struct typed_env *env,
+                            const struct declaration *listener,
+                            struct jobs *jobs, struct diag *diag) MUST_CHECK;
+
+/** Queues the changed jobs with their details. A job that stopped running
+ * makes room for a held job if the listener's rules allow it. */
+enum status job_claim_write(const struct typed_env *env,
+                            const struct declaration *listener,
+                            enum job_write how, const struct jobs *jobs,
+                            struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,129 @@
+#include "feature/jobs/plan_jobs.h"
+
+#include "app/optional_tables.h"
+#include "app/typed_events.h"
+#include "feature/jobs/job_upkeep.h"
+#include "feature/jobs/schedules.h"
+
+static void add_listener(struct plan *plan, const struct declaration *d,
+                         const struct job_heads *heads)
+{
+    for (size_t i = 0; i < heads->count; i++)
+        if (job_belongs_to(heads->items[i].listener, d)) {
+            plan_add(plan, CHANGE_RENAMED, d->name,
+                     "%s:%d: listener '%s' takes over the jobs of '%s'",
+                     d->file, d->line, d->name, heads->items[i].listener);
+            return;
+        }
+    plan_add(plan, CHANGE_ADDED, d->name,
+             "%s:%d: listener '%s' is new, and gets jobs for later events",
+             d->file, d->line, d->name);
+}
+
+static bool has_listener(const struct event_types *types, const char *name)
+{
+    for (size_t i = 0; i < types->nlisteners; i++)
+        if (types->listeners[i].delivery.mode == DELIVERY_DEFERRED &&
+            job_belongs_to(name, &types->listeners[i]))
+            return true;
+    return false;
+}
+
+enum status plan_jobs_listeners(struct plan *plan, struct diag *diag)
+{
+    const struct typed_env env = typed_events_env(plan->app, plan->script,
+                                                  &plan->arena);
+    struct job_heads heads = {.count = 0};
+    enum status status = STATUS_OK;
+
+    if (plan->for_status) /* it reports the blocked jobs itself */
+        return STATUS_OK;
+    if (optional_tables_can_read(plan->app, TABLE_JOB_LISTENERS) &&
+        optional_tables_can_read(plan->app, TABLE_JOBS))
+        status = job_store_heads(&env, &heads, diag);
+    /* A table of an unused feature may have any shape. */
+    if (status == STATUS_PERMANENT && env.types->nlisteners == 0)
+        return STATUS_OK;
+    for (size_t i = 0; status == STATUS_OK && i < env.types->nlisteners; i++) {
+        const struct declaration *d = &env.types->listeners[i];
+
+        if (d->delivery.mode == DELIVERY_DEFERRED &&
+            job_upkeep_head(&heads, d->name) == NULL)
+            add_listener(plan, d, &heads);
+    }
+    for (size_t i = 0; status == STATUS_OK && i < heads.count; i++) {
+        const char *name = heads.items[i].listener;
+
+        if (job_upkeep_has_jobs(&heads.items[i]) &&
+            !has_listener(env.types, name))
+            plan_add(
+                plan, CHANGE_REMOVED, name,
+                "listener '%s' has unfinished jobs, but these scripts do not "
+                "declare it; if it was renamed, set renamed_from, and "
+                "otherwise see `moontide jobs --listener %s`",
+                name, name);
+    }
+    return status;
+}
+
+static void add_removed_schedules(struct plan *plan,
+                                  const struct schedule_rows *rows)
+{
+    const struct schedule_declarations *list = script_schedules(plan->script);
+
+    for (size_t r = 0; r < rows->count; r++) {
+        const struct schedule_row *row = &rows->items[r];
+        bool declared = false;
+
+        for (size_t i = 0; i < list->count; i++)
+            declared |= schedules_row(plan->script, &list->items[i], rows) ==
+                        row;
+        if (!declared)
+            plan_add(plan, CHANGE_SCHEDULE, row->name,
+                     "schedule '%s' is not declared, so these scripts do not "
+                     "fire it",
+                     row->name);
+    }
+}
+
+enum status plan_jobs_schedules(struct plan *plan, struct diag *diag)
+{
+    const struct schedule_declarations *list = script_schedules(plan->script);
+    const struct typed_env env = typed_events_env(plan->app, plan->script,
+                                                  &plan->arena);
+    struct schedule_rows rows = {.count = 0};
+    enum status status = STATUS_OK;
+
+    if (plan->schedules != NULL)
+        rows = *plan->schedules;
+    else if (optional_tables_can_read(plan->app, TABLE_SCHEDULES))
+        status = schedule_store_list(&env, &rows, diag);
+    if (status == STATUS_PERMANENT && list->count == 0)
+        return STATUS_OK;
+    add_removed_schedules(plan, &rows);
+    for (size_t i = 0; status == STATUS_OK && i < list->count; i++) {
+        const struct schedule_declaration *s = &list->items[i];
+        const struct schedule_row *row = schedules_row(plan->script, s, &rows);
+        int64_t next;
+
+        if (row == NULL || strcmp(row->definition, s->digest) != 0) {
+            plan_add(plan, CHANGE_SCHEDULE, s->name, "%s:%d: schedule '%s' %s",
+                     s->file, s->line, s->name,
+                     row == NULL                       ? "is new"
+                     : strcmp(row->name, s->name) != 0 ? "is renamed"
+                                                       : "has changed");
+            continue;
+        }
+        if (row->next_at == CLOCK_MAX)
+            continue;
+        status = script_schedule_next(plan->script, s, row->next_at - 1, &next,
+                                      diag);
+        if (status == STATUS_OK && next != row->next_at)
+            plan_add(plan, CHANGE_TIME_ZONE, s->name,
+                     "%s:%d: schedule '%s' gets another due time, because the "
+                     "rules of its time zone differ from those of the last "
+                     "host; keep tzdata the same on all hosts",
+                     s->file, s->line, s->name);
+    }
+    return status;
+}

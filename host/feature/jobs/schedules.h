@@ -1,0 +1,56 @@
+/*
+ * Schedules -- deploys and fires the declared schedules. One transaction locks
+ * a schedule's row, emits the due events and advances the row, so each due time
+ * has one event over all hosts and crashes.
+ */
+#ifndef HOST_FEATURE_JOBS_SCHEDULES_H
+#define HOST_FEATURE_JOBS_SCHEDULES_H
+
+#include "app/application.h"
+#include "feature/jobs/schedule_store.h"
+
+/** How long a host waits before it repeats a step that has failed. */
+#define SCHEDULES_RETRY_US (5 * CLOCK_SECOND)
+
+/** NULL if the scripts, which may be NULL, do not declare the schedule. */
+const struct schedule_declaration *schedules_find(const struct script *script,
+                                                  const char *name);
+
+/** Returns the row that the schedule continues, or NULL for a new schedule. */
+const struct schedule_row *
+schedules_row(const struct script *script,
+              const struct schedule_declaration *schedule,
+              const struct schedule_rows *rows);
+
+/** Like schedule_event_check, and also requires the table if there are
+ * schedules. */
+enum status schedules_prepare(struct application *app,
+                              const struct script *script,
+                              struct diag *diag) MUST_CHECK;
+
+/** Stores the schedules of `script`, which replaces app->script in a reload.
+ * An earlier version also applies at once with `accept`, or if no host runs
+ * other scripts (`alone`). No transaction may be open. */
+enum status schedules_deploy(struct application *app,
+                             const struct script *script, bool accept,
+                             bool alone, struct diag *diag) MUST_CHECK;
+
+/** Stores one schedule of app->script, as the start of a host would. */
+enum status schedules_register(struct application *app,
+                               const struct schedule_declaration *schedule,
+                               struct diag *diag) MUST_CHECK;
+
+/** Whether schedules_step has work for the row at the time `now`. */
+bool schedules_is_due(const struct application *app,
+                      const struct schedule_declaration *schedule,
+                      const struct schedule_row *row, int64_t now);
+
+/** Works on the row called `stored_as`, unless another host is doing so. Sets
+ * *worked if it has advanced the schedule. A lasting error is also stored in
+ * the row, and leaves the due time unfired. */
+enum status schedules_step(struct application *app,
+                           const struct schedule_declaration *schedule,
+                           const char *stored_as, bool *worked,
+                           struct diag *diag) MUST_CHECK;
+
+#endif

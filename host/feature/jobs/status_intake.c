@@ -1,0 +1,218 @@
+#include "feature/jobs/status_intake.h"
+
+#include "app/status/status_word.h"
+#include "app/typed_events.h"
+#include "base/json_member.h"
+#include "feature/jobs/schedules.h"
+#include "store/schema/schema.h"
+
+/* Work that has waited this long is a problem, because hosts take it at once.
+ */
+#define OVERDUE_US (60 * CLOCK_SECOND)
+
+static void add_schedule(struct status_intake *intake, struct arena *arena,
+                         const struct status_schedule *schedule)
+{
+    intake->schedules = arena_grow(arena, intake->schedules, intake->nschedules,
+                                   sizeof(*schedule));
+    intake->schedules[intake->nschedules++] = *schedule;
+}
+
+static struct status_schedule describe(const struct schedule_row *row,
+                                       const struct script *script, int64_t now)
+{
+    const struct schedule_declaration *s = schedules_find(script, row->name);
+    struct status_schedule schedule = {*row, "active", NULL};
+
+    if (s != NULL && strcmp(s->digest, row->definition) == 0)
+        schedule.declaration = s;
+    if (script != NULL && s == NULL)
+        schedule.state = "undeclared";
+    else if (row->paused_at != 0)
+        schedule.state = "paused";
+    else if (row->error != NULL)
+        schedule.state = "failing";
+    else if (now - row->next_at > OVERDUE_US)
+        schedule.state = "overdue";
+    return schedule;
+}
+
+enum status status_intake_schedules(struct application *app,
+                                    const struct script *script,
+                                    struct arena *arena,
+                                    struct status_intake *intake,
+                                    struct diag *diag)
+{
+    const struct typed_env env = typed_events_env(app, script, arena);
+    const size_t declared = script != NULL ? script_schedules(script)->count
+                                           : 0;
+    struct schedule_rows rows = {.count = 0};
+    bool exists = false;
+    enum status status = application_clock(app, &intake->now, diag);
+
+    if (status == STATUS_OK)
+        status = schema_has_table(env.db, env.names, TABLE_SCHEDULES, &exists,
+                                  diag);
+    if (status == STATUS_OK && exists)
+        status = schedule_store_list(&env, &rows, diag);
+    intake->stored = rows;
+    for (size_t i = 0; status == STATUS_OK && i < rows.count; i++) {
+        const struct status_schedule stored = describe(&rows.items[i], script,
+                                                       intake->now);
+
+        add_schedule(intake, arena, &stored);
+    }
+    for (size_t i = 0; status == STATUS_OK && i < declared; i++) {
+        const struct schedule_declaration *s = &script_schedules(script)
+                                                    ->items[i];
+        /* A status report can outlive its scripts. */
+        struct status_schedule fresh = {
+            {.name = arena_string(arena, text_of(s->name)),
+             .timing = arena_string(arena, text_of(s->timing)),
+             .type = arena_string(arena, text_of(s->type))},
+            "new",
+            s};
+
+        if (schedule_store_find(&rows, s->name) != NULL)
+            continue;
+        status = script_schedule_next(script, s, intake->now,
+                                      &fresh.row.next_at, diag);
+        add_schedule(intake, arena, &fresh);
+    }
+    return status;
+}
+
+static void keep_problem(struct status_report *report, struct buffer *sentence)
+{
+    status_word_keep(&report->arena, &report->problems, &report->nproblems,
+                     sentence);
+}
+
+static void add_schedule_problem(struct status_report *report,
+                                 const struct status_schedule *schedule,
+                                 struct buffer *sentence)
+{
+    const struct schedule_row *row = &schedule->row;
+    const char *kind;
+
+    if (strcmp(schedule->state, "paused") == 0) {
+        kind = "schedule_paused";
+        buffer_printf(sentence,
+                      "schedule '%s' is paused; continue it with `moontide "
+                      "schedules resume`",
+                      row->name);
+        if (row->error != NULL)
+            buffer_printf(sentence, "; last error: %s", row->error);
+    } else if (strcmp(schedule->state, "failing") == 0) {
+        kind = "schedule_failing";
+        buffer_printf(sentence, "schedule '%s' cannot emit %s: %s", row->name,
+                      row->type, row->error);
+    } else if (strcmp(schedule->state, "overdue") == 0) {
+        kind = "schedule_overdue";
+        buffer_printf(sentence, "schedule '%s' is overdue by ", row->name);
+        status_word_age(sentence, report->intake->now - row->next_at);
+        buffer_append_string(
+            sentence,
+            ": no host runs its stored version; start or restart a host");
+    } else {
+        return;
+    }
+    keep_problem(report, sentence);
+    status_word_classify(report, kind, row->name, 0, row->error);
+}
+
+static void add_request_problems(struct status_report *report, int64_t now,
+                                 struct buffer *sentence)
+{
+    const struct request_counts *counts = &report->intake->requests;
+    int64_t dead = counts->count[REQUEST_BLOCKED] +
+                   counts->count[REQUEST_FAILED];
+
+    if (dead > 0) {
+        status_word_count(sentence, dead, "job request");
+        buffer_append_string(sentence, " could not be emitted; see `moontide "
+                                       "job-requests`, then retry or delete");
+        keep_problem(report, sentence);
+        status_word_classify(report, "job_requests_dead", NULL, dead, NULL);
+    }
+    if (counts->oldest_at != 0 && now - counts->oldest_at > OVERDUE_US) {
+        buffer_append_string(sentence, "a job request has been pending for ");
+        status_word_age(sentence, now - counts->oldest_at);
+        buffer_append_string(sentence,
+                             "; run a host that declares typed events and has "
+                             "all privileges on the table of job requests");
+        keep_problem(report, sentence);
+        status_word_classify(report, "job_requests_overdue", NULL,
+                             counts->count[REQUEST_PENDING], NULL);
+    }
+}
+
+void status_intake_add(struct application *app, const struct script *script,
+                       struct status_report *report)
+{
+    const struct typed_env env = typed_events_env(app, script, &report->arena);
+    struct status_intake *intake = arena_alloc_zero(&report->arena,
+                                                    sizeof(*intake));
+    struct buffer sentence = BUFFER_EMPTY;
+    struct diag diag;
+    bool exists = false;
+    int64_t now;
+
+    report->intake = intake;
+    /* An application without these features needs no privileges on their
+     * tables. */
+    if (status_intake_schedules(app, script, &report->arena, intake, &diag) !=
+            STATUS_OK &&
+        script != NULL && script_schedules(script)->count > 0) {
+        buffer_printf(&sentence, "the schedules cannot be read: %s",
+                      diag.message);
+        keep_problem(report, &sentence);
+    }
+    for (size_t i = 0; i < intake->nschedules; i++)
+        add_schedule_problem(report, &intake->schedules[i], &sentence);
+    if (schema_has_table(env.db, env.names, TABLE_JOB_REQUESTS, &exists,
+                         &diag) == STATUS_OK &&
+        exists &&
+        request_store_counts(&env, &intake->requests, &diag) == STATUS_OK &&
+        db_clock(env.db, &now, &diag) == STATUS_OK)
+        add_request_problems(report, now, &sentence);
+    buffer_free(&sentence);
+}
+
+void status_intake_write_schedule(const struct status_schedule *schedule,
+                                  struct buffer *out)
+{
+    const struct schedule_row *row = &schedule->row;
+    bool first = true;
+
+    buffer_append_char(out, '{');
+    json_member_string(out, &first, "name", row->name);
+    json_member_string(out, &first, "state", schedule->state);
+    json_member_string(out, &first, "timing", row->timing);
+    json_member_string(out, &first, "emit", row->type);
+    json_member_time(out, &first, "next_at", row->next_at);
+    json_member_time_or_null(out, &first, "last_at", row->last_at);
+    json_member_time_or_null(out, &first, "paused_at", row->paused_at);
+    json_member_string(out, &first, "last_error", row->error);
+}
+
+void status_intake_write(const struct status_report *report, struct buffer *out)
+{
+    static const struct status_intake none = {.nschedules = 0};
+    const struct status_intake *intake = report->intake != NULL ? report->intake
+                                                                : &none;
+    bool first = true;
+
+    buffer_append_string(out, ",\"schedules\":[");
+    for (size_t i = 0; i < intake->nschedules; i++) {
+        status_intake_write_schedule(&intake->schedules[i], out);
+        buffer_append_string(out, i + 1 < intake->nschedules ? "}," : "}");
+    }
+    buffer_append_string(out, "],\"job_requests\":{");
+    for (size_t i = 0; i <= REQUEST_FAILED; i++)
+        json_member_int64(out, &first, request_store_statuses[i],
+                          intake->requests.count[i]);
+    json_member_time_or_null(out, &first, "oldest_at",
+                             intake->requests.oldest_at);
+    buffer_append_char(out, '}');
+}

@@ -1,0 +1,47 @@
+/*
+ * Status of the intake -- the schedules and the job requests, and their
+ * problems.
+ */
+#ifndef HOST_FEATURE_JOBS_STATUS_INTAKE_H
+#define HOST_FEATURE_JOBS_STATUS_INTAKE_H
+
+#include "app/status/status.h"
+#include "feature/jobs/request_store.h"
+#include "feature/jobs/schedule_store.h"
+
+struct status_schedule {
+    struct schedule_row row;
+    /* "active", "paused", "failing", "overdue", "undeclared" or "new" */
+    const char *state;
+    /* NULL unless the scripts have the stored definition */
+    const struct schedule_declaration *declaration;
+};
+
+struct status_intake {
+    struct status_schedule *schedules;
+    size_t nschedules;
+    struct schedule_rows stored;
+    struct request_counts requests;
+    int64_t now; /* current time on the clock of the due times */
+};
+
+/** Reads the stored and the declared schedules into `arena`. `script` may be
+ * NULL. No transaction may be open. */
+enum status status_intake_schedules(struct application *app,
+                                    const struct script *script,
+                                    struct arena *arena,
+                                    struct status_intake *intake,
+                                    struct diag *diag) MUST_CHECK;
+
+/** Sets report->intake and adds its problems. No transaction may be open. */
+void status_intake_add(struct application *app, const struct script *script,
+                       struct status_report *report);
+
+/** Writes a schedule as a JSON object, without the closing brace. */
+void status_intake_write_schedule(const struct status_schedule *schedule,
+                                  struct buffer *out);
+/** Appends a comma and the JSON members `schedules` and `job_requests`. */
+void status_intake_write(const struct status_report *report,
+                         struct buffer *out);
+
+#endif

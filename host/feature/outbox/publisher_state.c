@@ -1,0 +1,108 @@
+#include "feature/outbox/publisher_state.h"
+
+#include "sql_statements.h"
+
+enum { COLUMNS = 3 };
+
+static enum status store(const struct outbox *outbox,
+                         const struct db_column columns[COLUMNS],
+                         const struct db_value values[COLUMNS],
+                         struct diag *diag)
+{
+    const struct db_table table = {
+        outbox->names->table[TABLE_OUTBOX_PUBLISHERS], columns, COLUMNS,
+        DB_HOST};
+    enum status status = db_begin(outbox->db, diag);
+
+    if (status == STATUS_OK)
+        status = db_queue_bulk(outbox->db, DB_UPSERT, &table, values, 1, -1,
+                               diag);
+    return outbox_commit(outbox->db, status, diag);
+}
+
+enum status publisher_state_pause(const struct outbox *outbox, const char *name,
+                                  bool paused, const char *reason,
+                                  struct diag *diag)
+{
+    static const struct db_column columns[COLUMNS] = {
+        {"publisher_name", DB_TEXT, DB_KEY},
+        {"paused", DB_BOOL, DB_SET},
+        {"pause_reason", DB_TEXT, DB_SET},
+    };
+    const struct db_value values[COLUMNS] = {
+        db_string(name), db_boolean(paused), db_string(reason)};
+
+    return store(outbox, columns, values, diag);
+}
+
+enum status publisher_state_outage(const struct outbox *outbox,
+                                   const char *name, const char *error,
+                                   int64_t delay_us, struct diag *diag)
+{
+    static const struct db_column columns[COLUMNS] = {
+        {"publisher_name", DB_TEXT, DB_KEY},
+        {"outage", DB_TEXT, DB_SET},
+        {"retry_at", DB_TIMESTAMP, DB_SET},
+    };
+    int64_t now = 0;
+    enum status status = db_clock(outbox->db, &now, diag);
+    const struct db_value values[COLUMNS] = {
+        db_string(name), db_string(error),
+        error != NULL ? db_timestamp(now + delay_us) : db_null()};
+
+    return status == STATUS_OK ? store(outbox, columns, values, diag) : status;
+}
+
+bool publisher_state_is_asked(const struct publisher_state *state)
+{
+    size_t len = state->outage != NULL ? strlen(state->outage) : 0;
+    size_t suffix = strlen(PUBLISHER_STATE_ASKED);
+
+    return len >= suffix &&
+           strcmp(state->outage + len - suffix, PUBLISHER_STATE_ASKED) == 0;
+}
+
+struct reading {
+    struct arena *arena;
+    struct publisher_states *states;
+};
+
+static enum status take_state(void *arg, struct db_rows *row, struct diag *diag)
+{
+    const struct reading *reading = arg;
+    struct publisher_states *states = reading->states;
+
+    (void)diag;
+    states->items = arena_grow(reading->arena, states->items, states->count,
+                               sizeof(*states->items));
+    states->items[states->count++] = (struct publisher_state){
+        .name = arena_string(reading->arena, db_get_text(row, 0)),
+        .paused = db_get_bool(row, 1),
+        .pause_reason = arena_string(reading->arena, outbox_text(row, 2)),
+        .outage = arena_string(reading->arena, outbox_text(row, 3)),
+        .retry_at = outbox_time(row, 4),
+    };
+    return STATUS_OK;
+}
+
+enum status publisher_states_read(const struct outbox *outbox,
+                                  struct arena *arena,
+                                  struct publisher_states *states,
+                                  struct diag *diag)
+{
+    struct reading reading = {arena, states};
+
+    *states = (struct publisher_states){.count = 0};
+    return db_rows_each(outbox->db,
+                        catalog_sql(outbox->catalog, SQL_OUTBOX_PUBLISHERS),
+                        NULL, 0, take_state, &reading, diag);
+}
+
+struct publisher_state
+publisher_states_find(const struct publisher_states *states, const char *name)
+{
+    for (size_t i = 0; i < states->count; i++)
+        if (strcmp(states->items[i].name, name) == 0)
+            return states->items[i];
+    return (struct publisher_state){.name = name};
+}

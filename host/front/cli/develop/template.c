@@ -1,0 +1,80 @@
+#include "front/cli/develop/template.h"
+
+#include "base/json.h"
+#include "script/vm/tool.h"
+
+#include <limits.h>
+#include <stdio.h>
+#include <unistd.h>
+
+struct reading {
+    struct arena *arena;
+    struct buffer annotations;
+    struct template_file *files;
+};
+
+/* Finds PREFIX/share/moontide/meta of an installed program; false if absent. */
+static bool find_annotations(char folder[PATH_MAX])
+{
+    static const char tail[] = "/share/moontide/meta";
+    char program[PATH_MAX];
+    ssize_t len = readlink("/proc/self/exe", program, sizeof(program) - 1);
+
+    if (len <= 0)
+        return false;
+    program[len] = '\0';
+    for (int i = 0; i < 2; i++) { /* PREFIX/bin/moontide */
+        char *slash = strrchr(program, '/');
+
+        if (slash == NULL)
+            return false;
+        *slash = '\0';
+    }
+    len = snprintf(folder, PATH_MAX, "%s%s", program, tail);
+    return len < PATH_MAX && access(folder, R_OK | X_OK) == 0;
+}
+
+static const char *take(lua_State *L, struct arena *arena, const char *key)
+{
+    const char *copy;
+
+    lua_getfield(L, -1, key);
+    copy = arena_string(arena, text_of(lua_tostring(L, -1)));
+    lua_pop(L, 1);
+    return copy;
+}
+
+static int read_files(lua_State *L)
+{
+    struct reading *r = lua_touserdata(L, 1);
+    size_t count;
+
+    tool_require(L, "moontide.template");
+    lua_pushstring(L, r->annotations.data);
+    lua_call(L, 1, 1);
+    count = lua_objlen(L, -1);
+    r->files = arena_alloc_zero(r->arena, (count + 1) * sizeof(*r->files));
+    for (size_t i = 0; i < count; i++) {
+        lua_rawgeti(L, -1, (int)i + 1);
+        r->files[i].path = take(L, r->arena, "path");
+        r->files[i].text = take(L, r->arena, "text");
+        lua_pop(L, 1);
+    }
+    return 0;
+}
+
+enum status template_files(struct arena *arena,
+                           const struct template_file **files,
+                           struct diag *diag)
+{
+    struct reading reading = {.arena = arena};
+    char folder[PATH_MAX];
+    enum status status;
+
+    if (find_annotations(folder))
+        json_write_string(&reading.annotations, text_of(folder));
+    status = tool_run(read_files, &reading, diag);
+    buffer_free(&reading.annotations);
+    *files = reading.files;
+    return status;
+}

@@ -1,0 +1,60 @@
+/* `moontide plan` -- prints what a deployment of the scripts would do. */
+#include "app/deploy/plan.h"
+
+#include "front/cli/printer.h"
+#include "store/schema/schema.h"
+
+#define EXIT_BLOCKED 3
+
+static bool awaits_first_start(const struct settings *settings)
+{
+    struct db *db;
+    struct diag ignored;
+    bool exists = false;
+    enum status status = application_connect(settings, true, &db, &ignored);
+
+    for (enum table_id id = 0;
+         status == STATUS_OK && !exists && id < TABLE_FIRST_OPTIONAL; id++)
+        status = schema_has_table(db, &settings->names, id, &exists, &ignored);
+    db_close(db);
+    return status == STATUS_OK && !exists && settings->schema_create;
+}
+
+enum status cli_plan(struct cli *cli, struct diag *diag)
+{
+    static const struct op report = {.name = "plan.report",
+                                     .params = op_no_params};
+    struct application app;
+    struct plan plan;
+    struct op_call call;
+    bool deployable;
+    enum status status = cli_open(cli, APPLICATION_SCRIPTS, &app, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    plan = (struct plan){.app = &app,
+                         .script = app.script,
+                         .occasion = PLAN_PREVIEW,
+                         .user = cli_value(cli, "user")};
+    status = application_reach(&app, APPLICATION_READ_ONLY, diag);
+    if (status == STATUS_OK)
+        status = plan_make(&plan, diag);
+    else if (status == STATUS_REFUSED && awaits_first_start(app.settings))
+        status = plan_make_first(&plan, diag);
+    op_begin(&call, &report);
+    deployable = plan_is_deployable(&plan);
+    buffer_append_string(&call.json, "{\"changes\":");
+    plan_write(&plan, SIZE_MAX, &call.json);
+    buffer_printf(&call.json, ",\"deployable\":%s}",
+                  deployable ? "true" : "false");
+    if (status == STATUS_OK && cli->json)
+        fprintf(cli->out, "%s\n", call.json.data);
+    else if (status == STATUS_OK)
+        status = printer_print(cli, &call, diag);
+    if (status == STATUS_OK && !deployable)
+        cli->exit_code = EXIT_BLOCKED;
+    op_end(&call);
+    plan_free(&plan);
+    application_close(&app);
+    return status;
+}

@@ -1,0 +1,175 @@
+#include "front/cli/cli.h"
+
+#include "app/application.h"
+#include "base/json.h"
+#include "base/json_member.h"
+#include "driver/db/url.h"
+#include "feature/erasure/erasure_indexes.h"
+#include "store/schema/schema.h"
+
+/* The scripts only add optional indexes, so the schema does without scripts
+ * that are missing or do not load. After true, the caller closes `app`. */
+static bool load_scripts(struct cli *cli, const struct settings *settings,
+                         struct application *app)
+{
+    struct diag diag;
+
+    if (application_load(settings, APPLICATION_EVENT_TYPES, TEXT_NONE, app,
+                         &diag) != STATUS_OK) {
+        if (!cli->quiet)
+            fputs("moontide: the scripts do not load, so any indexes for "
+                  "`personal` are omitted; see `moontide check`\n",
+                  cli->err);
+        return false;
+    }
+    if (app->script != NULL)
+        return true;
+    application_close(app);
+    return false;
+}
+
+static enum status print_schema(struct cli *cli, const char *dialect,
+                                const struct settings *settings,
+                                struct diag *diag)
+{
+    struct application app;
+    struct buffer ddl = BUFFER_EMPTY;
+    struct buffer out = BUFFER_EMPTY;
+    bool first = true;
+    enum status status = schema_print(
+        dialect, settings != NULL ? &settings->names : NULL, &ddl, diag);
+
+    if (status == STATUS_OK && settings != NULL &&
+        load_scripts(cli, settings, &app)) {
+        status = erasure_indexes_print(&app, dialect, &ddl, diag);
+        application_close(&app);
+    }
+    if (status == STATUS_OK && cli->json) {
+        buffer_append_char(&out, '{');
+        json_member_string(&out, &first, "dialect", dialect);
+        json_member_text(&out, &first, "ddl", buffer_text(&ddl));
+        buffer_append_string(&out, "}\n");
+        fwrite(out.data, 1, out.len, cli->out);
+    } else if (status == STATUS_OK) {
+        fwrite(buffer_text(&ddl).data, 1, ddl.len, cli->out);
+    }
+    buffer_free(&ddl);
+    buffer_free(&out);
+    return status;
+}
+
+/* Prints the report, which has one line per change. */
+static void print_report(struct cli *cli, struct text report)
+{
+    struct buffer out = BUFFER_EMPTY;
+
+    if (!cli->json) {
+        fwrite(report.data, 1, report.len, cli->out);
+        return;
+    }
+    buffer_append_string(&out, "{\"changes\":[");
+    for (size_t at = 0; at < report.len;) {
+        const char *line = report.data + at;
+        const char *end = memchr(line, '\n', report.len - at);
+        size_t len = end != NULL ? (size_t)(end - line) : report.len - at;
+
+        if (at > 0)
+            buffer_append_char(&out, ',');
+        json_write_string(&out, (struct text){line, len});
+        at += len + 1;
+    }
+    buffer_append_string(&out, "]}\n");
+    fwrite(out.data, 1, out.len, cli->out);
+    buffer_free(&out);
+}
+
+static enum status upgrade_schema(struct cli *cli,
+                                  const struct settings *settings,
+                                  struct diag *diag)
+{
+    struct schema_options options = {
+        .names = &settings->names,
+        .partitions = settings->partitions,
+        .create = true,
+    };
+    struct buffer report = BUFFER_EMPTY;
+    struct application app;
+    struct db *db;
+    enum status status = application_connect(settings, false, &db, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    status = schema_upgrade(db, &options, &report, diag);
+    if (status == STATUS_OK && load_scripts(cli, settings, &app)) {
+        status = erasure_indexes_create(&app, db, &report, diag);
+        application_close(&app);
+    }
+    if (status == STATUS_OK)
+        print_report(cli, buffer_text(&report));
+    buffer_free(&report);
+    db_close(db);
+    return status;
+}
+
+static void print_names(struct cli *cli, const struct names *names)
+{
+    struct buffer out = BUFFER_EMPTY;
+
+    schema_names(names, cli->json, &out);
+    fwrite(out.data, 1, out.len, cli->out);
+    buffer_free(&out);
+}
+
+/* Determines the server's SQL dialect. Printing the schema must also work while
+ * the server is unreachable. */
+static const char *server_dialect(struct cli *cli,
+                                  const struct settings *settings)
+{
+    const char *dialect = db_url_dialect(settings->database);
+    struct diag diag;
+    struct db *db;
+
+    if (!db_url_is_ambiguous(settings->database))
+        return dialect;
+    if (application_connect(settings, true, &db, &diag) == STATUS_OK)
+        dialect = db_dialect(db);
+    else
+        fprintf(cli->err,
+                "moontide: cannot ask the server for its dialect; assuming "
+                "--dialect %s\n",
+                dialect);
+    db_close(db);
+    return dialect;
+}
+
+enum status cli_schema(struct cli *cli, struct diag *diag)
+{
+    const char *word = cli->nargs > 0 ? cli->args[0] : "print";
+    const char *dialect = cli_value(cli, "dialect");
+    bool raw = cli_given(cli, "raw");
+    const struct settings *settings;
+    enum status status;
+
+    if (strcmp(word, "print") != 0) {
+        if (dialect != NULL || raw)
+            return diag_set(diag, STATUS_USAGE,
+                            "schema %s does not accept --dialect or --raw; "
+                            "they apply only to schema print",
+                            word);
+        status = cli_settings(cli, &settings, diag);
+        if (status != STATUS_OK)
+            return status;
+        if (strcmp(word, "upgrade") == 0)
+            return upgrade_schema(cli, settings, diag);
+        print_names(cli, &settings->names);
+        return STATUS_OK;
+    }
+    if (raw && dialect != NULL) /* needs no configuration */
+        return print_schema(cli, dialect, NULL, diag);
+    status = cli_settings(cli, &settings, diag);
+    if (status != STATUS_OK)
+        return status;
+    if (dialect == NULL)
+        dialect = server_dialect(cli, settings);
+    return print_schema(cli, dialect, raw ? NULL : settings, diag);
+}

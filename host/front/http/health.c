@@ -1,0 +1,74 @@
+#include "front/http/health.h"
+
+#include "engine/rows/owner.h"
+#include "store/topic/high_water_mark.h"
+
+static void answer_ok(struct admin_request *request)
+{
+    buffer_append_string(&request->response, "{\"status\":\"ok\"}");
+    request->code = 200;
+}
+
+static enum status note_abandoned(void *arg, struct db_rows *row,
+                                  struct diag *diag)
+{
+    (void)row, (void)diag;
+    *(bool *)arg = true;
+    return STATUS_OK;
+}
+
+/* An abandoned consumer does not fail the probe, which would take the routes of
+ * every remaining host out of service. */
+static void answer_abandoned(struct admin_request *request)
+{
+    buffer_append_string(
+        &request->response,
+        "{\"status\":\"ok\",\"warning\":\"a consumer has stopped "
+        "(see `moontide status`): " OWNER_ABANDONED "\"}");
+    request->code = 200;
+}
+
+/* The pool has verified the schema and loaded the scripts by now. */
+static void check_ready(const struct op_context *context,
+                        struct admin_request **requests, size_t count)
+{
+    struct high_water_mark mark;
+    bool abandoned = false;
+    struct diag diag;
+    enum status status = high_water_mark_read(context->app->db,
+                                              context->app->catalog,
+                                              TOPIC_EVENT_STORE, &mark, &diag);
+
+    if (status == STATUS_OK)
+        status = db_check_writable(context->app->db, &diag);
+    if (status == STATUS_OK)
+        (void)!owner_each_abandoned(context->app->db, context->app->catalog,
+                                    note_abandoned, &abandoned, &diag);
+    for (size_t i = 0; i < count; i++) {
+        requests[i]->failure = status;
+        if (abandoned)
+            answer_abandoned(requests[i]);
+        else if (status == STATUS_OK)
+            answer_ok(requests[i]);
+        else
+            admin_problem(requests[i], 503, "the database is unavailable");
+    }
+}
+
+static const struct op live = {.name = "livez",
+                               .doc = "Check that the server responds",
+                               .params = op_no_params};
+static const struct op ready = {
+    .name = "readyz",
+    .doc = "Check that the server can write to its database",
+    .params = op_no_params};
+
+const struct admin_route admin_health_routes[] = {
+    {.method = "GET", .path = "/livez", .op = &live, .prepare = answer_ok},
+    {.method = "GET", .path = "/healthz", .prepare = answer_ok},
+    {.method = "GET",
+     .path = "/readyz",
+     .op = &ready,
+     .task = {check_ready, ADMIN_LANE_HEALTH, true}},
+    {.path = NULL},
+};

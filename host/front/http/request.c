@@ -1,0 +1,207 @@
+#include "front/http/request.h"
+
+#include "base/json_member.h"
+#include "base/memory.h"
+#include "front/http/routes.h"
+
+#include <ctype.h>
+#include <microhttpd.h>
+#include <strings.h>
+
+void admin_fields_add(struct admin_fields *fields, struct arena *arena,
+                      const char *name, struct text value)
+{
+    fields->items = arena_grow(arena, fields->items, fields->count,
+                               sizeof(*fields->items));
+    fields->items[fields->count++] = (struct admin_field){name, value};
+}
+
+const char *admin_header(const struct admin_request *request, const char *name)
+{
+    for (size_t i = 0; i < request->headers.count; i++)
+        if (strcasecmp(request->headers.items[i].name, name) == 0)
+            return request->headers.items[i].value.data;
+    return NULL;
+}
+
+void admin_set_header(struct admin_request *request, const char *name,
+                      const char *value)
+{
+    admin_fields_add(&request->response_headers, &request->arena, name,
+                     arena_copy(&request->arena, text_of(value)));
+}
+
+struct text admin_unescape(struct arena *arena, struct text text)
+{
+    char *copy = (char *)arena_string(arena, text);
+
+    return (struct text){copy, MHD_http_unescape(copy)};
+}
+
+void admin_escape(struct buffer *out, struct text text)
+{
+    for (size_t i = 0; i < text.len; i++) {
+        unsigned char c = (unsigned char)text.data[i];
+
+        if (c < 0x80 &&
+            (isalnum(c) || c == '-' || c == '.' || c == '_' || c == '~'))
+            buffer_append_char(out, (char)c);
+        else
+            buffer_printf(out, "%%%02X", c);
+    }
+}
+
+void admin_set_position(struct admin_request *request, const char *topic,
+                        int64_t position)
+{
+    char text[64];
+
+    snprintf(text, sizeof(text), "%s:%lld", topic, (long long)position);
+    admin_set_header(request, "Moontide-Position", text);
+}
+
+static bool hides_paths(const struct admin_request *request,
+                        enum admin_problem problem)
+{
+    /* These two problem types quote only the user's own text, so they have no
+     * script paths to hide. */
+    if (problem == PROBLEM_REJECTED || problem == PROBLEM_NOT_FOUND ||
+        request->route == NULL)
+        return false;
+    return request->route->scope == 0 || request->route->scope == ADMIN_WRITE ||
+           request->route->narrow != 0;
+}
+
+static void write_problem(struct admin_request *request,
+                          enum admin_problem problem, const char *format,
+                          va_list args) PRINTF_LIKE(3, 0);
+
+static void write_problem(struct admin_request *request,
+                          enum admin_problem problem, const char *format,
+                          va_list args)
+{
+    struct buffer *out = &request->response;
+    char detail[DIAG_MESSAGE_SIZE];
+    bool first = false;
+
+    buffer_clear(out);
+    buffer_vprintf(out, format, args);
+    request->cause = arena_string(&request->arena, buffer_text(out));
+    if (hides_paths(request, problem)) {
+        buffer_clear(out);
+        admin_problem_hide_paths(request->cause, request->settings->scripts,
+                                 out);
+    }
+    text_clean(buffer_text(out), detail, sizeof(detail));
+    request->code = admin_problem_code(problem);
+    request->content_type = "application/problem+json";
+    buffer_clear(out);
+    buffer_printf(out, "{\"type\":\"" ADMIN_PROBLEM_PREFIX "%s\"",
+                  admin_problem_word(problem));
+    json_member_string(out, &first, "title",
+                       MHD_get_reason_phrase_for((unsigned)request->code));
+    json_member_int64(out, &first, "status", request->code);
+    json_member_string(out, &first, "detail", detail);
+    buffer_append_char(out, '}');
+}
+
+void admin_problem_as(struct admin_request *request, enum admin_problem problem,
+                      const char *format, ...)
+{
+    va_list args;
+
+    va_start(args, format);
+    write_problem(request, problem, format, args);
+    va_end(args);
+}
+
+void admin_problem(struct admin_request *request, int code, const char *format,
+                   ...)
+{
+    va_list args;
+
+    va_start(args, format);
+    write_problem(request, admin_problem_of_code(code), format, args);
+    va_end(args);
+}
+
+void admin_problem_extend(struct admin_request *request, struct text object)
+{
+    request->response.data[request->response.len - 1] = ',';
+    buffer_append(&request->response, object.data + 1, object.len - 1);
+}
+
+void admin_fail(struct admin_request *request, const struct diag *diag)
+{
+    request->failure = diag->status;
+    admin_problem_as(request,
+                     request->call.missing ? PROBLEM_NOT_FOUND
+                                           : admin_problem_of_diag(diag),
+                     "%s", diag->message);
+}
+
+/* A write has already happened, so its response is always kept. */
+static bool hold_response(struct admin_request *request, int64_t size)
+{
+    if (size <= ADMIN_SMALL_BODY)
+        return true;
+    if (*request->unsent >= ADMIN_UNSENT_MAX &&
+        strcmp(request->method, "GET") == 0)
+        return false;
+    request->held += size;
+    *request->unsent += size;
+    return true;
+}
+
+void admin_finish(struct admin_request *request, enum status status,
+                  const struct diag *diag)
+{
+    if (status != STATUS_OK) {
+        admin_fail(request, diag);
+        return;
+    }
+    if (!hold_response(request, (int64_t)request->call.json.len)) {
+        buffer_free(&request->call.json);
+        admin_problem_as(request, PROBLEM_OVERLOADED,
+                         "too many large responses are being sent; try again, "
+                         "or request a smaller page");
+        return;
+    }
+    buffer_free(&request->response);
+    request->response = request->call.json;
+    request->call.json = BUFFER_EMPTY;
+    request->code = 200;
+}
+
+void admin_postpone(struct admin_request *request, int64_t interval_us)
+{
+    request->due_at = (clock_monotonic() / interval_us + 1) * interval_us;
+}
+
+size_t admin_gather(struct admin_request **requests, size_t count,
+                    bool (*alike)(const struct admin_request *,
+                                  const struct admin_request *))
+{
+    size_t found = 1;
+
+    for (size_t i = 1; i < count; i++) {
+        struct admin_request *request = requests[i];
+
+        if (!alike(requests[0], request))
+            continue;
+        requests[i] = requests[found];
+        requests[found++] = request;
+    }
+    return found;
+}
+
+void admin_request_free(struct admin_request *request)
+{
+    if (request->release != NULL)
+        request->release(request->state);
+    op_end(&request->call);
+    buffer_free(&request->body);
+    buffer_free(&request->response);
+    arena_free(&request->arena);
+    mem_free(request);
+}

@@ -1,0 +1,13 @@
+/*
+ * Core reproduce -- the host methods that restore and apply an exported dead
+ * letter.
+ */
+#ifndef HOST_FRONT_KIT_CORE_REPRODUCE_H
+#define HOST_FRONT_KIT_CORE_REPRODUCE_H
+
+#include <lua.h>
+
+/** Adds the methods to the table on top of the stack. */
+void core_reproduce_register(lua_State *L);
+
+#endif

@@ -1,0 +1,201 @@
+#include "front/kit/test_host.h"
+
+#include "app/command/emit.h"
+#include "app/deploy/deploy_tables.h"
+#include "app/deploy/plan_apply.h"
+#include "base/memory.h"
+#include "front/kit/test_http.h"
+#include "front/kit/test_mock.h"
+#include "front/kit/test_probe.h"
+#include "front/kit/test_source.h"
+
+/* The tables exist already, because a spec may append before the host starts.
+ */
+static enum status start(struct test_host *host, struct diag *diag)
+{
+    struct application *app = &host->app;
+    struct deployment deployment = {
+        .app = app, .script = app->script, .has_tables = true};
+    enum status status = plan_apply(&deployment, diag);
+
+    return status == STATUS_OK ? host_open(app, NULL, &host->host, diag)
+                               : status;
+}
+
+enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
+                           bool late, struct test_host **host_out,
+                           struct diag *diag)
+{
+    struct test_host *host = mem_alloc(sizeof(*host));
+    enum status status;
+
+    /* fill the settings in place, because `names` has pointers into itself */
+    status = settings_from_table(L, index, app_dir, &host->settings, diag);
+    if (status != STATUS_OK)
+        goto fail_settings;
+    test_mock_connect(L, &host->settings.inputs);
+    test_probe_connect(L, host->settings.app_dir, &host->settings.inputs);
+    status = application_load(&host->settings, APPLICATION_SCRIPTS, TEXT_NONE,
+                              &host->app, diag);
+    if (status != STATUS_OK)
+        goto fail_application;
+    test_publisher_init(&host->publisher);
+    test_http_install(host->app.http);
+    host->app.stand_in = &host->publisher.function;
+    host->app.stages_only = true;
+    status = application_reach(&host->app,
+                               APPLICATION_DATABASE | APPLICATION_TABLES, diag);
+    if (status == STATUS_OK)
+        status = deploy_tables_prepare(&host->app, host->app.script, NULL,
+                                       diag);
+    if (status == STATUS_OK)
+        status = test_source_prepare(&host->app, &host->sources, diag);
+    if (status == STATUS_OK && !late)
+        status = start(host, diag);
+    if (status != STATUS_OK)
+        goto fail_host;
+    *host_out = host;
+    return STATUS_OK;
+
+fail_host:
+    arena_free(&host->sources);
+    application_close(&host->app);
+fail_application:
+    settings_free(&host->settings);
+fail_settings:
+    mem_free(host);
+    return status;
+}
+
+void test_host_close(struct test_host *host)
+{
+    if (host == NULL)
+        return;
+    if (host->host != NULL)
+        (void)host_close(host->host, NULL); /* ignore errors while closing */
+    test_publisher_free(&host->publisher);
+    application_close(&host->app);
+    arena_free(&host->sources);
+    settings_free(&host->settings);
+    mem_free(host);
+}
+
+static enum status write_events(struct test_host *host, bool capture,
+                                struct append_event *events, size_t count,
+                                struct append_result *results,
+                                struct diag *diag)
+{
+    struct application *app = &host->app;
+    const struct append_options options = {
+        .ids = &app->ids,
+        .now_us = clock_now(&app->clock),
+        .payload_limit = host->settings.limit_payload,
+    };
+    size_t bad = count;
+    enum status status = capture ? emit_prepare(app, events, count, &bad, diag)
+                                 : script_check_events(app->script, events,
+                                                       count, &bad, diag);
+
+    if (status == STATUS_OK)
+        status = db_begin(app->db, diag);
+    if (status == STATUS_OK)
+        status = capture ? emit_write(app, &options, events, count, results,
+                                      &bad, diag)
+                         : append_events(app->store, app->db, &options, events,
+                                         count, results, &bad, diag);
+    if (status == STATUS_OK)
+        status = db_commit(app->db, NULL, diag);
+    if (status != STATUS_OK) {
+        db_rollback(app->db);
+        if (bad < count)
+            return diag_wrap(diag, "event %zu", bad + 1);
+    }
+    return status;
+}
+
+enum status test_host_append(struct test_host *host,
+                             struct append_event *events, size_t count,
+                             struct append_result *results, struct diag *diag)
+{
+    return write_events(host, false, events, count, results, diag);
+}
+
+enum status test_host_emit(struct test_host *host, struct append_event *events,
+                           size_t count, struct append_result *results,
+                           struct diag *diag)
+{
+    return write_events(host, true, events, count, results, diag);
+}
+
+enum status test_host_run(struct test_host *host,
+                          struct host_progress *progress, struct diag *diag)
+{
+    /* The test may have created a source's table since the last run. */
+    enum status status = test_source_prepare(&host->app, &host->sources, diag);
+
+    if (status == STATUS_OK && host->host == NULL)
+        status = start(host, diag);
+    if (status != STATUS_OK)
+        return status;
+    host_retry_stalled(host->host);
+    status = host_drain(host->host, progress, diag);
+    return status == STATUS_OK ? host_stalled(host->host, diag) : status;
+}
+
+enum status test_host_redeliver(struct test_host *host, struct diag *diag)
+{
+    struct host_progress progress;
+    enum status status;
+
+    if (host->host == NULL) {
+        status = start(host, diag);
+        if (status != STATUS_OK)
+            return status;
+    }
+    host_lose_next_answer(host->host);
+    status = test_host_run(host, &progress, diag);
+    if (status != STATUS_OK)
+        return status;
+    host_forget_last_batch(host->host);
+    return test_host_run(host, &progress, diag);
+}
+
+enum status test_host_restart(struct test_host *host, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    if (host->host != NULL)
+        status = host_close(host->host, diag);
+    host->host = NULL;
+    if (status == STATUS_OK)
+        status = start(host, diag);
+    return status;
+}
+
+enum status test_host_reload(struct test_host *host, bool accept,
+                             struct reload_report *report, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    if (host->host == NULL)
+        status = start(host, diag);
+    return status == STATUS_OK ? host_reload(host->host, accept, report, diag)
+                               : status;
+}
+
+enum status test_host_declaration(struct test_host *host, const char *name,
+                                  const struct declaration **declaration,
+                                  struct diag *diag)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(host->app.script,
+                                                         &count);
+
+    for (size_t i = 0; i < count; i++)
+        if (strcmp(list[i].name, name) == 0) {
+            *declaration = &list[i];
+            return STATUS_OK;
+        }
+    return diag_set(diag, STATUS_USAGE,
+                    "the application declares no projection '%s'", name);
+}

@@ -1,0 +1,40 @@
+/*
+ * Outbox delay -- messages that are published with `after` or `at`. They wait
+ * in a table of their own, because a program that follows the outbox's inserts
+ * would send them early. At the due time, a host stages them like new messages.
+ */
+#ifndef HOST_MODEL_PUBLISH_OUTBOX_DELAY_H
+#define HOST_MODEL_PUBLISH_OUTBOX_DELAY_H
+
+#include "driver/db/selection.h"
+#include "feature/outbox/outbox_list.h"
+#include "model/publish/outbox.h"
+
+bool outbox_delay_applies(const struct outgoing *message, int64_t now);
+
+/** INVALID if the table cannot be used. */
+enum status outbox_delay_require(const struct outbox *outbox,
+                                 struct diag *diag) MUST_CHECK;
+
+/** Queues the delayed messages that are not `staged`, and marks them staged. */
+enum status outbox_delay_insert(const struct outbox *outbox,
+                                const struct outgoing *messages, size_t count,
+                                bool *staged, int64_t now, struct arena *arena,
+                                struct diag *diag) MUST_CHECK;
+
+/** Reads the earliest due time, or INT64_MAX. */
+enum status outbox_delay_first(const struct outbox *outbox, int64_t *due_at,
+                               struct diag *diag) MUST_CHECK;
+
+/** Moves a batch of due messages to the outbox, in its own transaction. */
+enum status outbox_delay_release(const struct outbox *outbox, int64_t now,
+                                 bool notify, struct diag *diag) MUST_CHECK;
+
+/** Deletes the matching messages, in one transaction per page, and adds their
+ * number to *deleted. After CONFLICT, call it again. */
+enum status outbox_delay_delete(const struct outbox *outbox,
+                                const struct outbox_filter *filter,
+                                const struct row_selection *selection,
+                                int64_t *deleted, struct diag *diag) MUST_CHECK;
+
+#endif

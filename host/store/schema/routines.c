@@ -1,0 +1,178 @@
+#include "store/schema/routines.h"
+
+#include "sql_statements.h"
+#include "store/schema/fill.h"
+
+struct routine {
+    const char *script;
+    enum sql_statement state;
+};
+
+static const struct routine ROUTINES[] = {
+    {"append", SQL_SCHEMA_ROUTINE_STATE},
+    {"emit", SQL_SCHEMA_EMIT_STATE},
+    {"enqueue", SQL_SCHEMA_ENQUEUE_STATE},
+    {"tags", SQL_SCHEMA_TAGS_STATE},
+};
+
+#define ROUTINE_COUNT (sizeof(ROUTINES) / sizeof(ROUTINES[0]))
+
+#define OUTDATED                                                               \
+    "the SQL %s routine is outdated; run `moontide schema upgrade` as its "    \
+    "owner, or apply the script \"%s\" from `moontide schema print`"
+
+struct survey {
+    struct db *db;
+    size_t missing;
+    size_t outdated;
+    size_t obsolete; /* outdated ones that do not enforce all rules */
+};
+
+static enum status survey_one(void *arg, struct text filled, const char *table,
+                              struct diag *diag)
+{
+    struct survey *survey = arg;
+    const struct db_sql sql = db_sql_make(filled, DB_HOST);
+    int64_t current = 0;
+    bool found = false;
+    enum status status = db_query_int64(survey->db, &sql, NULL, 0, &current,
+                                        &found, diag);
+
+    (void)table;
+    survey->missing += !found;
+    survey->outdated += found && current != 1;
+    survey->obsolete += found && current == 0;
+    return status;
+}
+
+static enum status survey_all(struct db *db, const struct names *names,
+                              const struct routine *routine,
+                              struct survey *survey, struct diag *diag)
+{
+    struct text query = catalog_raw(db_dialect(db), routine->state);
+    enum status status;
+
+    *survey = (struct survey){.db = db};
+    if (query.len == 0) /* the dialect has no routines */
+        return STATUS_OK;
+    status = db_begin_read(db, diag);
+    if (status == STATUS_OK)
+        status = fill_each(query, names, survey_one, survey, diag);
+    db_rollback(db);
+    return status;
+}
+
+static enum status install_one(void *arg, struct text filled, const char *table,
+                               struct diag *diag)
+{
+    (void)table;
+    return db_script(arg, filled, DB_HOST, diag);
+}
+
+static enum status install(struct db *db, const struct names *names,
+                           const struct routine *routine, struct diag *diag)
+{
+    size_t count = 0;
+    const struct catalog_script *scripts = catalog_scripts(db_dialect(db),
+                                                           &count);
+    enum status status = db_begin_schema(db, diag);
+
+    for (size_t i = 0; i < count && status == STATUS_OK; i++) {
+        if (strcmp(scripts[i].name, routine->script) == 0)
+            status = fill_each(scripts[i].text, names, install_one, db, diag);
+    }
+    if (status == STATUS_OK)
+        status = db_commit(db, NULL, diag);
+    db_rollback(db);
+    if (status != STATUS_OK)
+        (void)diag_wrap(diag, "cannot install the SQL %s routines",
+                        routine->script);
+    return status;
+}
+
+static enum status upgrade(struct db *db, const struct names *names,
+                           const struct routine *routine, struct buffer *report,
+                           struct diag *diag)
+{
+    struct survey survey;
+    enum status status = survey_all(db, names, routine, &survey, diag);
+
+    if (status != STATUS_OK || survey.missing + survey.outdated == 0)
+        return status;
+    status = install(db, names, routine, diag);
+    if (status == STATUS_OK)
+        buffer_printf(report,
+                      "installed the %s routines (%zu missing, %zu "
+                      "outdated)\n",
+                      routine->script, survey.missing, survey.outdated);
+    return status;
+}
+
+static enum status prepare(struct db *db, const struct routine *routine,
+                           const struct schema_options *options,
+                           struct log *log, struct diag *diag)
+{
+    struct survey survey;
+    enum status status = survey_all(db, options->names, routine, &survey, diag);
+
+    if (status == STATUS_OK && options->create &&
+        survey.missing + survey.outdated > 0) {
+        status = install(db, options->names, routine, diag);
+        if (status == STATUS_OK)
+            return status;
+    }
+    /* A routine that looks missing may only be hidden from this user. */
+    if (survey.outdated > 0)
+        log_write(log, LOG_WARN, NULL, OUTDATED, routine->script,
+                  routine->script);
+    /* A long call of the old routine may block its replacement. */
+    return status == STATUS_PERMANENT || status == STATUS_CONFLICT ? STATUS_OK
+                                                                   : status;
+}
+
+enum status routines_upgrade(struct db *db, const struct names *names,
+                             struct buffer *report, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < ROUTINE_COUNT; i++)
+        status = upgrade(db, names, &ROUTINES[i], report, diag);
+    return status;
+}
+
+enum status routines_check(struct db *db, const struct names *names,
+                           struct diag *diag)
+{
+    struct survey survey;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < ROUTINE_COUNT; i++) {
+        status = survey_all(db, names, &ROUTINES[i], &survey, diag);
+        if (status == STATUS_OK && survey.outdated > 0)
+            status = diag_set(diag, STATUS_REFUSED, OUTDATED,
+                              ROUTINES[i].script, ROUTINES[i].script);
+    }
+    return status;
+}
+
+enum status routines_prepare(struct db *db,
+                             const struct schema_options *options,
+                             struct log *log, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < ROUTINE_COUNT; i++)
+        status = prepare(db, &ROUTINES[i], options, log, diag);
+    return status;
+}
+
+enum status routines_append_is_outdated(struct db *db,
+                                        const struct names *names,
+                                        bool *outdated, struct diag *diag)
+{
+    struct survey survey;
+    enum status status = survey_all(db, names, &ROUTINES[0], &survey, diag);
+
+    *outdated = survey.obsolete > 0;
+    return status;
+}

@@ -1,0 +1,73 @@
+/*
+ * Schema -- the host's tables in a database: created, checked, upgraded,
+ * seeded and guarded. Nothing is ever dropped.
+ */
+#ifndef HOST_STORE_SCHEMA_SCHEMA_H
+#define HOST_STORE_SCHEMA_SCHEMA_H
+
+#include "base/buffer.h"
+#include "base/log.h"
+#include "driver/db/db.h"
+#include "store/schema/names.h"
+
+#define SCHEMA_VERSION 1 /* the schema version that this program uses */
+/* The same schema with closable streams. Programs before 0.4.0 would append to
+ * closed streams, and this version makes them refuse the database. */
+#define SCHEMA_VERSION_CLOSING 2
+
+struct schema_options {
+    const struct names *names;
+    int partitions;    /* the configured partition count */
+    bool create;       /* schema.create */
+    uint64_t optional; /* TABLE_BIT of each optional table that must exist */
+    const struct log *log; /* for warnings about column types, or NULL */
+};
+
+/**
+ * Prepares the database. It creates missing tables if `create` is set, always
+ * inserts and verifies the seed rows, and checks the version and the partition
+ * count. Several programs may call it at once. It only reads if everything is
+ * in place.
+ *
+ * CONFIG if a table is missing and `create` is off, naming the table and
+ * script. REFUSED if the partition count differs, if the schema is newer than
+ * this program, or if it is older and `create` is off.
+ */
+enum status schema_prepare(struct db *db, const struct schema_options *options,
+                           struct diag *diag) MUST_CHECK;
+
+/** Runs the checks of schema_prepare without writing, for read-only
+ * subcommands. A database without the tables is REFUSED with a hint. */
+enum status schema_verify(struct db *db, const struct schema_options *options,
+                          struct diag *diag) MUST_CHECK;
+
+/** Whether a table exists and is visible to the user. Reads the database's
+ * catalog, so do not call it per batch. */
+enum status schema_has_table(struct db *db, const struct names *names,
+                             enum table_id id, bool *exists,
+                             struct diag *diag) MUST_CHECK;
+
+/** Like db_begin_schema, but takes the lock at once on every database. */
+enum status schema_lock(struct db *db, struct diag *diag) MUST_CHECK;
+
+/** Inside db_begin_schema: applies the scripts of *tables (TABLE_BIT of each),
+ * and adds the other tables of those scripts to the set. */
+enum status schema_create(struct db *db, const struct names *names,
+                          uint64_t *tables, struct diag *diag) MUST_CHECK;
+
+/** Creates all missing tables, including the optional ones. Appends one line
+ * per change to `report`. */
+enum status schema_upgrade(struct db *db, const struct schema_options *options,
+                           struct buffer *report, struct diag *diag) MUST_CHECK;
+
+/** Appends a dialect's DDL, filled with `names`, or with placeholders if
+ * `names` is NULL. Per-table scripts repeat for each type's own table. The
+ * output runs unchanged in the database's client, Flyway and Liquibase. */
+enum status schema_print(const char *dialect, const struct names *names,
+                         struct buffer *out, struct diag *diag) MUST_CHECK;
+
+/** Appends the values for the raw DDL's placeholders, as PLACEHOLDER=NAME lines
+ * or as one JSON object. */
+void schema_names(const struct names *names, bool json, struct buffer *out);
+
+#endif

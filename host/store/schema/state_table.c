@@ -1,0 +1,120 @@
+#include "store/schema/state_table.h"
+
+#include "sql_statements.h"
+#include "store/schema/rights.h"
+#include "store/schema/schema.h"
+
+struct listing {
+    struct arena *arena;
+    struct state_row *rows;
+    size_t count;
+};
+
+enum status state_table_open(struct state_table *state, struct db *db,
+                             const struct catalog *catalog,
+                             const struct names *names, struct diag *diag)
+{
+    const char *table = names->table[TABLE_STATE];
+    bool exists;
+    enum status status = schema_has_table(db, names, TABLE_STATE, &exists,
+                                          diag);
+
+    *state = (struct state_table){db, catalog, names, false, false};
+    if (status == STATUS_OK && exists)
+        status = rights_held(db, table, RIGHT_ALL, &state->writable, diag);
+    state->readable = state->writable;
+    if (status == STATUS_OK && exists && !state->writable)
+        status = rights_held(db, table, RIGHT_SELECT, &state->readable, diag);
+    return status;
+}
+
+static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct listing *list = arg;
+
+    (void)diag;
+    list->rows = arena_grow(list->arena, list->rows, list->count,
+                            sizeof(*list->rows));
+    list->rows[list->count++] = (struct state_row){
+        arena_string(list->arena, db_get_text(row, 0)),
+        arena_string(list->arena, db_get_text(row, 1)),
+        arena_string(list->arena, db_get_text(row, 2)),
+    };
+    return STATUS_OK;
+}
+
+/* `params` has the kind, then optionally the name, then optionally the key. */
+static enum status read_rows(const struct state_table *state,
+                             const struct db_value *params, size_t nparams,
+                             struct listing *list, struct diag *diag)
+{
+    const int statement = nparams == 1   ? SQL_STATE_OF_KIND
+                          : nparams == 2 ? SQL_STATE_OF_NAME
+                                         : SQL_STATE_GET;
+
+    if (!state->readable)
+        return STATUS_OK;
+    return db_rows_each(state->db, catalog_sql(state->catalog, statement),
+                        params, nparams, take_row, list, diag);
+}
+
+enum status state_table_get(const struct state_table *state, const char *kind,
+                            const char *name, const char *key,
+                            struct arena *arena, const char **value,
+                            struct diag *diag)
+{
+    const struct db_value params[] = {db_string(kind), db_string(name),
+                                      db_string(key)};
+    struct listing list = {.arena = arena};
+    enum status status = read_rows(state, params, 3, &list, diag);
+
+    *value = list.count > 0 ? list.rows[0].value : NULL;
+    return status;
+}
+
+enum status state_table_list(const struct state_table *state, const char *kind,
+                             const char *name, struct arena *arena,
+                             struct state_row **rows, size_t *count,
+                             struct diag *diag)
+{
+    const struct db_value params[] = {db_string(kind), db_string(name)};
+    struct listing list = {.arena = arena};
+    enum status status = read_rows(state, params, name != NULL ? 2 : 1, &list,
+                                   diag);
+
+    *rows = list.rows;
+    *count = list.count;
+    return status;
+}
+
+enum status state_table_put(const struct state_table *state, const char *kind,
+                            const char *name, const char *key,
+                            const char *value, struct diag *diag)
+{
+    const struct db_value params[] = {db_string(kind), db_string(name),
+                                      db_string(key), db_string(value)};
+
+    if (!state->writable)
+        return diag_set(diag, STATUS_CONFIG,
+                        "table %s is missing or cannot be written; run "
+                        "`moontide schema upgrade`, and grant SELECT, INSERT, "
+                        "UPDATE and DELETE on it",
+                        state->names->table[TABLE_STATE]);
+    return db_execute(state->db, catalog_sql(state->catalog, SQL_STATE_PUT),
+                      params, 4, NULL, diag);
+}
+
+enum status state_table_delete(const struct state_table *state,
+                               const char *kind, const char *name,
+                               const char *key, struct diag *diag)
+{
+    const struct db_value params[] = {db_string(kind), db_string(name),
+                                      db_string(key)};
+    const int statement = key != NULL ? SQL_STATE_DELETE
+                                      : SQL_STATE_DELETE_NAME;
+
+    if (!state->readable)
+        return STATUS_OK;
+    return db_execute(state->db, catalog_sql(state->catalog, statement), params,
+                      key != NULL ? 3 : 2, NULL, diag);
+}

@@ -1,0 +1,126 @@
+#include "store/topic/events/event_stream.h"
+
+#include "base/sizes.h"
+#include "store/topic/events/event_store_parts.h"
+
+struct reading {
+    struct arena *arena;
+    struct message *messages;
+    size_t count, limit;
+};
+
+static enum status take_row(void *arg, struct db_rows *rows, struct diag *diag)
+{
+    struct reading *reading = arg;
+
+    (void)diag;
+    if (reading->count < reading->limit)
+        topic_message_copy(reading->arena, rows,
+                           &reading->messages[reading->count++]);
+    return STATUS_OK;
+}
+
+enum status event_stream_read(struct event_store *store, struct db *db,
+                              struct text aggregate_type,
+                              struct text aggregate_id, int64_t from,
+                              size_t limit, struct arena *arena,
+                              struct message **messages, size_t *count,
+                              struct diag *diag)
+{
+    size_t table = topic_table_of(&store->topic, aggregate_type);
+    const struct db_value params[] = {
+        db_text_value(aggregate_type),
+        db_text_value(aggregate_id),
+        db_integer(from),
+        db_integer((int64_t)limit),
+    };
+    struct reading reading = {.arena = arena, .limit = limit};
+    enum status status;
+
+    reading.messages = arena_alloc(arena, limit * sizeof(*reading.messages));
+    status = db_rows_each(db, &store->streams[table].read, params, 4, take_row,
+                          &reading, diag);
+    *messages = reading.messages;
+    *count = reading.count;
+    return status;
+}
+
+struct short_streams {
+    struct arena *arena;
+    struct event_stream *streams;
+    size_t count;
+    int64_t max_events, total;
+    struct text *wanted;
+    struct map places; /* wanted id -> index in `streams` */
+};
+
+static enum status take_end(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct short_streams *s = arg;
+    int64_t place = db_get_int64(row, 0);
+    int64_t last = db_is_null(row, 1) ? -1 : db_get_int64(row, 1);
+    bool added;
+
+    (void)diag;
+    if ((uint64_t)place >= s->count || last >= s->max_events ||
+        s->total + last >= SIZE(SHORT_STREAMS_EVENTS))
+        return STATUS_OK;
+    s->streams[place].whole = true;
+    if (last < 0)
+        return STATUS_OK;
+    s->total += last + 1;
+    s->wanted[s->places.count] = s->streams[place].id;
+    map_put(&s->places, s->streams[place].id, place, &added);
+    return STATUS_OK;
+}
+
+static enum status take_event(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct short_streams *s = arg;
+    struct event_stream *stream;
+    struct message message;
+    int64_t place;
+    size_t at;
+
+    (void)diag;
+    topic_message_copy(s->arena, row, &message);
+    place = map_get(&s->places, message.aggregate_id);
+    if (place == MAP_ABSENT)
+        return STATUS_OK;
+    stream = &s->streams[place];
+    stream->messages = arena_grow(s->arena, stream->messages, stream->count,
+                                  sizeof(message));
+    for (at = stream->count++;
+         at > 0 && stream->messages[at - 1].sequence > message.sequence; at--)
+        stream->messages[at] = stream->messages[at - 1];
+    stream->messages[at] = message;
+    return STATUS_OK;
+}
+
+enum status event_stream_read_short(struct event_store *store, struct db *db,
+                                    struct text aggregate_type,
+                                    struct event_stream *streams, size_t count,
+                                    int64_t max_events, struct arena *arena,
+                                    struct diag *diag)
+{
+    const struct stream_sql
+        *sql = &store->streams[topic_table_of(&store->topic, aggregate_type)];
+    struct text *ids = arena_alloc(arena, 2 * count * sizeof(*ids));
+    struct short_streams s = {.arena = arena,
+                              .streams = streams,
+                              .count = count,
+                              .max_events = max_events,
+                              .wanted = ids + count};
+    struct db_value params[2] = {db_text_value(aggregate_type)};
+    enum status status;
+
+    for (size_t i = 0; i < count; i++)
+        ids[i] = streams[i].id;
+    params[1] = db_texts(ids, count);
+    status = db_rows_each(db, &sql->sql, params, 2, take_end, &s, diag);
+    params[1] = db_texts(s.wanted, s.places.count);
+    if (status == STATUS_OK && s.places.count > 0)
+        status = db_rows_each(db, &sql->many, params, 2, take_event, &s, diag);
+    map_free(&s.places);
+    return status;
+}
