@@ -110,8 +110,6 @@ foreach(LAYER ${MOONTIDE_LAYERS})
   target_link_libraries(moontide_${LAYER} PUBLIC ${BELOW})
   set(BELOW moontide_${LAYER})
 endforeach()
-target_link_libraries(moontide_model PUBLIC moontide_front)
-set_target_properties(moontide_model PROPERTIES LINK_INTERFACE_MULTIPLICITY 4)
 add_dependencies(moontide_driver generated_sql)
 target_sources(moontide_driver PRIVATE ${GENERATED}/sql_files.c
   $<$<BOOL:${MOONTIDE_COVERAGE}>:${CMAKE_SOURCE_DIR}/spec/coverage/statements.c>)

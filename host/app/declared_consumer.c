@@ -1,18 +1,20 @@
 #include "app/declared_consumer.h"
 
 #include "app/call_connection.h"
+#include "app/feature.h"
 #include "app/optional_tables.h"
 #include "app/typed_events.h"
 #include "base/memory.h"
 #include "base/sizes.h"
 #include "engine/core/sources.h"
 #include "engine/rows/delivery_name.h"
-#include "feature/outbox/route.h"
 #include "model/effect/listener.h"
 #include "model/http/caller.h"
 #include "model/projection/projection.h"
 #include "model/projection/sql_projection.h"
 #include "model/saga/saga.h"
+
+#include <assert.h>
 
 struct consumer_env declared_consumer_env(const struct application *app)
 {
@@ -136,8 +138,11 @@ static struct applier make_applier(struct declared_consumer *declared,
                                       &effects);
         return listener_applier(declared->listener);
     case DECLARATION_ROUTE:
-        declared->route = route_new(declaration, handler);
-        return route_applier(declared->route);
+        FEATURE_EACH (f, settings, declared->routing == NULL)
+            declared->routing = f->route;
+        assert(declared->routing != NULL);
+        declared->route = declared->routing->create(declaration, handler);
+        return declared->routing->applier(declared->route);
     case DECLARATION_SAGA:
         declared->saga = saga_new(&(struct saga_batch_options){
             .declaration = declaration,
@@ -235,7 +240,8 @@ void declared_consumer_free(struct declared_consumer *declared)
     projection_free(declared->projection);
     caller_free(declared->caller);
     listener_free(declared->listener);
-    route_free(declared->route);
+    if (declared->route != NULL)
+        declared->routing->free(declared->route);
     saga_free(declared->saga);
     sql_projection_free(declared->sql_projection);
 }

@@ -28,6 +28,7 @@ struct declared_consumer {
     struct caller *caller; /* set only for a listener */
     struct saga *saga;
     struct route *route;
+    const struct feature_route *routing; /* set only for a route */
     struct delivery_name *delivery_name;
     struct consumer consumer;
 };

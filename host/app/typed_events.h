@@ -1,6 +1,5 @@
 /*
- * Typed events -- makes the database ready for the typed events of a script,
- * and accepts a changed type only if its waiting jobs can still be read.
+ * Typed events -- makes the database ready for the typed events of a script.
  */
 #ifndef HOST_APP_TYPED_EVENTS_H
 #define HOST_APP_TYPED_EVENTS_H
@@ -18,15 +17,26 @@ enum status typed_events_check_names(struct application *app,
                                      const struct script *script,
                                      struct diag *diag) MUST_CHECK;
 
-/** Compares the tables and reads every waiting job, changing nothing. CONFIG
- * names the first problem. */
-enum status typed_events_check(struct application *app, int64_t *checked,
-                               struct diag *diag) MUST_CHECK;
+struct typed_review {
+    struct typed_env env;
+    bool create;
+    bool previews;               /* for the plan */
+    bool has_types;              /* typed_events_each has found one */
+    int64_t checked, unreadable; /* stored events */
+    struct diag first;           /* of the unreadable ones */
+};
 
-/** Returns the refusal of typed_events_prepare, and only reads. */
-enum status typed_events_inspect(struct application *app,
-                                 const struct script *script,
-                                 struct diag *diag) MUST_CHECK;
+typedef enum status (*typed_events_fn)(struct typed_review *review,
+                                       const struct event_type *type,
+                                       struct diag *diag);
+
+/** Calls `fn` for each stored type, and adds the type's place to its error. */
+enum status typed_events_each(struct typed_review *review, typed_events_fn fn,
+                              struct diag *diag) MUST_CHECK;
+/** Compares the tables of one type, and creates them if the review does. */
+enum status typed_events_prepare_type(struct typed_review *review,
+                                      const struct event_type *type,
+                                      struct diag *diag) MUST_CHECK;
 
 /** Prepares the database for the script's typed events, unless this script was
  * the last one prepared. No transaction may be open. */

@@ -44,6 +44,17 @@ void result_write(const struct result *r, const struct result_type *type,
         write_object(r, r->out, type, value);
 }
 
+struct result result_begin(struct buffer *out)
+{
+    buffer_append_char(out, '{');
+    return (struct result){.out = out, .first = true};
+}
+
+void result_end(struct result *r)
+{
+    buffer_append_char(r->out, '}');
+}
+
 bool result_if(const struct result *r, bool present)
 {
     return present || r->named != NULL;
@@ -61,6 +72,11 @@ bool result_member(struct result *r, const char *key, const char *shape,
     const size_t len = strcspn(key, describes ? "|" : "?|");
     const char *null = key + strcspn(key, "|");
 
+    if (r->literal) {
+        r->literal = false;
+        json_write_key(r->out, &r->first, key);
+        return true;
+    }
     if (!describes && empty && key[len] == '?' && *null == '\0')
         return false;
     buffer_append_string(r->out, r->first ? "\"" : ",\"");
@@ -101,35 +117,69 @@ void result_string(struct result *r, const char *key, const char *value)
     result_text(r, key, text_of(value));
 }
 
+/* Starts the list's next item and returns true, or else ends the list. */
+static bool next_item(struct result *r, const char *key, const char *shape,
+                      size_t index, size_t count)
+{
+    if (index == 0 && !result_member(r, key, shape, false))
+        return false;
+    if (index == 0 || index < count)
+        buffer_append_char(r->out, index == 0 ? '[' : ',');
+    if (index == count)
+        buffer_append_char(r->out, ']');
+    return index < count;
+}
+
 void result_texts(struct result *r, const char *key, const struct text *items,
                   size_t count)
 {
-    if (!result_member(r, key, "[\"string\"]", false))
-        return;
-    buffer_append_char(r->out, '[');
-    for (size_t i = 0; i < count; i++) {
-        buffer_append_string(r->out, i > 0 ? "," : "");
+    for (size_t i = 0; next_item(r, key, "[\"string\"]", i, count); i++)
         write_text(r->out, items[i]);
-    }
-    buffer_append_char(r->out, ']');
+}
+
+void result_words(struct result *r, const char *key, const char *const *items,
+                  size_t count)
+{
+    for (size_t i = 0; next_item(r, key, "[\"string\"]", i, count); i++)
+        write_text(r->out, text_of(items[i]));
 }
 
 void result_strings(struct result *r, const char *key, const char *const *items)
 {
-    if (!result_member(r, key, "[\"string\"]", items == NULL))
-        return;
-    buffer_append_char(r->out, '[');
-    for (size_t i = 0; items != NULL && items[i] != NULL; i++) {
-        buffer_append_string(r->out, i > 0 ? "," : "");
-        write_text(r->out, text_of(items[i]));
-    }
-    buffer_append_char(r->out, ']');
+    size_t count = 0;
+
+    while (items != NULL && items[count] != NULL)
+        count++;
+    if (items != NULL)
+        result_words(r, key, items, count);
+    else
+        (void)result_member(r, key, "[\"string\"]", true);
+}
+
+void result_integers(struct result *r, const char *key, const int64_t *items,
+                     size_t count)
+{
+    for (size_t i = 0; next_item(r, key, "[\"integer\"]", i, count); i++)
+        buffer_printf(r->out, "%" PRId64, items[i]);
+}
+
+void result_integer_if(struct result *r, const char *key, bool known,
+                       int64_t value)
+{
+    if (result_member(r, key, "integer", !known))
+        buffer_printf(r->out, "%" PRId64, value);
 }
 
 void result_integer(struct result *r, const char *key, int64_t value)
 {
-    if (result_member(r, key, "integer", false))
-        buffer_printf(r->out, "%" PRId64, value);
+    result_integer_if(r, key, true, value);
+}
+
+void result_number(struct result *r, const char *key, double value)
+{
+    if (result_member(r, key, "number",
+                      value < 0 && strpbrk(key, "?|") != NULL))
+        buffer_printf(r->out, "%.3f", value);
 }
 
 void result_bool(struct result *r, const char *key, bool value)
@@ -138,15 +188,26 @@ void result_bool(struct result *r, const char *key, bool value)
         buffer_append_string(r->out, value ? "true" : "false");
 }
 
-void result_time(struct result *r, const char *key, int64_t time_us)
+static void write_time(struct buffer *out, int64_t time_us)
 {
     char text[CLOCK_TEXT_SIZE];
 
-    if (!result_member(r, key, "time",
-                       time_us == 0 && strpbrk(key, "?|") != NULL))
-        return;
     clock_format(time_us, text);
-    json_write_string(r->out, text_of(text));
+    json_write_string(out, text_of(text));
+}
+
+void result_time(struct result *r, const char *key, int64_t time_us)
+{
+    if (result_member(r, key, "time",
+                      time_us == 0 && strpbrk(key, "?|") != NULL))
+        write_time(r->out, time_us);
+}
+
+void result_times(struct result *r, const char *key, const int64_t *items,
+                  size_t count)
+{
+    for (size_t i = 0; next_item(r, key, "[\"time\"]", i, count); i++)
+        write_time(r->out, items[i]);
 }
 
 void result_id(struct result *r, const char *key, const struct uuid *id)
@@ -166,6 +227,12 @@ void result_document(struct result *r, const char *key, struct text json)
         buffer_append_text(r->out, json);
     else
         write_text(r->out, json);
+}
+
+void result_json(struct result *r, const char *key, struct text json)
+{
+    if (result_member(r, key, "any", json.data == NULL))
+        buffer_append_text(r->out, json);
 }
 
 void result_object(struct result *r, const char *key,
@@ -203,4 +270,26 @@ void result_list(struct result *r, const char *key,
         buffer_append_char(r->out, ']');
     }
     buffer_free(&shape);
+}
+
+void result_map(struct result *r, const char *key,
+                const struct result_type *type, const void *items, size_t count)
+{
+    struct result inner = *r;
+
+    if (r->named != NULL) {
+        result_object(r, key, type, NULL);
+    } else if (result_member(r, key, "object", false)) {
+        inner.first = true;
+        buffer_append_char(r->out, '{');
+        for (size_t i = 0; i < count; i++)
+            type->members(&inner, (const char *)items + i * type->size);
+        buffer_append_char(r->out, '}');
+    }
+}
+
+const char *result_name(struct result *r, const char *name)
+{
+    r->literal = r->named == NULL;
+    return r->literal ? name : "*";
 }

@@ -30,9 +30,10 @@ struct result_type {
         .name = (name_), .size = sizeof(type), .members = (members_)           \
     }
 
-/** An unnamed type, within a function. */
-#define RESULT_OF(type, members_)                                              \
-    (&(const struct result_type)RESULT(NULL, type, members_))
+/** A named or unnamed type, as an expression. */
+#define RESULT_AS(name_, type, members_)                                       \
+    (&(const struct result_type)RESULT(name_, type, members_))
+#define RESULT_OF(type, members_) RESULT_AS(NULL, type, members_)
 
 struct result {
     struct buffer *out;
@@ -42,14 +43,20 @@ struct result {
      * then only its name. */
     void (*named)(void *arg, const char *name, const char *shape);
     void *arg;
+    const void *plugins; /* for a shape: the features, which can add members */
     /* set by result_write */
     const struct result_type *type;
     bool first;
+    bool literal; /* see result_name */
 };
 
 /** Appends the object, or its shape, to r->out. */
 void result_write(const struct result *r, const struct result_type *type,
                   const void *value);
+
+/** Write an object that has no type, around calls for its members. */
+struct result result_begin(struct buffer *out);
+void result_end(struct result *r);
 
 /** Guards members with "?". Both are always true for a shape. */
 bool result_if(const struct result *r, bool present);
@@ -59,21 +66,39 @@ bool result_details(const struct result *r);
 void result_text(struct result *r, const char *key, struct text value);
 void result_string(struct result *r, const char *key, const char *value);
 void result_integer(struct result *r, const char *key, int64_t value);
+void result_integer_if(struct result *r, const char *key, bool known,
+                       int64_t value);
+/** Has three decimals. A negative number is empty if the key allows that. */
+void result_number(struct result *r, const char *key, double value);
 void result_bool(struct result *r, const char *key, bool value);
 void result_time(struct result *r, const char *key, int64_t time_us);
 void result_id(struct result *r, const char *key, const struct uuid *id);
 void result_texts(struct result *r, const char *key, const struct text *items,
+                  size_t count);
+void result_integers(struct result *r, const char *key, const int64_t *items,
+                     size_t count);
+void result_times(struct result *r, const char *key, const int64_t *items,
+                  size_t count);
+void result_words(struct result *r, const char *key, const char *const *items,
                   size_t count);
 /** `items` ends with NULL, or is NULL. */
 void result_strings(struct result *r, const char *key,
                     const char *const *items);
 /** JSON as it is stored. Invalid JSON is written as a string. */
 void result_document(struct result *r, const char *key, struct text json);
+/** JSON that is known to be valid. */
+void result_json(struct result *r, const char *key, struct text json);
 void result_object(struct result *r, const char *key,
                    const struct result_type *type, const void *value);
 void result_list(struct result *r, const char *key,
                  const struct result_type *type, const void *items,
                  size_t count);
+/** An object with any keys. The type's function writes one member per item, and
+ * passes its key through result_name. */
+void result_map(struct result *r, const char *key,
+                const struct result_type *type, const void *items,
+                size_t count);
+const char *result_name(struct result *r, const char *name);
 
 /** Starts any other member. If the result is true, the caller appends the
  * value to r->out. `shape` is a word such as "integer", or JSON. */

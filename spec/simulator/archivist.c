@@ -5,6 +5,7 @@
 #include "app/ops/ops.h"
 #include "base/backoff.h"
 #include "chance.h"
+#include "front/features.h"
 #include "observer.h"
 #include "refusal.h"
 #include "task.h"
@@ -38,7 +39,7 @@ static enum status call(struct archivist *a, const char *op,
     struct op_call call;
     enum status status = db_reopen(a->app.db, diag);
 
-    op_begin(&call, op_find(op));
+    op_begin(&call, features_op_find(op));
     for (int i = 0; args[i] != NULL; i += 2)
         if (op_set(&call, args[i], text_of(args[i + 1]), diag) != STATUS_OK)
             trace_fail("%s: %s", op, diag->message);

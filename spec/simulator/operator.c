@@ -3,6 +3,7 @@
 #include "app/ops/ops.h"
 #include "base/backoff.h"
 #include "chance.h"
+#include "front/features.h"
 #include "observer.h"
 #include "refusal.h"
 #include "trace.h"
@@ -82,7 +83,7 @@ static enum status call(struct operator_state *state, const char *op,
     struct diag diag;
     enum status status;
 
-    op_begin(&call, op_find(op));
+    op_begin(&call, features_op_find(op));
     for (int i = 0; args[i] != NULL; i += 2)
         if (op_set(&call, args[i], text_of(args[i + 1]), &diag) != STATUS_OK)
             trace_fail("%s: %s", op, diag.message);

@@ -1,6 +1,7 @@
 #include "plan.h"
 
 #include "chance.h"
+#include "front/features.h"
 #include "trace.h"
 
 #include <limits.h>
@@ -199,5 +200,6 @@ const struct settings *plan_settings(const struct plan *plan, int release)
     (void)snprintf(url, sizeof(url), "sqlite:%s", plan->database);
     if (settings_load(&source, settings, &diag) != STATUS_OK)
         trace_fail("%s", diag.message);
+    settings->features = features_all;
     return settings;
 }

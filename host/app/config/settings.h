@@ -78,6 +78,8 @@ struct settings {
     int64_t stop_timeout_us;
     int64_t clock_offset_us;
     struct settings_origins *origins; /* where each value came from */
+    /* The front end sets this list after loading; see app/feature.h. */
+    const struct feature *const *features;
 };
 
 struct settings_source {

@@ -4,6 +4,7 @@
 #include "app/deploy/closing.h"
 #include "app/deploy/contracts.h"
 #include "app/deploy/needed_rights.h"
+#include "app/feature.h"
 #include "app/optional_tables.h"
 #include "app/rebuild/old_rows.h"
 #include "app/rebuild/projection_rename.h"
@@ -13,7 +14,6 @@
 #include "app/typed_events.h"
 #include "driver/net/http_client.h"
 #include "engine/rows/former.h"
-#include "feature/inbox/inboxes.h"
 #include "script/call/sql_text.h"
 #include "store/schema/statistics.h"
 
@@ -207,7 +207,7 @@ static enum status prepare_host_tables(struct application *app,
         app, needed_rights_tables(app, script), diag);
 
     if (status == STATUS_OK)
-        status = inboxes_prepare(app, script, diag);
+        status = feature_run(FEATURE_PREPARE_TABLES, app, script, diag);
     if (status == STATUS_OK)
         status = typed_events_create(app, script, diag);
     if (status == STATUS_OK)

@@ -3,17 +3,11 @@
 #include "app/deploy/key_change.h"
 #include "app/deploy/manifest.h"
 #include "app/deploy/script_record.h"
+#include "app/feature.h"
 #include "app/rebuild/side_by_side.h"
-#include "app/tries.h"
-#include "app/typed_events.h"
 #include "engine/rows/checkpoint.h"
 #include "engine/rows/owner.h"
-#include "feature/jobs/job_past.h"
-#include "feature/jobs/job_roster.h"
-#include "feature/jobs/schedules.h"
 #include "model/saga/saga_declared.h"
-#include "model/typed/job_routes.h"
-#include "model/typed/job_store.h"
 #include "sql_statements.h"
 
 /* A host counts as dead after two heartbeat intervals plus this time without a
@@ -109,40 +103,6 @@ static enum status claim(const struct deployment *deployment,
     return deployment_fence(deployment, &name, rekeys, diag);
 }
 
-static enum status deploy_routes(void *arg, struct diag *diag)
-{
-    const struct typed_env *env = arg;
-    enum status status = db_begin(env->db, diag);
-
-    if (status == STATUS_OK)
-        status = job_routes_deploy(env, diag);
-    if (status == STATUS_OK)
-        status = job_past_record_renames(env, diag);
-    return job_store_end(env, status, diag);
-}
-
-/* Makes the scripts the owner of their typed events and schedules. */
-static enum status claim_jobs(const struct deployment *deployment,
-                              struct diag *diag)
-{
-    struct application *app = deployment->app;
-    const struct script *script = deployment->script;
-    struct arena arena = ARENA_EMPTY;
-    struct typed_env env = typed_events_env(app, script, &arena);
-    bool alone = false;
-    enum status status = STATUS_OK;
-
-    /* Hosts that start together can deadlock on the routes. */
-    if (app->job_routes.usable)
-        status = tries_run(app->db, deploy_routes, &env, diag);
-    arena_free(&arena);
-    if (status == STATUS_OK && script_schedules(script)->count > 0)
-        status = script_record_is_alone(app, script, &alone, diag);
-    if (status != STATUS_OK)
-        return status;
-    return schedules_deploy(app, script, deployment->accept, alone, diag);
-}
-
 enum status deployment_claim(const struct deployment *deployment,
                              struct diag *diag)
 {
@@ -161,15 +121,15 @@ enum status deployment_claim(const struct deployment *deployment,
         status = claim(deployment, &list[i], diag);
     if (status == STATUS_OK)
         status = manifest_write(&state, deployment->script, diag);
-    if (status == STATUS_OK)
-        status = job_roster_write(&state,
-                                  script_event_types(deployment->script),
-                                  script_version(deployment->script), diag);
+    FEATURE_EACH (f, app->settings, status == STATUS_OK)
+        if (f->deploy.record != NULL)
+            status = f->deploy.record(&state, deployment->script, diag);
     if (status == STATUS_OK)
         status = db_commit(db, NULL, diag);
     db_rollback(db);
-    if (status == STATUS_OK)
-        status = claim_jobs(deployment, diag);
+    FEATURE_EACH (f, app->settings, status == STATUS_OK)
+        if (f->deploy.claim != NULL)
+            status = f->deploy.claim(deployment, diag);
     return status == STATUS_OK ? status
                                : diag_append(diag, DEPLOYMENT_INTERRUPTED);
 }
@@ -217,7 +177,7 @@ enum status deployment_is_running(struct application *app,
 }
 
 /* The declarations of the running scripts that another version owns. */
-struct rivals {
+struct deployment_rivals {
     const char *kind, *name; /* of the first one */
     size_t count;
     struct runners runners;
@@ -226,8 +186,8 @@ struct rivals {
     const struct declaration *switched;
 };
 
-static void count_rival(struct rivals *rivals, const char *kind,
-                        const char *name)
+void deployment_count_rival(struct deployment_rivals *rivals, const char *kind,
+                            const char *name)
 {
     if (rivals->count++ > 0)
         return;
@@ -235,41 +195,9 @@ static void count_rival(struct rivals *rivals, const char *kind,
     rivals->name = name;
 }
 
-/* Adds the schedules that a later deployment has removed, and the typed events
- * that it has given further listeners. They have no leases, so *alone tells
- * whether its hosts are gone. */
-static enum status add_job_rivals(struct application *app,
-                                  struct rivals *rivals, bool *alone,
-                                  struct diag *diag)
-{
-    const struct schedule_declarations *list = script_schedules(app->script);
-    const size_t before = rivals->count;
-    struct arena arena = ARENA_EMPTY;
-    const struct typed_env env = typed_events_env(app, app->script, &arena);
-    struct schedule_rows rows = {.count = 0};
-    struct job_routes routes;
-    int64_t now;
-    enum status status = job_routes_read(&env, &routes, &now, diag);
-
-    for (size_t i = 0; status == STATUS_OK && i < routes.count; i++)
-        if (i == 0 ||
-            strcmp(routes.items[i].type, routes.items[i - 1].type) != 0)
-            count_rival(
-                rivals, "event type",
-                typed_find(env.types, text_of(routes.items[i].type))->name);
-    if (status == STATUS_OK && list->count > 0)
-        status = schedule_store_list(&env, &rows, diag);
-    for (size_t i = 0; status == STATUS_OK && i < list->count; i++)
-        if (schedule_store_find(&rows, list->items[i].name) == NULL)
-            count_rival(rivals, "schedule", list->items[i].name);
-    arena_free(&arena);
-    if (status != STATUS_OK || rivals->count == before)
-        return status;
-    return script_record_is_alone(app, app->script, alone, diag);
-}
-
 static enum status add_rival(struct application *app,
-                             const struct declaration *d, struct rivals *rivals,
+                             const struct declaration *d,
+                             struct deployment_rivals *rivals,
                              struct diag *diag)
 {
     const struct consumer_name name = name_of(d);
@@ -283,14 +211,14 @@ static enum status add_rival(struct application *app,
         side_by_side_is_previous(&shadow, d)) {
         rivals->switched = d;
     } else if (status == STATUS_OK && !owner_allows(&owner, d->version)) {
-        count_rival(rivals, declaration_consumer_type(d), d->name);
+        deployment_count_rival(rivals, declaration_consumer_type(d), d->name);
         status = add_runners(app, d, &rivals->runners, diag);
     }
     shadow_free(&shadow);
     return status;
 }
 
-static void write_note(const struct rivals *rivals,
+static void write_note(const struct deployment_rivals *rivals,
                        struct deployment_contest *contest)
 {
     bool takes = contest->verdict == DEPLOYMENT_TAKE;
@@ -343,16 +271,21 @@ enum status deployment_contest(struct application *app, bool force,
                                struct deployment_contest *contest,
                                struct diag *diag)
 {
-    size_t count;
+    size_t count, leased;
     const struct declaration *list = script_declarations(app->script, &count);
-    struct rivals rivals = {.count = 0};
+    struct deployment_rivals rivals = {.count = 0};
     bool alone = true;
     enum status status = db_begin_read(app->db, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         status = add_rival(app, &list[i], &rivals, diag);
-    if (status == STATUS_OK)
-        status = add_job_rivals(app, &rivals, &alone, diag);
+    leased = rivals.count;
+    FEATURE_EACH (f, app->settings, status == STATUS_OK)
+        if (f->deploy.rivals != NULL)
+            status = f->deploy.rivals(app, &rivals, diag);
+    /* No lease tells whether the hosts of the features' rivals are gone. */
+    if (status == STATUS_OK && rivals.count > leased)
+        status = script_record_is_alone(app, app->script, &alone, diag);
     db_rollback(app->db);
     if (status != STATUS_OK)
         return status;

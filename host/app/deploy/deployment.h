@@ -27,7 +27,7 @@ struct deployment {
 
 /** Takes over all registered consumers of the scripts in one transaction, and
  * fences the hosts that ran another version. Writes nothing if the scripts
- * already own them. Then it stores the schedules (feature/jobs/schedules.h).
+ * already own them. Then the features claim their work.
  * REFUSED: see app/deploy/key_change.h. */
 enum status deployment_claim(const struct deployment *deployment,
                              struct diag *diag) MUST_CHECK;
@@ -65,6 +65,12 @@ struct deployment_contest {
 enum status deployment_contest(struct application *app, bool force,
                                struct deployment_contest *contest,
                                struct diag *diag) MUST_CHECK;
+
+struct deployment_rivals;
+
+/** Counts a declaration that a later deployment has taken, for a feature. */
+void deployment_count_rival(struct deployment_rivals *rivals, const char *kind,
+                            const char *name);
 
 /** What deployment_adopt has seen of one consumer. Initially zero. */
 struct deployment_absence {

@@ -1,10 +1,10 @@
 #include "app/deploy/needed_rights.h"
 
 #include "app/deploy/closing.h"
+#include "app/publisher_use.h"
 #include "app/rebuild/projection_rename.h"
 #include "app/tagging.h"
 #include "app/typed_events.h"
-#include "feature/outbox/publishing.h"
 #include "store/schema/columns.h"
 #include "store/schema/keys.h"
 #include "store/schema/rights.h"
@@ -15,7 +15,7 @@
 #define D   RIGHT_DELETE
 #define ALL RIGHT_ALL
 
-enum feature {
+enum need {
     HOST = 1 << 0,
     KEYED = 1 << 1,
     SAGAS = 1 << 2,
@@ -211,7 +211,7 @@ static unsigned features_of(const struct application *app,
                              !app->stages_only,
                          OTHER_OUTBOXES);
     return features | when(publishers->count > 0, PUBLISHERS) |
-           when(publishing_sends(app, script), SENDING) | when(relays, RELAY) |
+           when(publisher_use_any(app, script), SENDING) | when(relays, RELAY) |
            when(relays && settings->outbox_keep_us > 0, OUTBOX_KEEP) |
            when(script_inboxes(script)->count > 0, INBOXES | APPENDS) |
            when(script_schedules(script)->count > 0, SCHEDULES | APPENDS) |

@@ -7,14 +7,9 @@
 #include "app/deploy/plan_sources.h"
 #include "app/deploy/plan_values.h"
 #include "app/deploy/undeclared.h"
+#include "app/feature.h"
 #include "app/optional_tables.h"
-#include "app/typed_events.h"
 #include "base/json_member.h"
-#include "feature/inbox/inboxes.h"
-#include "feature/jobs/plan_jobs.h"
-#include "feature/jobs/schedule_event.h"
-#include "feature/outbox/plan_outboxes.h"
-#include "feature/outbox/publishing.h"
 
 #include <stdio.h>
 
@@ -214,21 +209,14 @@ enum status plan_refusal(const struct plan *plan, struct diag *diag)
 
 static enum status inspect_settings(struct plan *plan, struct diag *diag)
 {
-    struct application *app = plan->app;
-    enum status status;
+    enum status status = plan->for_status
+                             ? STATUS_OK
+                             : feature_run(FEATURE_CHECK_SETTINGS, plan->app,
+                                           plan->script, diag);
 
-    if (plan->for_status)
-        return schedule_event_check(app, plan->script, diag);
-    status = publishing_check(app, plan->script, diag);
-    if (status == STATUS_OK)
-        status = inboxes_check(app, plan->script, diag);
-    return status == STATUS_OK ? schedule_event_check(app, plan->script, diag)
+    return status == STATUS_OK ? feature_run(FEATURE_CHECK_SCRIPTS, plan->app,
+                                             plan->script, diag)
                                : status;
-}
-
-static enum status inspect_typed_events(struct plan *plan, struct diag *diag)
-{
-    return typed_events_inspect(plan->app, plan->script, diag);
 }
 
 static enum status read_previous(struct plan *plan, struct diag *diag)
@@ -286,17 +274,36 @@ static enum status list_untried(struct plan *plan, struct diag *diag)
 
 /* Each runs outside a transaction, and only reads. It adds its findings, or
  * returns REFUSED or CONFIG for a CHANGE_ENVIRONMENT. */
-static enum status (*const INSPECTIONS[])(struct plan *, struct diag *) = {
-    read_previous,        inspect_settings,
-    plan_database_tables, plan_database_routines,
-    plan_database_tags,   plan_jobs_schedules,
-    plan_consumers,       undeclared_inspect,
-    plan_sources,         closing_inspect,
-    inspect_typed_events, closing_inspect_archives,
-    plan_outboxes,        plan_jobs_listeners,
-    contracts_inspect,    plan_values,
-    list_untried,
+static const struct {
+    enum status (*run)(struct plan *, struct diag *);
+    enum feature_finding features; /* whose inspections replace a NULL `run` */
+} INSPECTIONS[] = {
+    {.run = read_previous},
+    {.run = inspect_settings},
+    {.run = plan_database_tables},
+    {.run = plan_database_routines},
+    {.run = plan_database_tags},
+    {.features = FEATURE_BEFORE_CONSUMERS},
+    {.run = plan_consumers},
+    {.run = undeclared_inspect},
+    {.run = plan_sources},
+    {.run = closing_inspect},
+    {.features = FEATURE_BEFORE_ARCHIVES},
+    {.run = closing_inspect_archives},
+    {.features = FEATURE_BEFORE_CONTRACTS},
+    {.run = contracts_inspect},
+    {.run = plan_values},
+    {.run = list_untried},
 };
+
+static enum status inspect(struct plan *plan,
+                           enum status (*run)(struct plan *, struct diag *),
+                           struct diag *diag)
+{
+    return run != NULL ? plan_take(plan, CHANGE_ENVIRONMENT, NULL,
+                                   run(plan, diag), diag)
+                       : STATUS_OK;
+}
 
 enum status plan_make(struct plan *plan, struct diag *diag)
 {
@@ -304,9 +311,13 @@ enum status plan_make(struct plan *plan, struct diag *diag)
 
     for (size_t i = 0;
          status == STATUS_OK && i < sizeof(INSPECTIONS) / sizeof(*INSPECTIONS);
-         i++)
-        status = plan_take(plan, CHANGE_ENVIRONMENT, NULL,
-                           INSPECTIONS[i](plan, diag), diag);
+         i++) {
+        status = inspect(plan, INSPECTIONS[i].run, diag);
+        FEATURE_EACH (f, plan->app->settings,
+                      status == STATUS_OK && INSPECTIONS[i].run == NULL)
+            status = inspect(plan, f->deploy.plan[INSPECTIONS[i].features],
+                             diag);
+    }
     return status;
 }
 
@@ -315,8 +326,7 @@ enum status plan_make_first(struct plan *plan, struct diag *diag)
     plan_add(plan, CHANGE_NOT_CHECKED, NULL,
              "this user sees no Moontide tables in the database, so only the "
              "scripts were checked; the first start creates the tables");
-    return plan_take(plan, CHANGE_ENVIRONMENT, NULL,
-                     inspect_settings(plan, diag), diag);
+    return inspect(plan, inspect_settings, diag);
 }
 
 void plan_free(struct plan *plan)

@@ -33,7 +33,7 @@ struct plan {
     const char *user;   /* in a preview: the hosts' database user, or NULL */
     bool for_status;    /* skips what depends on the hosts' own environment */
     bool skips_sources; /* the caller inspects them itself */
-    const struct schedule_rows *schedules; /* if the caller has read them */
+    const struct status_report *report; /* if the caller has read one */
     struct arena arena;
     struct state_table state;
     /* The stored manifest. Without one, it describes the running scripts. */

@@ -1,10 +1,19 @@
 /*
- * Listen -- opens the socket of the HTTP server.
+ * Listen -- the socket and memory that the supervisor gives the HTTP server.
  */
 #ifndef HOST_APP_IPC_LISTEN_H
 #define HOST_APP_IPC_LISTEN_H
 
 #include "app/config/settings.h"
+#include "app/ipc/script_store.h"
+
+#include <stdatomic.h>
+
+/** Shared memory that only the supervisor writes. */
+struct admin_shared {
+    atomic_uint generation; /* odd while `scripts` changes */
+    struct script_place scripts;
+};
 
 struct admin_listener {
     int fd;             /* -1: none */

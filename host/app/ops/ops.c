@@ -1,80 +1,8 @@
 #include "app/ops/ops.h"
 
-#include "app/ops/letters/op_dead_letter_export.h"
-#include "app/ops/letters/op_dead_letter_groups.h"
-#include "app/ops/letters/op_dead_letters.h"
-#include "app/ops/operate/op_close.h"
-#include "app/ops/operate/op_consumers.h"
-#include "app/ops/operate/op_deadlines.h"
-#include "app/ops/operate/op_sagas.h"
-#include "app/ops/operate/op_scripts.h"
-#include "app/ops/operate/op_topics.h"
-#include "app/ops/read/op_aggregates.h"
-#include "app/ops/read/op_declarations.h"
-#include "app/ops/read/op_event_search.h"
-#include "app/ops/read/op_events.h"
-#include "app/ops/read/op_history.h"
-#include "app/ops/read/op_read_models.h"
-#include "app/ops/read/op_tags.h"
-#include "app/ops/replay/op_diff.h"
-#include "feature/archive/op_archive.h"
-#include "feature/erasure/op_forget.h"
-#include "feature/inbox/op_inbox.h"
-#include "feature/jobs/op_job_requests.h"
-#include "feature/jobs/op_jobs.h"
-#include "feature/jobs/op_schedules.h"
-#include "feature/outbox/op_outbox.h"
+#include "store/topic/event_page.h"
 
 #include <assert.h>
-
-/* Each list ends with a NULL name. */
-/* clang-format off */
-static const struct op *const subjects[] = {
-    op_consumers,
-    op_dead_letters,
-    op_deadlines,
-    op_declarations,
-    op_diff,
-    op_event_search,
-    op_events,
-    op_dead_letter_export,
-    op_dead_letter_groups,
-    op_forget,
-    op_jobs,
-    op_job_requests,
-    op_schedules,
-    op_outbox,
-    op_inbox,
-    op_read_models,
-    op_history,
-    op_aggregates,
-    op_archive,
-    op_close,
-    op_sagas,
-    op_scripts,
-    op_tags,
-    op_topics,
-    NULL,
-};
-/* clang-format on */
-
-const struct op *op_at(size_t index)
-{
-    for (size_t i = 0; subjects[i] != NULL; i++)
-        for (const struct op *op = subjects[i]; op->name != NULL; op++)
-            if (index-- == 0)
-                return op;
-    return NULL;
-}
-
-const struct op *op_find(const char *name)
-{
-    for (size_t i = 0; subjects[i] != NULL; i++)
-        for (const struct op *op = subjects[i]; op->name != NULL; op++)
-            if (strcmp(op->name, name) == 0)
-                return op;
-    return NULL;
-}
 
 void op_begin(struct op_call *call, const struct op *op)
 {

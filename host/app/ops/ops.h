@@ -1,6 +1,7 @@
 /*
- * Operations -- the one table behind the command line, the testing kit and the
- * HTTP API. Options, completion, routes and OpenAPI are derived from it.
+ * Operations -- the actions behind the command line, the testing kit and the
+ * HTTP API, from which options, routes and OpenAPI are derived. A list of them
+ * ends with a NULL name.
  *
  * A caller uses op_begin, op_set, op_check, op_run and op_end in that order.
  * An operation never prints and never installs signal handlers.
@@ -129,10 +130,7 @@ struct op_call {
 
 extern const struct op_param op_no_params[];
 
-/** Returns the operation at `index`, or NULL after the last operation. */
-const struct op *op_at(size_t index);
-/** op_find and op_param_find return NULL for an unknown name. */
-const struct op *op_find(const char *name);
+/** Returns NULL for an unknown name. */
 const struct op_param *op_param_find(const struct op *op, const char *name);
 
 /** The caller must call op_end. */

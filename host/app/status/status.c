@@ -4,6 +4,7 @@
 #include "app/status/status_consumer.h"
 #include "app/status/status_deadlines.h"
 #include "app/status/status_keys.h"
+#include "app/status/status_note.h"
 #include "app/status/status_off.h"
 #include "app/status/status_owner.h"
 #include "app/status/status_problem.h"
@@ -17,11 +18,6 @@
 #include "app/status/status_word.h"
 #include "driver/db/db_cluster.h"
 #include "engine/rows/registry.h"
-#include "feature/archive/status_streams.h"
-#include "feature/inbox/status_inbox.h"
-#include "feature/jobs/status_intake.h"
-#include "feature/jobs/status_jobs.h"
-#include "feature/outbox/status_outbox.h"
 #include "sql_statements.h"
 #include "store/topic/high_water_mark.h"
 
@@ -164,6 +160,47 @@ static enum status unknown_consumer(struct status_reading *reading,
                     near != NULL ? near : "", near != NULL ? "'?" : "");
 }
 
+const void *status_part_of(const struct status_report *report,
+                           const struct status_part *part)
+{
+    size_t i = 0;
+
+    while (report->features[i]->status != part)
+        i++;
+    return report->parts[i];
+}
+
+static void add_parts(struct status_report *report)
+{
+    for (size_t i = 0; report->features[i] != NULL; i++) {
+        const struct status_part *part = report->features[i]->status;
+
+        report->parts = arena_grow(&report->arena, report->parts, i,
+                                   sizeof(void *));
+        report->parts[i] = part != NULL
+                               ? arena_alloc_zero(&report->arena, part->size)
+                               : NULL;
+    }
+}
+
+static enum status read_parts(const struct status_reading *reading,
+                              enum status_stage stage, struct diag *diag)
+{
+    const struct status_report *report = reading->report;
+    enum status status = STATUS_OK;
+
+    if (report->alone && stage != STATUS_ALWAYS)
+        return STATUS_OK;
+    for (size_t i = 0; status == STATUS_OK && report->features[i] != NULL;
+         i++) {
+        const struct status_part *part = report->features[i]->status;
+
+        if (part != NULL && part->read[stage] != NULL)
+            status = part->read[stage](report->parts[i], reading, diag);
+    }
+    return status;
+}
+
 enum status status_read(struct application *app,
                         const struct status_request *request,
                         struct status_report *report, struct diag *diag)
@@ -172,6 +209,7 @@ enum status status_read(struct application *app,
         .app = app,
         .request = request,
         .report = report,
+        .script = request->script != NULL ? request->script : app->script,
         .now_us = clock_now(&app->clock),
     };
     enum status status;
@@ -180,7 +218,10 @@ enum status status_read(struct application *app,
         .arena = ARENA_EMPTY,
         .now_us = reading.now_us,
         .taken_us = clock_monotonic(),
+        .alone = request->consumer != NULL,
+        .features = app->settings->features,
     };
+    add_parts(report);
     status = db_begin_read(app->db, diag);
     if (status == STATUS_OK)
         status = read_topics(&reading, diag);
@@ -201,12 +242,11 @@ enum status status_read(struct application *app,
     if (status == STATUS_OK)
         status = status_off_read(app, report, diag);
     if (status == STATUS_OK)
-        status = outbox_list_pending(app->db, app->catalog, &report->arena,
-                                     &report->pending, &report->npending, diag);
+        status = read_parts(&reading, STATUS_ALWAYS, diag);
     if (status == STATUS_OK)
         status = status_saga_read(app, request, report, diag);
-    if (status == STATUS_OK && request->consumer == NULL)
-        status = status_inbox_read(app, request, report, diag);
+    if (status == STATUS_OK)
+        status = read_parts(&reading, STATUS_SNAPSHOT, diag);
     if (status == STATUS_OK && request->before != NULL)
         status = status_rate_read(&reading, request->before, diag);
     read_wal_growth(&reading);
@@ -214,33 +254,29 @@ enum status status_read(struct application *app,
     if (status == STATUS_OK && request->consumer != NULL &&
         report->nconsumers == 0)
         status = unknown_consumer(&reading, diag);
-    if (status != STATUS_OK) {
-        status_report_free(report);
-        return status;
-    }
-    status = status_tables_read(app, request, report, diag);
+    if (status == STATUS_OK)
+        status = status_tables_read(app, request, report, diag);
     if (status == STATUS_OK && request->consumer == NULL)
         status = status_keys_add(app, request, report, diag);
     if (status == STATUS_OK && request->consumer == NULL)
         status = status_tags_read(app, request, report, diag);
-    if (status == STATUS_OK && request->consumer == NULL)
-        status = status_streams_read(app, report, diag);
-    if (status != STATUS_OK) {
-        status_report_free(report);
-        return status;
+    if (status == STATUS_OK)
+        status = read_parts(&reading, STATUS_TABLES, diag);
+    if (status == STATUS_OK) {
+        status_problem_find(request, report);
+        status = read_parts(&reading, STATUS_URGENT, diag);
+        status_deadlines_problems(report);
+        status_saga_problems(report);
+        status_note_find(report);
     }
-    status_problem_find(request, report);
-    if (request->consumer == NULL) {
-        const struct script *script = request->script != NULL ? request->script
-                                                              : app->script;
-
+    if (status == STATUS_OK && request->consumer == NULL) {
         check_engine(app->db, report);
         check_vacuum(app, report);
-        status_outbox_add(app, script, report);
-        status_jobs_add(app, script, report);
-        status_intake_add(app, script, report);
+        status = read_parts(&reading, STATUS_LAST, diag);
     }
-    return STATUS_OK;
+    if (status != STATUS_OK)
+        status_report_free(report);
+    return status;
 }
 
 int64_t status_failed_messages(const struct status_consumer *consumer)

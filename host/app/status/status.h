@@ -9,8 +9,6 @@
 #include "app/application.h"
 #include "base/arena.h"
 #include "engine/rows/fingerprint.h"
-#include "feature/jobs/job_view.h"
-#include "feature/outbox/outbox_list.h"
 
 /** Lag is counted up to this limit; more is shown as "at least". */
 #define STATUS_LAG_LIMIT INT64_C(1000000)
@@ -71,6 +69,12 @@ struct status_source {
     int64_t lag;
 };
 
+struct status_shadow {
+    const char *phase, *table;
+    bool rollback, awaits_snapshots;
+    int64_t percent, kept_until;
+};
+
 struct status_consumer {
     const char *type;
     const char *name;
@@ -88,10 +92,10 @@ struct status_consumer {
     bool has_other_code;
     struct fingerprint_change change;
     bool rebuild_on_change;
-    bool awaits_switch;       /* a side-by-side rebuild covers the change */
-    const char *side_by_side; /* JSON, or NULL */
-    bool rebuildable;         /* false: an SQL projection without a reset */
-    const char *tables;       /* file of an SQL projection's tables, or NULL */
+    bool awaits_switch; /* a side-by-side rebuild covers the change */
+    const struct status_shadow *side_by_side; /* or NULL */
+    bool rebuildable;   /* false: an SQL projection without a reset */
+    const char *tables; /* file of an SQL projection's tables, or NULL */
     struct status_owner *owners;
     size_t nowners;
     const char *table_problem; /* a sentence, or NULL */
@@ -166,18 +170,6 @@ struct status_compaction {
     int64_t holder_position;
 };
 
-/** The closed streams of an aggregate type. */
-struct status_streams {
-    const char *aggregate;
-    int64_t closed; /* not archived */
-    int64_t archived;
-};
-
-struct status_archive {
-    const char *file, *state;
-    int64_t streams;
-};
-
 /** A running host and its script version. */
 struct status_script {
     const char *host_id;
@@ -210,6 +202,7 @@ struct status_finding {
 /** Memory comes from `arena`. Free with status_report_free. */
 struct status_report {
     struct arena arena;
+    bool alone;       /* one consumer was requested */
     int64_t now_us;   /* report time, by the host's clock */
     int64_t taken_us; /* report time, by clock_monotonic */
     struct status_topic *topics;
@@ -219,24 +212,16 @@ struct status_report {
     size_t nconsumers;
     struct status_compaction *compactions; /* by topic */
     size_t ncompactions;
-    struct status_streams *streams; /* by aggregate type */
-    size_t nstreams;
-    struct status_archive *archives; /* oldest first */
-    size_t narchives;
     struct status_script *scripts; /* by host */
     size_t nscripts;
     struct status_deadlines *deadlines;
     size_t ndeadlines;
-    int64_t deadline_us;            /* current time on the deadlines' clock */
-    struct outbox_pending *pending; /* staged messages, by publisher */
-    size_t npending;
+    int64_t deadline_us; /* current time on the deadlines' clock */
     struct status_saga *sagas;
     size_t nsagas;
-    struct inbox_state *inboxes; /* feature/inbox/inbox_state.h */
-    size_t ninboxes;
-    struct job_counts jobs;
-    struct status_intake *intake; /* NULL in the report of one consumer */
-    const char **problems;        /* sentences, the worst first */
+    const struct feature *const *features;
+    void **parts;          /* by feature; see app/status/status_part.h */
+    const char **problems; /* sentences, the worst first */
     size_t nproblems;
     struct status_finding *findings; /* some problems have no finding */
     size_t nfindings;

@@ -7,15 +7,7 @@
 #ifndef HOST_APP_STATUS_STATUS_CONSUMER_H
 #define HOST_APP_STATUS_STATUS_CONSUMER_H
 
-#include "app/status/status.h"
-
-/** State of one status read. Everything lives in the report's arena. */
-struct status_reading {
-    struct application *app;
-    const struct status_request *request;
-    struct status_report *report; /* its topics are already filled */
-    int64_t now_us;
-};
+#include "app/status/status_part.h"
 
 /** Fills the report's consumers, in the caller's transaction. */
 enum status status_consumers_read(struct status_reading *reading,

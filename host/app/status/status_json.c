@@ -1,480 +1,343 @@
 #include "app/status/status_json.h"
 
-#include "base/json.h"
-#include "base/json_member.h"
-#include "feature/archive/status_streams.h"
-#include "feature/inbox/status_inbox.h"
-#include "feature/jobs/status_intake.h"
+#include "app/status/status_part.h"
+#include "base/memory.h"
 
-#include <inttypes.h>
-
-/* A negative amount means unknown, and is written as null. */
-static void write_amount(struct buffer *out, bool *first, const char *key,
-                         double amount)
+static double seconds(int64_t us)
 {
-    json_write_key(out, first, key);
-    if (amount < 0)
-        buffer_append_string(out, "null");
-    else
-        buffer_printf(out, "%.3f", amount);
+    return (double)us / (double)CLOCK_SECOND;
 }
 
-static double seconds_since(const struct status_report *report, int64_t time_us)
+void status_json_age(struct result *r, const char *key, int64_t time_us)
 {
-    return time_us < report->now_us
-               ? (double)(report->now_us - time_us) / (double)CLOCK_SECOND
-               : 0;
+    const struct status_report *report = r->context;
+
+    result_number(r, key,
+                  time_us != 0 && time_us < report->now_us
+                      ? seconds(report->now_us - time_us)
+                      : 0);
 }
 
-/* Time of the next retry if the consumer runs, or 0. */
-static int64_t next_retry(const struct status_report *report,
-                          const struct status_consumer *consumer)
+static void topic_members(struct result *r, const void *value)
 {
-    if (consumer->retry_at_once)
-        return report->now_us;
-    return consumer->next_retry_at;
+    const struct status_topic *topic = value;
+
+    result_string(r, "name", topic->name);
+    result_integer(r, "mark", topic->mark);
+    result_integer(r, "end", topic->end);
+    result_integer(r, "start", topic->start);
+    result_string(r, "held?", topic->blocked);
+    if (result_if(r, topic->rule != NULL))
+        result_string(r, "rule?|null", topic->rule);
+    if (result_if(r, topic->error != NULL))
+        result_string(r, "error?|null", topic->error);
 }
 
-static void write_topic(struct buffer *out, const struct status_topic *topic)
-{
-    bool first = true;
+/* --- consumers ------------------------------------------------------------ */
 
-    buffer_append_char(out, '{');
-    json_member_string(out, &first, "name", topic->name);
-    json_member_int64(out, &first, "mark", topic->mark);
-    json_member_int64(out, &first, "end", topic->end);
-    json_member_int64(out, &first, "start", topic->start);
-    if (topic->blocked != NULL)
-        json_member_string(out, &first, "held", topic->blocked);
-    if (topic->rule != NULL)
-        json_member_string(out, &first, "rule", topic->rule);
-    if (topic->error != NULL)
-        json_member_string(out, &first, "error", topic->error);
-    buffer_append_char(out, '}');
+static void failure_members(struct result *r, const void *value)
+{
+    const struct status_failure *failure = value;
+
+    result_integer(r, "position", failure->position);
+    result_string(r, "key|null", failure->key);
+    if (result_if(r, failure->recorded_at == 0))
+        result_string(r, "type?|null", failure->type);
+    result_string(r, "status", failure->status);
+    result_integer(r, "attempts", failure->count);
+    result_string(r, "reason|null", failure->reason);
+    result_time(r, "recorded_at?", failure->recorded_at);
 }
 
-static void write_failure(struct buffer *out,
-                          const struct status_failure *failure)
+static void undelivered_member(struct result *r, const void *value)
 {
-    bool first = true;
+    const struct status_undelivered *u = value;
 
-    if (failure->position == 0) {
-        buffer_append_string(out, "null");
-        return;
-    }
-    buffer_append_char(out, '{');
-    json_member_int64(out, &first, "position", failure->position);
-    json_member_string(out, &first, "key", failure->key);
-    json_member_string(out, &first, "status", failure->status);
-    json_member_int64(out, &first, "attempts", failure->count);
-    json_member_string(out, &first, "reason", failure->reason);
-    json_member_time(out, &first, "recorded_at", failure->recorded_at);
-    buffer_append_char(out, '}');
+    result_integer(r, result_name(r, u->status), u->count);
 }
 
-static void write_failed(struct buffer *out,
-                         const struct status_consumer *consumer)
+static void oldest_members(struct result *r, const void *value)
 {
-    for (size_t i = 0; i < consumer->nfailed; i++) {
-        const struct status_failure *failed = &consumer->failed[i];
-        bool first = true;
+    const struct status_undelivered *u = value;
 
-        buffer_append_string(out, i > 0 ? ",{" : "{");
-        json_member_int64(out, &first, "position", failed->position);
-        json_member_string(out, &first, "key", failed->key);
-        json_member_string(out, &first, "type", failed->type);
-        json_member_string(out, &first, "status", failed->status);
-        json_member_int64(out, &first, "attempts", failed->count);
-        json_member_string(out, &first, "reason", failed->reason);
-        buffer_append_char(out, '}');
-    }
+    result_time(r, "recorded_at", u->oldest_at);
+    status_json_age(r, "seconds", u->oldest_at);
+}
+
+static void oldest_member(struct result *r, const void *value)
+{
+    const struct status_undelivered *u = value;
+
+    result_object(r, result_name(r, u->status),
+                  RESULT_OF(struct status_undelivered, oldest_members), u);
+}
+
+static void source_members(struct result *r, const void *value)
+{
+    const struct status_source *source = value;
+
+    result_string(r, "name", source->name);
+    result_integer(r, "position", source->position);
+    result_integer_if(r, "lag|null", source->lag != STATUS_UNKNOWN,
+                      source->lag);
+}
+
+static void lag_members(struct result *r, const void *value)
+{
+    const struct status_consumer *c = value;
+
+    result_integer(r, "messages", c->lag);
+    result_number(r, "seconds", seconds(c->lag_us));
+    result_integer_if(r, "position?", c->lag_position > 0 && c->nsources == 1,
+                      c->lag_position);
+    if (result_if(r, c->lag_estimated))
+        result_bool(r, "estimated?", true);
+}
+
+static void replay_members(struct result *r, const void *value)
+{
+    const struct status_consumer *c = value;
+
+    result_integer(r, "position", c->position);
+    result_integer(r, "through", c->replay_through);
+    result_integer(r, "percent", status_replay_percent(c));
+    result_number(r, "seconds_left|null", seconds(c->left_us));
+}
+
+static void owner_members(struct result *r, const void *value)
+{
+    const struct status_owner *owner = value;
+
+    result_string(r, "instance", owner->instance);
+    result_string(r, "host|null", owner->host);
+    result_bool(r, "live", owner->live);
+    result_integers(r, "partitions", owner->partitions, owner->npartitions);
+}
+
+static void shadow_members(struct result *r, const void *value)
+{
+    const struct status_shadow *s = value;
+
+    result_string(r, "phase", s->phase);
+    result_string(r, "table|null", s->table);
+    result_bool(r, "rollback", s->rollback);
+    result_integer(r, "percent", s->percent);
+    result_bool(r, "awaits_snapshots", s->awaits_snapshots);
+    result_time(r, "kept_until|null", s->kept_until);
 }
 
 /* Which parts of the declaration differ from what is stored. */
-static void write_change(struct buffer *out, bool *first,
-                         const struct fingerprint_change *change)
+static void change_members(struct result *r,
+                           const struct fingerprint_change *change)
 {
-    bool any = false;
+    const char *words[FINGERPRINT_PARTS];
+    size_t count = 0;
 
-    json_write_key(out, first, "changed");
-    buffer_append_char(out, '[');
-    for (int p = 0; p < FINGERPRINT_PARTS; p++) {
-        if (!change->part[p])
-            continue;
-        buffer_printf(out, "%s\"%s\"", any ? "," : "",
-                      fingerprint_part_word(p));
-        any = true;
-    }
-    buffer_append_char(out, ']');
-    json_member_bool(out, first, "rebuild_due",
-                     change->verdict == FINGERPRINT_REBUILD_DUE);
+    for (int p = 0; p < FINGERPRINT_PARTS; p++)
+        if (change->part[p])
+            words[count++] = fingerprint_part_word(p);
+    result_words(r, "changed", words, count);
+    result_bool(r, "rebuild_due", change->verdict == FINGERPRINT_REBUILD_DUE);
 }
 
-/* Writes the time and age of the oldest undelivered message of each status. */
-static void write_oldest(struct buffer *out, bool *first,
-                         const struct status_report *report,
-                         const struct status_consumer *consumer)
+static void consumer_members(struct result *r, const void *value)
 {
-    bool inner = true;
+    static const struct result_type failure = RESULT(
+        "Failure", struct status_failure, failure_members);
+    const struct status_report *report = r->context;
+    const struct status_consumer *c = value;
 
-    json_write_key(out, first, "oldest");
-    buffer_append_char(out, '{');
-    for (size_t i = 0; i < consumer->nundelivered; i++) {
-        const struct status_undelivered *u = &consumer->undelivered[i];
-        bool members = true;
-
-        json_write_key(out, &inner, u->status);
-        buffer_append_char(out, '{');
-        json_member_time(out, &members, "recorded_at", u->oldest_at);
-        write_amount(out, &members, "seconds",
-                     seconds_since(report, u->oldest_at));
-        buffer_append_char(out, '}');
-    }
-    buffer_append_char(out, '}');
+    result_string(r, "type", c->type);
+    result_string(r, "name", c->name);
+    result_string(r, "source|null", c->source);
+    if (result_if(r, c->nsources > 1))
+        result_list(r, "sources?",
+                    RESULT_OF(struct status_source, source_members), c->sources,
+                    c->nsources);
+    result_string(r, "state", c->state);
+    if (result_if(r, text_of(c->halt_reason).len > 0))
+        result_string(r, "halt_reason?", c->halt_reason);
+    result_time(r, "state_since?", c->registered ? c->state_since : 0);
+    result_bool(r, "declared", c->declared);
+    change_members(r, &c->change);
+    result_list(r, "owners", RESULT_OF(struct status_owner, owner_members),
+                c->owners, c->nowners);
+    result_integer(r, "epoch", c->epoch);
+    result_integer(r, "position", c->position);
+    result_object(r, "lag|null", RESULT_AS("Lag", *c, lag_members),
+                  c->lag != STATUS_UNKNOWN ? c : NULL);
+    result_number(r, "rate|null", c->rate);
+    result_object(r, "replay|null", RESULT_AS("Replay", *c, replay_members),
+                  c->replay_through != 0 ? c : NULL);
+    result_object(r, "side_by_side?",
+                  RESULT_OF(struct status_shadow, shadow_members),
+                  c->side_by_side);
+    result_map(r, "undelivered", RESULT_OF(*c->undelivered, undelivered_member),
+               c->undelivered, c->nundelivered);
+    result_integer(r, "failed_messages", status_failed_messages(c));
+    result_map(r, "oldest", RESULT_OF(*c->undelivered, oldest_member),
+               c->undelivered, c->nundelivered);
+    result_time(r, "next_retry_at|null",
+                c->retry_at_once ? report->now_us : c->next_retry_at);
+    result_integer(r, "blocked_partitions", c->blocked_partitions);
+    result_integer_if(r, "incomplete_through|null", c->incomplete_through > 0,
+                      c->incomplete_through);
+    result_object(r, "last_error|null", &failure,
+                  c->failure.position != 0 ? &c->failure : NULL);
+    if (result_if(r, report->alone))
+        result_list(r, "failed?", &failure, c->failed, c->nfailed);
 }
 
-static void write_sources(struct buffer *out,
-                          const struct status_consumer *consumer)
+/* --- the rest ------------------------------------------------------------- */
+
+static void script_members(struct result *r, const void *value)
 {
-    for (size_t i = 0; i < consumer->nsources; i++) {
-        const struct status_source *source = &consumer->sources[i];
-        bool first = true;
+    const struct status_script *script = value;
 
-        buffer_append_string(out, i == 0 ? ",\"sources\":[{" : ",{");
-        json_member_string(out, &first, "name", source->name);
-        json_member_int64(out, &first, "position", source->position);
-        json_member_int64_if(out, &first, "lag", source->lag != STATUS_UNKNOWN,
-                             source->lag);
-        buffer_append_char(out, '}');
-    }
-    buffer_append_char(out, ']');
-}
-
-static void write_lag(struct buffer *out,
-                      const struct status_consumer *consumer)
-{
-    if (consumer->lag == STATUS_UNKNOWN) {
-        buffer_append_string(out, "null");
-        return;
-    }
-    buffer_printf(out, "{\"messages\":%" PRId64 ",\"seconds\":%.3f",
-                  consumer->lag,
-                  (double)consumer->lag_us / (double)CLOCK_SECOND);
-    if (consumer->lag_position > 0 && consumer->nsources == 1)
-        buffer_printf(out, ",\"position\":%" PRId64, consumer->lag_position);
-    buffer_append_string(out, consumer->lag_estimated ? ",\"estimated\":true}"
-                                                      : "}");
-}
-
-static void write_replay(struct buffer *out, bool *first,
-                         const struct status_consumer *consumer)
-{
-    bool inner = true;
-
-    json_write_key(out, first, "replay");
-    if (consumer->replay_through == 0) {
-        buffer_append_string(out, "null");
-        return;
-    }
-    buffer_append_char(out, '{');
-    json_member_int64(out, &inner, "position", consumer->position);
-    json_member_int64(out, &inner, "through", consumer->replay_through);
-    json_member_int64(out, &inner, "percent", status_replay_percent(consumer));
-    write_amount(out, &inner, "seconds_left",
-                 consumer->left_us < 0
-                     ? -1
-                     : (double)consumer->left_us / (double)CLOCK_SECOND);
-    buffer_append_char(out, '}');
-}
-
-/* Writes the instances that hold the consumer's partitions. */
-static void write_owners(struct buffer *out, bool *first,
-                         const struct status_consumer *consumer)
-{
-    json_write_key(out, first, "owners");
-    buffer_append_char(out, '[');
-    for (size_t i = 0; i < consumer->nowners; i++) {
-        const struct status_owner *owner = &consumer->owners[i];
-        bool inner = true;
-
-        buffer_append_string(out, i > 0 ? ",{" : "{");
-        json_member_string(out, &inner, "instance", owner->instance);
-        json_member_string(out, &inner, "host", owner->host);
-        json_member_bool(out, &inner, "live", owner->live);
-        json_write_key(out, &inner, "partitions");
-        for (size_t p = 0; p < owner->npartitions; p++)
-            buffer_printf(out, "%s%" PRId64, p > 0 ? "," : "[",
-                          owner->partitions[p]);
-        buffer_append_string(out, "]}");
-    }
-    buffer_append_char(out, ']');
-}
-
-static void write_consumer(struct buffer *out,
-                           const struct status_report *report,
-                           const struct status_consumer *consumer, bool alone)
-{
-    bool first = true;
-    bool inner = true;
-
-    buffer_append_char(out, '{');
-    json_member_string(out, &first, "type", consumer->type);
-    json_member_string(out, &first, "name", consumer->name);
-    json_member_string(out, &first, "source", consumer->source);
-    if (consumer->nsources > 1)
-        write_sources(out, consumer);
-    json_member_string(out, &first, "state", consumer->state);
-    if (consumer->halt_reason[0] != '\0')
-        json_member_string(out, &first, "halt_reason", consumer->halt_reason);
-    if (consumer->registered)
-        json_member_time(out, &first, "state_since", consumer->state_since);
-    json_member_bool(out, &first, "declared", consumer->declared);
-    write_change(out, &first, &consumer->change);
-    write_owners(out, &first, consumer);
-    json_member_int64(out, &first, "epoch", consumer->epoch);
-    json_member_int64(out, &first, "position", consumer->position);
-    json_write_key(out, &first, "lag");
-    write_lag(out, consumer);
-    write_amount(out, &first, "rate", consumer->rate);
-    write_replay(out, &first, consumer);
-    if (consumer->side_by_side != NULL)
-        json_member_raw(out, &first, "side_by_side",
-                        text_of(consumer->side_by_side));
-    json_write_key(out, &first, "undelivered");
-    buffer_append_char(out, '{');
-    for (size_t i = 0; i < consumer->nundelivered; i++)
-        json_member_int64(out, &inner, consumer->undelivered[i].status,
-                          consumer->undelivered[i].count);
-    buffer_append_char(out, '}');
-    json_member_int64(out, &first, "failed_messages",
-                      status_failed_messages(consumer));
-    write_oldest(out, &first, report, consumer);
-    json_member_time_or_null(out, &first, "next_retry_at",
-                             next_retry(report, consumer));
-    json_member_int64(out, &first, "blocked_partitions",
-                      consumer->blocked_partitions);
-    json_member_int64_if(out, &first, "incomplete_through",
-                         consumer->incomplete_through > 0,
-                         consumer->incomplete_through);
-    json_write_key(out, &first, "last_error");
-    write_failure(out, &consumer->failure);
-    if (alone) {
-        json_write_key(out, &first, "failed");
-        buffer_append_char(out, '[');
-        write_failed(out, consumer);
-        buffer_append_char(out, ']');
-    }
-    buffer_append_char(out, '}');
-}
-
-static void write_sentences(struct buffer *out, const char *const *sentences,
-                            size_t count)
-{
-    for (size_t i = 0; i < count; i++) {
-        if (i > 0)
-            buffer_append_char(out, ',');
-        json_write_string(out, text_of(sentences[i]));
-    }
-}
-
-static void write_script(struct buffer *out, const struct status_script *script)
-{
-    bool first = true;
-
-    buffer_append_char(out, '{');
-    json_member_string(out, &first, "host", script->host);
+    result_string(r, "host", script->host);
     /* a host whose first version was refused runs none */
-    json_member_string(out, &first, "version",
-                       script->version != NULL ? script->version : "");
-    json_member_time(out, &first, "since", script->since);
-    json_member_string(out, &first, "changes",
-                       script->changes != NULL ? script->changes : "");
-    json_member_time_or_null(out, &first, "refused_at", script->refused_at);
-    json_member_string(out, &first, "error", script->error);
-    buffer_append_char(out, '}');
+    result_string(r, "version", script->version != NULL ? script->version : "");
+    result_time(r, "since", script->since);
+    result_string(r, "changes", script->changes != NULL ? script->changes : "");
+    result_time(r, "refused_at|null", script->refused_at);
+    result_string(r, "error|null", script->error);
 }
 
-static void write_pending(struct buffer *out,
-                          const struct status_report *report,
-                          const struct outbox_pending *pending)
+static void deadline_failure_members(struct result *r, const void *value)
 {
-    bool first = true;
+    const struct status_deadline_failure *failure = value;
 
-    buffer_append_char(out, '{');
-    json_member_string(out, &first, "publisher", pending->route);
-    json_member_int64(out, &first, "pending", pending->count);
-    json_member_int64(out, &first, "processing", pending->processing);
-    json_member_int64(out, &first, "parked", pending->parked);
-    json_member_int64(out, &first, "scheduled", pending->scheduled);
-    json_member_bool(out, &first, "paused", pending->paused);
-    json_member_string(out, &first, "error", pending->error);
-    json_member_time_or_null(out, &first, "oldest_at", pending->oldest_at);
-    write_amount(out, &first, "seconds",
-                 pending->oldest_at != 0
-                     ? seconds_since(report, pending->oldest_at)
-                     : 0);
-    buffer_append_char(out, '}');
+    result_string(r, "saga_id", failure->saga);
+    result_string(r, "name", failure->name);
+    result_string(r, "status", failure->status);
+    result_integer(r, "attempts", failure->attempts);
+    result_time(r, "next_retry_at|null", failure->next_at);
+    result_string(r, "reason|null", failure->reason);
 }
 
-static void write_deadline_failure(struct buffer *out, bool *first,
-                                   const struct status_deadlines *d)
+static void deadlines_members(struct result *r, const void *value)
 {
-    const struct status_deadline_failure *failure = d->last_dead.saga != NULL
-                                                        ? &d->last_dead
-                                                        : &d->last_failed;
-    bool within = true;
+    const struct status_deadlines *d = value;
+    const struct status_deadline_failure *last = d->last_dead.saga != NULL
+                                                     ? &d->last_dead
+                                                     : &d->last_failed;
 
-    json_write_key(out, first, "last_error");
-    if (failure->saga == NULL) {
-        buffer_append_string(out, "null");
-        return;
-    }
-    buffer_append_char(out, '{');
-    json_member_string(out, &within, "saga_id", failure->saga);
-    json_member_string(out, &within, "name", failure->name);
-    json_member_string(out, &within, "status", failure->status);
-    json_member_int64(out, &within, "attempts", failure->attempts);
-    json_member_time_or_null(out, &within, "next_retry_at", failure->next_at);
-    json_member_string(out, &within, "reason", failure->reason);
-    buffer_append_char(out, '}');
+    result_string(r, "saga_type", d->type);
+    result_integer(r, "deadlines", d->count);
+    result_integer(r, "failed", d->failed);
+    result_integer(r, "dead_letters", d->dead);
+    result_integer(r, "overdue", d->overdue);
+    result_time(r, "overdue_since|null", d->overdue_at);
+    result_time(r, "next_at|null", d->next_at);
+    result_object(r, "last_error|null",
+                  RESULT_AS("DeadlineFailure", *last, deadline_failure_members),
+                  last->saga != NULL ? last : NULL);
 }
 
-static void write_deadlines(struct buffer *out,
-                            const struct status_deadlines *d)
+static void holder_members(struct result *r, const void *value)
 {
-    bool first = true;
+    const struct status_compaction *c = value;
 
-    buffer_append_char(out, '{');
-    json_member_string(out, &first, "saga_type", d->type);
-    json_member_int64(out, &first, "deadlines", d->count);
-    json_member_int64(out, &first, "failed", d->failed);
-    json_member_int64(out, &first, "dead_letters", d->dead);
-    json_member_int64(out, &first, "overdue", d->overdue);
-    json_member_time_or_null(out, &first, "overdue_since", d->overdue_at);
-    json_member_time_or_null(out, &first, "next_at", d->next_at);
-    write_deadline_failure(out, &first, d);
-    buffer_append_char(out, '}');
+    result_string(r, "type", c->holder_type);
+    result_string(r, "name", c->holder);
+    result_integer(r, "position", c->holder_position);
 }
 
-static void write_compaction(struct buffer *out,
-                             const struct status_report *report,
-                             const struct status_compaction *compaction)
+static void compaction_members(struct result *r, const void *value)
 {
-    bool first = true;
+    const struct status_compaction *c = value;
 
-    buffer_append_char(out, '{');
-    json_member_string(out, &first, "topic", compaction->topic);
-    json_member_int64_if(out, &first, "through", compaction->through >= 0,
-                         compaction->through);
-    json_member_int64(out, &first, "mark", compaction->mark);
-    write_amount(out, &first, "behind_seconds",
-                 compaction->waiting_since == 0
-                     ? 0
-                     : seconds_since(report, compaction->waiting_since));
-    json_write_key(out, &first, "held_by");
-    if (compaction->holder == NULL) {
-        buffer_append_string(out, "null}");
-        return;
-    }
-    first = true;
-    buffer_append_char(out, '{');
-    json_member_string(out, &first, "type", compaction->holder_type);
-    json_member_string(out, &first, "name", compaction->holder);
-    json_member_int64(out, &first, "position", compaction->holder_position);
-    buffer_append_string(out, "}}");
+    result_string(r, "topic", c->topic);
+    result_integer_if(r, "through|null", c->through >= 0, c->through);
+    result_integer(r, "mark", c->mark);
+    status_json_age(r, "behind_seconds", c->waiting_since);
+    result_object(r, "held_by|null",
+                  RESULT_AS("CompactionHolder", *c, holder_members),
+                  c->holder != NULL ? c : NULL);
 }
 
-static void write_saga(struct buffer *out, const struct status_saga *saga)
+static void saga_members(struct result *r, const void *value)
 {
-    bool first = true;
+    const struct status_saga *saga = value;
 
-    buffer_append_char(out, '{');
-    json_member_string(out, &first, "saga_type", saga->type);
-    json_member_string(out, &first, "state", saga->state);
-    json_member_int64(out, &first, "steps", saga->count);
-    json_member_string(out, &first, "example", saga->example);
-    buffer_append_char(out, '}');
+    result_string(r, "saga_type", saga->type);
+    result_string(r, "state", saga->state);
+    result_integer(r, "steps", saga->count);
+    result_string(r, "example|null", saga->example);
+}
+
+static void finding_members(struct result *r, const void *value)
+{
+    const struct status_finding *finding = value;
+
+    result_string(r, "kind", finding->kind != NULL ? finding->kind : "other");
+    result_string(r, "subject|null", finding->subject);
+    result_integer(r, "count", finding->count);
+    result_string(r, "error|null", finding->error);
 }
 
 /* Writes one finding for each problem, in the same order. */
-static void write_findings(struct buffer *out,
-                           const struct status_report *report)
+static void findings_member(struct result *r,
+                            const struct status_report *report)
 {
-    static const struct status_finding other = {.kind = "other"};
-    size_t next = 0;
+    struct status_finding *all = mem_alloc(report->nproblems * sizeof(*all) +
+                                           1);
 
-    for (size_t i = 0; i < report->nproblems; i++) {
-        const struct status_finding *finding = &other;
-        bool first = true;
+    for (size_t i = 0; i < report->nfindings; i++)
+        all[report->findings[i].problem] = report->findings[i];
+    result_list(r, "findings", RESULT_OF(*all, finding_members), all,
+                report->nproblems);
+    mem_free(all);
+}
 
-        if (next < report->nfindings && report->findings[next].problem == i)
-            finding = &report->findings[next++];
-        buffer_append_string(out, i > 0 ? ",{" : "{");
-        json_member_string(out, &first, "kind", finding->kind);
-        json_member_string(out, &first, "subject", finding->subject);
-        json_member_int64(out, &first, "count", finding->count);
-        json_member_string(out, &first, "error", finding->error);
-        buffer_append_char(out, '}');
+static void parts_members(struct result *r, const struct status_report *report,
+                          bool leading)
+{
+    const struct feature *const *features = r->named != NULL ? r->plugins
+                                                             : report->features;
+
+    for (size_t i = 0; features[i] != NULL; i++) {
+        const struct status_part *part = features[i]->status;
+        void *zeros;
+
+        if (part == NULL || part->leads != leading)
+            continue;
+        zeros = r->named != NULL ? mem_alloc(part->size) : NULL;
+        part->members(r, zeros != NULL ? zeros : report->parts[i]);
+        mem_free(zeros);
     }
 }
 
-void status_json_write(const struct status_report *report, bool alone,
-                       struct buffer *out)
+static void report_members(struct result *r, const void *value)
 {
-    buffer_append_string(out, "{\"topics\":[");
-    for (size_t i = 0; i < report->ntopics; i++) {
-        if (i > 0)
-            buffer_append_char(out, ',');
-        write_topic(out, &report->topics[i]);
-    }
-    buffer_append_string(out, "],\"consumers\":[");
-    for (size_t i = 0; i < report->nconsumers; i++) {
-        if (i > 0)
-            buffer_append_char(out, ',');
-        write_consumer(out, report, &report->consumers[i], alone);
-    }
-    buffer_append_string(out, "],\"deadlines\":[");
-    for (size_t i = 0; i < report->ndeadlines; i++) {
-        if (i > 0)
-            buffer_append_char(out, ',');
-        write_deadlines(out, &report->deadlines[i]);
-    }
-    buffer_append_string(out, "],\"outbox\":[");
-    for (size_t i = 0; i < report->npending; i++) {
-        if (i > 0)
-            buffer_append_char(out, ',');
-        write_pending(out, report, &report->pending[i]);
-    }
-    buffer_append_string(out, "],\"compaction\":[");
-    for (size_t i = 0; i < report->ncompactions; i++) {
-        if (i > 0)
-            buffer_append_char(out, ',');
-        write_compaction(out, report, &report->compactions[i]);
-    }
-    buffer_append_string(out, "],\"inboxes\":[");
-    status_inbox_write(report, out);
-    buffer_append_string(out, "],\"jobs\":[");
-    job_view_write_counts(&report->jobs, out);
-    buffer_append_char(out, ']');
-    status_intake_write(report, out);
-    status_streams_write(report, out);
-    buffer_append_string(out, ",\"sagas\":[");
-    for (size_t i = 0; i < report->nsagas; i++) {
-        if (i > 0)
-            buffer_append_char(out, ',');
-        write_saga(out, &report->sagas[i]);
-    }
-    buffer_append_string(out, "],\"scripts\":[");
-    for (size_t i = 0; i < report->nscripts; i++) {
-        if (i > 0)
-            buffer_append_char(out, ',');
-        write_script(out, &report->scripts[i]);
-    }
-    buffer_append_string(out, "],\"problems\":[");
-    write_sentences(out, report->problems, report->nproblems);
-    buffer_append_string(out, "],\"findings\":[");
-    write_findings(out, report);
-    buffer_append_string(out, "],\"notes\":[");
-    write_sentences(out, report->notes, report->nnotes);
-    buffer_append_string(out, "]}\n");
+    const struct status_report *s = value;
+
+    r->context = s;
+    result_list(r, "topics", RESULT_OF(*s->topics, topic_members), s->topics,
+                s->ntopics);
+    result_list(r, "consumers",
+                RESULT_AS("ConsumerStatus", *s->consumers, consumer_members),
+                s->consumers, s->nconsumers);
+    result_list(r, "deadlines", RESULT_OF(*s->deadlines, deadlines_members),
+                s->deadlines, s->ndeadlines);
+    parts_members(r, s, true);
+    result_list(r, "compaction", RESULT_OF(*s->compactions, compaction_members),
+                s->compactions, s->ncompactions);
+    parts_members(r, s, false);
+    result_list(r, "sagas", RESULT_OF(*s->sagas, saga_members), s->sagas,
+                s->nsagas);
+    result_list(r, "scripts", RESULT_OF(*s->scripts, script_members),
+                s->scripts, s->nscripts);
+    result_words(r, "problems", s->problems, s->nproblems);
+    findings_member(r, s);
+    result_words(r, "notes", s->notes, s->nnotes);
+}
+
+const struct result_type status_json_type = RESULT(
+    "Status", struct status_report, report_members);
+
+void status_json_write(const struct status_report *report, struct buffer *out)
+{
+    result_write(&(struct result){.out = out}, &status_json_type, report);
+    buffer_append_char(out, '\n');
 }

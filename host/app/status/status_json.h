@@ -1,18 +1,19 @@
 /*
- * Status JSON -- a report of app/status/status.h as one JSON document: what
- * `moontide status --json` prints.
+ * Status JSON -- a status report as `moontide status --json` prints it.
  */
 #ifndef HOST_APP_STATUS_STATUS_JSON_H
 #define HOST_APP_STATUS_STATUS_JSON_H
 
 #include "app/status/status.h"
-#include "base/buffer.h"
+#include "base/result.h"
 
-/**
- * `alone` means that one consumer was requested; its failed messages are
- * listed.
- */
-void status_json_write(const struct status_report *report, bool alone,
-                       struct buffer *out);
+extern const struct result_type status_json_type;
+
+/** Appends the report and a newline. */
+void status_json_write(const struct status_report *report, struct buffer *out);
+
+/** Writes the age of `time_us` in seconds, or 0 without a time. The context
+ * must be a report. */
+void status_json_age(struct result *r, const char *key, int64_t time_us);
 
 #endif

@@ -2,7 +2,6 @@
 
 #include "app/deploy/plan.h"
 #include "app/status/status_word.h"
-#include "feature/jobs/status_intake.h"
 
 static bool is_reported(const struct finding *f,
                         const struct status_report *report)
@@ -27,13 +26,12 @@ static bool is_reported(const struct finding *f,
 
 void status_plan_add(struct application *app, struct status_report *report)
 {
-    struct plan plan = {
-        .app = app,
-        .script = app->script,
-        .occasion = PLAN_PREVIEW,
-        .for_status = true,
-        .skips_sources = true,
-        .schedules = report->intake != NULL ? &report->intake->stored : NULL};
+    struct plan plan = {.app = app,
+                        .script = app->script,
+                        .occasion = PLAN_PREVIEW,
+                        .for_status = true,
+                        .skips_sources = true,
+                        .report = report};
     struct buffer sentence = BUFFER_EMPTY;
     struct diag diag;
 

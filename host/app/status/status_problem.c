@@ -1,19 +1,15 @@
 #include "app/status/status_problem.h"
 
 #include "app/deploy/undeclared.h"
-#include "app/status/status_deadlines.h"
 #include "app/status/status_declaration.h"
-#include "app/status/status_note.h"
 #include "app/status/status_owner.h"
 #include "app/status/status_rate.h"
-#include "app/status/status_saga.h"
 #include "app/status/status_scripts.h"
 #include "app/status/status_table_source.h"
 #include "app/status/status_word.h"
 #include "engine/rows/failure.h"
 #include "engine/rows/registry.h"
 #include "engine/rows/undelivered.h"
-#include "feature/inbox/status_inbox.h"
 
 #include <inttypes.h>
 
@@ -553,9 +549,5 @@ void status_problem_find(const struct status_request *request,
             classify(report, consumer, (enum grade)grade);
         }
     }
-    status_inbox_problems(report);
-    status_deadlines_problems(report);
-    status_saga_problems(report);
-    status_note_find(report);
     buffer_free(&sentence);
 }

@@ -7,7 +7,7 @@
 
 #include "app/status/status.h"
 
-/** Fills report->problems, the worst first, and report->notes. */
+/** Adds the problems of scripts, topics and consumers, the worst first. */
 void status_problem_find(const struct status_request *request,
                          struct status_report *report);
 

@@ -3,7 +3,6 @@
 #include "app/rebuild/side_by_side.h"
 #include "app/status/status_consumer.h"
 #include "app/status/status_word.h"
-#include "base/json_member.h"
 
 static int64_t percent(const struct shadow *s)
 {
@@ -11,23 +10,6 @@ static int64_t percent(const struct shadow *s)
                ? 100
                : (int64_t)(100.0 * (double)s->position /
                            (double)s->replay_through);
-}
-
-static void write_json(const struct shadow *s, struct buffer *out)
-{
-    bool first = true;
-
-    buffer_append_char(out, '{');
-    json_member_string(out, &first, "phase", shadow_phase_word(s->phase));
-    json_member_string(out, &first, "table", s->table);
-    json_member_bool(out, &first, "rollback", s->rollback);
-    json_member_int64(out, &first, "percent", percent(s));
-    json_member_bool(out, &first, "awaits_snapshots",
-                     shadow_awaits_snapshots(s));
-    json_member_time_or_null(out, &first, "kept_until",
-                             s->phase == SHADOW_KEPT ? s->since_us + s->keep_us
-                                                     : 0);
-    buffer_append_char(out, '}');
 }
 
 static void write_note(const struct shadow *s, struct buffer *out)
@@ -64,10 +46,19 @@ static void describe(const struct shadow *s, const struct declaration *d,
                      struct status_report *report)
 {
     struct buffer text = BUFFER_EMPTY;
+    struct status_shadow *own = arena_alloc(&report->arena, sizeof(*own));
 
-    write_json(s, &text);
-    consumer->side_by_side = arena_string(&report->arena, buffer_text(&text));
-    buffer_clear(&text);
+    *own = (struct status_shadow){
+        .phase = shadow_phase_word(s->phase),
+        .table = s->table != NULL
+                     ? arena_string(&report->arena, text_of(s->table))
+                     : NULL,
+        .rollback = s->rollback,
+        .awaits_snapshots = shadow_awaits_snapshots(s),
+        .percent = percent(s),
+        .kept_until = s->phase == SHADOW_KEPT ? s->since_us + s->keep_us : 0,
+    };
+    consumer->side_by_side = own;
     write_note(s, &text);
     status_word_keep(&report->arena, &report->notes, &report->nnotes, &text);
     if (d != NULL && side_by_side_defers(s, d))

@@ -35,6 +35,21 @@ void status_word_keep(struct arena *arena, const char ***list, size_t *count,
     buffer_clear(sentence);
 }
 
+void status_word_say(struct status_report *report, bool problem,
+                     const char *format, ...)
+{
+    struct buffer sentence = BUFFER_EMPTY;
+    va_list args;
+
+    va_start(args, format);
+    buffer_vprintf(&sentence, format, args);
+    va_end(args);
+    status_word_keep(&report->arena,
+                     problem ? &report->problems : &report->notes,
+                     problem ? &report->nproblems : &report->nnotes, &sentence);
+    buffer_free(&sentence);
+}
+
 void status_word_classify(struct status_report *report, const char *kind,
                           const char *subject, int64_t count, const char *error)
 {

@@ -21,6 +21,10 @@ bool status_word_is_in(const struct status_consumer *consumer,
 void status_word_keep(struct arena *arena, const char ***list, size_t *count,
                       struct buffer *sentence);
 
+/** Adds a problem, or else a note. */
+void status_word_say(struct status_report *report, bool problem,
+                     const char *format, ...) PRINTF_LIKE(3, 4);
+
 /** Classifies the problem that was added last. The texts must live as long as
  * the report. A problem without this call has the kind "other". */
 void status_word_classify(struct status_report *report, const char *kind,

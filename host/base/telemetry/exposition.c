@@ -71,6 +71,20 @@ void exposition_millionths(struct exposition *e, const char *suffix,
                   value / 1000000, value % 1000000);
 }
 
+void exposition_gauge(struct exposition *e, const char *name, int64_t value,
+                      const char *help)
+{
+    exposition_metric(e, name, "gauge", help);
+    exposition_integer(e, "", value);
+}
+
+void exposition_fraction(struct exposition *e, const char *name,
+                         int64_t millionths, const char *help)
+{
+    exposition_metric(e, name, "gauge", help);
+    exposition_millionths(e, "", millionths);
+}
+
 void exposition_finish(struct exposition *e, struct buffer *out)
 {
     for (size_t i = 0; i < e->count; i++) {

@@ -35,6 +35,11 @@ void exposition_integer(struct exposition *e, const char *suffix,
  * negative value is written as 0. */
 void exposition_millionths(struct exposition *e, const char *suffix,
                            int64_t value);
+/** These add a gauge with one value. */
+void exposition_gauge(struct exposition *e, const char *name, int64_t value,
+                      const char *help);
+void exposition_fraction(struct exposition *e, const char *name,
+                         int64_t millionths, const char *help);
 
 /** Appends the document to `out` and frees `e`. */
 void exposition_finish(struct exposition *e, struct buffer *out);

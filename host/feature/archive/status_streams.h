@@ -1,19 +1,32 @@
 /*
- * Status streams -- counts closed and archived streams. Part of status.c.
+ * Status streams -- counts closed and archived streams, if the user may read
+ * the optional tables.
  */
 #ifndef HOST_FEATURE_ARCHIVE_STATUS_STREAMS_H
 #define HOST_FEATURE_ARCHIVE_STATUS_STREAMS_H
 
-#include "app/status/status.h"
+#include "app/status/status_part.h"
 
-/** Fills report->streams and report->archives, if the user may read the
- * optional tables. Call it outside a transaction. */
-enum status status_streams_read(struct application *app,
-                                struct status_report *report,
-                                struct diag *diag) MUST_CHECK;
+/** The closed streams of an aggregate type. */
+struct status_streams {
+    const char *aggregate;
+    int64_t closed; /* not archived */
+    int64_t archived;
+};
 
-/** Appends the JSON members `streams` and `archives`, unless they are empty. */
-void status_streams_write(const struct status_report *report,
-                          struct buffer *out);
+struct status_archive {
+    const char *file, *state;
+    int64_t streams;
+};
+
+struct status_closed {
+    struct status_report *report;   /* only during the read */
+    struct status_streams *streams; /* by aggregate type */
+    size_t nstreams;
+    struct status_archive *archives; /* oldest first */
+    size_t narchives;
+};
+
+extern const struct status_part status_streams_part;
 
 #endif

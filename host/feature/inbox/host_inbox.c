@@ -1,17 +1,16 @@
 #include "feature/inbox/host_inbox.h"
 
 #include "base/memory.h"
+#include "base/sizes.h"
 #include "feature/inbox/inboxes.h"
 #include "run/host/host_parts.h"
 
-#include <stdlib.h>
-
-static enum status add_lane(struct host *host,
+static enum status add_lane(struct host_inbox *inbox,
                             const struct inbox_declaration *declaration,
                             struct diag *diag)
 {
+    struct host *host = inbox->host;
     const struct settings *settings = host->app->settings;
-    struct host_inbox *inbox = &host->inbox;
     const struct inbox_reader_options options = {
         .env = &inbox->env,
         .inbox = declaration,
@@ -36,96 +35,136 @@ static enum status add_lane(struct host *host,
     return STATUS_OK;
 }
 
-enum status host_inbox_open(struct host *host, struct diag *diag)
+static void close_readers(void *self, int64_t timeout_us)
 {
-    const struct inbox_declarations *list = script_inboxes(host->app->script);
-    enum status status = STATUS_OK;
+    struct host_inbox *inbox = self;
+    size_t count = inbox->count;
 
-    if (host->inbox.open)
-        return STATUS_OK;
-    host->inbox.open = true;
-    host->inbox.env = inboxes_env(host->app);
-    for (size_t i = 0; status == STATUS_OK && i < list->count; i++)
-        if (list->items[i].secret == NULL && host->app->stand_in == NULL)
-            status = add_lane(host, &list->items[i], diag);
-    if (status != STATUS_OK)
-        host_inbox_close(host);
-    else if (host->inbox.count > 0)
-        host_lease_consumers(host);
-    return status;
-}
-
-void host_inbox_close(struct host *host)
-{
-    size_t count = host->inbox.count;
-
+    (void)timeout_us;
     for (size_t i = 0; i < count; i++)
-        inbox_reader_close(host->inbox.lanes[i].reader);
-    mem_free(host->inbox.lanes);
-    host->inbox = (struct host_inbox){.open = false};
+        inbox_reader_close(inbox->lanes[i].reader);
+    mem_free(inbox->lanes);
+    *inbox = (struct host_inbox){.host = inbox->host};
+    inbox->host->awaits_marks = false;
     if (count > 0)
-        host_lease_consumers(host);
+        host_lease_consumers(inbox->host);
 }
 
-size_t host_inbox_leases(struct host *host, struct coordinator_consumer *out)
+static enum status open_readers(struct host_inbox *inbox, struct diag *diag)
 {
-    size_t count = 0;
-
-    for (size_t i = 0; i < host->inbox.count; i++) {
-        const struct host_inbox_lane *lane = &host->inbox.lanes[i];
-        struct leases *leases = inbox_reader_leases(lane->reader);
-
-        if (leases != NULL)
-            out[count++] = (struct coordinator_consumer){
-                .type = "inbox",
-                .name = lane->name,
-                .together = true,
-                .leases = leases,
-            };
-    }
-    return count;
-}
-
-enum status host_inbox_step(struct host *host, bool *worked, struct diag *diag)
-{
+    struct application *app = inbox->host->app;
+    const struct inbox_declarations *list = script_inboxes(app->script);
     enum status status = STATUS_OK;
 
-    if (!host->inbox.open || script_inboxes(host->app->script)->count == 0)
-        return STATUS_OK;
-    for (size_t i = 0; status == STATUS_OK && i < host->inbox.count; i++) {
-        struct inbox_reader *reader = host->inbox.lanes[i].reader;
-
-        if (inbox_reader_delay(reader) > 0)
-            continue;
-        status = inbox_reader_step(reader, worked, diag);
-    }
+    inbox->open = true;
+    inbox->env = inboxes_env(app);
+    for (size_t i = 0; status == STATUS_OK && i < list->count; i++)
+        if (list->items[i].secret == NULL && app->stand_in == NULL)
+            status = add_lane(inbox, &list->items[i], diag);
+    if (status != STATUS_OK)
+        close_readers(inbox, 0);
+    else if (inbox->count > 0)
+        host_lease_consumers(inbox->host);
     return status;
 }
 
-int64_t host_inbox_due(const struct host *host, int64_t us)
+static enum status open_all(void *self, struct diag *diag)
 {
-    for (size_t i = 0; i < host->inbox.count; i++) {
-        int64_t delay = inbox_reader_delay(host->inbox.lanes[i].reader);
+    struct host_inbox *inbox = self;
+    enum status status = inbox->open ? STATUS_OK : open_readers(inbox, diag);
+
+    host_replies_open(inbox);
+    return status;
+}
+
+static void notify(void *self, enum host_notice notice)
+{
+    const struct host_inbox *inbox = self;
+
+    for (size_t i = 0; notice == HOST_LISTS_LEASES && i < inbox->count; i++) {
+        const struct coordinator_consumer own = {
+            .type = "inbox",
+            .name = inbox->lanes[i].name,
+            .together = true,
+            .leases = inbox_reader_leases(inbox->lanes[i].reader),
+        };
+
+        if (own.leases != NULL)
+            host_lease_add(inbox->host, &own);
+    }
+}
+
+static enum status step(void *self, enum status status, bool *worked,
+                        struct diag *diag)
+{
+    struct host_inbox *inbox = self;
+
+    for (size_t i = 0; status == STATUS_OK && i < inbox->count; i++)
+        if (inbox_reader_delay(inbox->lanes[i].reader) <= 0)
+            status = inbox_reader_step(inbox->lanes[i].reader, worked, diag);
+    return status == STATUS_OK ? host_replies_step(inbox, worked, diag)
+                               : status;
+}
+
+static int64_t due(const void *self, int64_t us)
+{
+    const struct host_inbox *inbox = self;
+
+    for (size_t i = 0; i < inbox->count; i++) {
+        int64_t delay = inbox_reader_delay(inbox->lanes[i].reader);
 
         if (delay < us)
             us = delay;
     }
-    return us;
+    return host_replies_due(inbox, us);
 }
 
-bool host_inbox_is_idle(const struct host *host)
+static bool is_idle(const void *self)
 {
-    for (size_t i = 0; i < host->inbox.count; i++)
-        if (!inbox_reader_is_idle(host->inbox.lanes[i].reader))
+    const struct host_inbox *inbox = self;
+
+    for (size_t i = 0; i < inbox->count; i++)
+        if (!inbox_reader_is_idle(inbox->lanes[i].reader))
             return false;
-    return true;
+    return host_replies_is_idle(inbox);
 }
 
-enum status host_inbox_report(const struct host *host, struct diag *diag)
+static enum status report(const void *self, struct diag *diag)
 {
+    const struct host_inbox *inbox = self;
     enum status status = STATUS_OK;
 
-    for (size_t i = 0; status == STATUS_OK && i < host->inbox.count; i++)
-        status = inbox_reader_report(host->inbox.lanes[i].reader, diag);
+    for (size_t i = 0; status == STATUS_OK && i < inbox->count; i++)
+        status = inbox_reader_report(inbox->lanes[i].reader, diag);
     return status;
 }
+
+const struct host_task host_inbox_task = {
+    .size = sizeof(struct host_inbox),
+    .stage = HOST_WORKS,
+    .opens_early = true,
+    .open = open_all,
+    .step = step,
+    .due = due,
+    .is_idle = is_idle,
+    .report = report,
+    .close = close_readers,
+    .notify = notify,
+};
+
+static enum status expire(struct cleanup_batch *b, struct diag *diag)
+{
+    const struct inbox_env env = inboxes_env(b->app);
+    const int64_t count = (int64_t)script_inboxes(b->app->script)->count;
+
+    if (count == 0 || b->settings->inbox_keep_us == 0)
+        return STATUS_OK;
+    /* The limit exceeds the number of messages that one step can receive, so
+     * that message ids expire faster than they arrive. */
+    return inbox_expire(&env, b->settings->inbox_keep_us,
+                        SIZE(CLEANUP_BATCH) + count * b->settings->inbox_batch,
+                        &b->more, diag);
+}
+
+const struct cleanup_kind host_inbox_cleanup = {"inbox rows", expire,
+                                                CLEANUP_SCRIPTS, 60, false};

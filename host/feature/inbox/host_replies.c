@@ -2,6 +2,7 @@
 
 #include "engine/rows/deadline.h"
 #include "engine/step/fire_schedule.h"
+#include "feature/inbox/host_inbox.h"
 #include "run/host/host_parts.h"
 
 #define IDLE_POLL_US (CLOCK_SECOND / 4)
@@ -11,9 +12,9 @@
  * this many times longer than usual. */
 #define BACKLOG_FACTOR 30
 
-static struct consumer *consumer_at(const struct host *host, size_t i)
+static struct consumer *consumer_at(const struct host_inbox *inbox, size_t i)
 {
-    return &host->consumers[i].declared.consumer;
+    return &inbox->host->consumers[i].declared.consumer;
 }
 
 static bool feeds(const struct host_inbox_lane *lane, const struct consumer *c)
@@ -24,42 +25,43 @@ static bool feeds(const struct host_inbox_lane *lane, const struct consumer *c)
     return false;
 }
 
-static bool depends(const struct host *host, const struct consumer *c)
+static bool depends(const struct host_inbox *inbox, const struct consumer *c)
 {
-    for (size_t i = 0; fire_can(c) && i < host->inbox.count; i++)
-        if (feeds(&host->inbox.lanes[i], c))
+    for (size_t i = 0; fire_can(c) && i < inbox->count; i++)
+        if (feeds(&inbox->lanes[i], c))
             return true;
     return false;
 }
 
-void host_replies_open(struct host *host)
+void host_replies_open(struct host_inbox *inbox)
 {
-    for (size_t i = 0;
-         host->app->settings->inbox_wait_us > 0 && i < host->nconsumers; i++) {
-        struct consumer *c = consumer_at(host, i);
+    for (size_t i = 0; inbox->host->app->settings->inbox_wait_us > 0 &&
+                       i < inbox->host->nconsumers;
+         i++) {
+        struct consumer *c = consumer_at(inbox, i);
 
-        if (!depends(host, c))
+        if (!depends(inbox, c))
             continue;
         fire_allow(c, 1);
-        if (host->inbox.replies.poll_at == 0)
-            host->inbox.replies.poll_at = clock_monotonic();
+        if (inbox->replies.poll_at == 0)
+            inbox->replies.poll_at = clock_monotonic();
     }
 }
 
-bool host_replies_is_idle(const struct host *host)
+bool host_replies_is_idle(const struct host_inbox *inbox)
 {
-    for (size_t i = 0; host->inbox.replies.poll_at != 0 && i < host->nconsumers;
-         i++)
-        if (fire_is_held(consumer_at(host, i)))
+    for (size_t i = 0;
+         inbox->replies.poll_at != 0 && i < inbox->host->nconsumers; i++)
+        if (fire_is_held(consumer_at(inbox, i)))
             return false;
     return true;
 }
 
-int64_t host_replies_due(const struct host *host, int64_t us)
+int64_t host_replies_due(const struct host_inbox *inbox, int64_t us)
 {
-    int64_t left = host->inbox.replies.poll_at - clock_monotonic();
+    int64_t left = inbox->replies.poll_at - clock_monotonic();
 
-    if (host->inbox.replies.poll_at == 0 || left > us)
+    if (inbox->replies.poll_at == 0 || left > us)
         return us;
     return left > 0 ? left : 0;
 }
@@ -75,48 +77,48 @@ static void take_first(void *arg, size_t type, int64_t due_at)
         *first = due_at;
 }
 
-static enum status first_deadline(const struct host *host, int64_t *first,
-                                  struct diag *diag)
+static enum status first_deadline(const struct host_inbox *inbox,
+                                  int64_t *first, struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
-    struct text *types = arena_alloc(&arena, host->nconsumers * sizeof(*types));
+    struct text *types = arena_alloc(&arena,
+                                     inbox->host->nconsumers * sizeof(*types));
     size_t count = 0;
     enum status status;
 
-    for (size_t i = 0; i < host->nconsumers; i++)
-        if (depends(host, consumer_at(host, i)))
-            types[count++] = text_of(consumer_at(host, i)->name.name);
-    status = deadline_firsts(host->app->db, host->app->catalog, types, count,
-                             take_first, first, diag);
+    for (size_t i = 0; i < inbox->host->nconsumers; i++)
+        if (depends(inbox, consumer_at(inbox, i)))
+            types[count++] = text_of(consumer_at(inbox, i)->name.name);
+    status = deadline_firsts(inbox->host->app->db, inbox->host->app->catalog,
+                             types, count, take_first, first, diag);
     arena_free(&arena);
     return status;
 }
 
 /* Stores the inboxes' progress while a deadline is due. A deadline that stays
  * due, as in a paused saga, causes one write per second. */
-static enum status share(struct host *host, int64_t now, int64_t *first,
+static enum status share(struct host_inbox *inbox, int64_t now, int64_t *first,
                          struct diag *diag)
 {
     int64_t offset = now - clock_monotonic();
     enum status status = STATUS_OK;
     bool polled = false;
 
-    for (size_t i = 0; status == STATUS_OK && i < host->inbox.count; i++) {
-        struct host_inbox_lane *lane = &host->inbox.lanes[i];
+    for (size_t i = 0; status == STATUS_OK && i < inbox->count; i++) {
+        struct host_inbox_lane *lane = &inbox->lanes[i];
         int64_t through = inbox_reader_read_through(lane->reader);
         int64_t stored = lane->replies.stored;
 
         if (through == 0)
             continue;
         if (!polled)
-            status = first_deadline(host, first, diag);
+            status = first_deadline(inbox, first, diag);
         polled = true;
         through += offset;
         if (status != STATUS_OK || *first > through ||
             (*first <= stored && through < stored + CLOCK_SECOND))
             continue;
-        status = inbox_progress_write(&host->inbox.env, lane->name, through,
-                                      diag);
+        status = inbox_progress_write(&inbox->env, lane->name, through, diag);
         if (status == STATUS_OK)
             lane->replies.stored = through;
     }
@@ -125,14 +127,15 @@ static enum status share(struct host *host, int64_t now, int64_t *first,
 
 /* --- the waiting worker --------------------------------------------------- */
 
-static void weigh(const struct host *host, struct host_inbox_lane *lane,
+static void weigh(const struct host_inbox *inbox, struct host_inbox_lane *lane,
                   const struct inbox_progress *progress, int64_t now)
 {
     struct host_replies_lane *r = &lane->replies;
-    int64_t wait = host->app->settings->inbox_wait_us, at = clock_monotonic();
+    int64_t wait = inbox->host->app->settings->inbox_wait_us,
+            at = clock_monotonic();
     bool received = progress->received_at != r->seen.received_at;
-    bool begins = host->inbox.replies.held_at == 0 ||
-                  at - host->inbox.replies.held_at > wait;
+    bool begins = inbox->replies.held_at == 0 ||
+                  at - inbox->replies.held_at > wait;
     bool gives_up;
 
     if (begins || progress->read_through != r->seen.read_through ||
@@ -150,7 +153,7 @@ static void weigh(const struct host *host, struct host_inbox_lane *lane,
     if (gives_up && r->allowed < now - wait)
         r->allowed = now - wait;
     if (gives_up && !r->gave_up)
-        log_write(&host->app->log, LOG_WARN,
+        log_write(&inbox->host->app->log, LOG_WARN,
                   &(struct log_about){.alike = lane->name},
                   "inbox '%s' has not caught up within inbox.wait; deadlines "
                   "now fire "
@@ -159,49 +162,50 @@ static void weigh(const struct host *host, struct host_inbox_lane *lane,
     r->gave_up = gives_up;
 }
 
-static enum status read_progress(struct host *host, int64_t now,
+static enum status read_progress(struct host_inbox *inbox, int64_t now,
                                  struct diag *diag)
 {
-    for (size_t i = 0; i < host->inbox.count; i++) {
-        struct host_inbox_lane *lane = &host->inbox.lanes[i];
+    for (size_t i = 0; i < inbox->count; i++) {
+        struct host_inbox_lane *lane = &inbox->lanes[i];
         struct inbox_progress progress = {0, 0};
-        enum status status = inbox_progress_read(&host->inbox.env, lane->name,
+        enum status status = inbox_progress_read(&inbox->env, lane->name,
                                                  &progress, diag);
 
         if (status != STATUS_OK)
             return status;
-        weigh(host, lane, &progress, now);
+        weigh(inbox, lane, &progress, now);
     }
-    host->inbox.replies.read_at = host->inbox.replies
-                                      .held_at = clock_monotonic();
-    host->poll_at = 0;
+    inbox->replies.read_at = inbox->replies.held_at = clock_monotonic();
+    inbox->host->poll_at = 0;
+    inbox->host->awaits_marks = true;
     return STATUS_OK;
 }
 
 /* Whether the marks were read after the inbox progress. Only such marks include
  * the stored replies. */
-static bool marks_are_newer(const struct host *host)
+static bool marks_are_newer(const struct host_inbox *inbox)
 {
-    for (size_t i = 0; i < host->nconsumers; i++) {
-        const struct consumer *c = consumer_at(host, i);
+    for (size_t i = 0; i < inbox->host->nconsumers; i++) {
+        const struct consumer *c = consumer_at(inbox, i);
 
-        if (depends(host, c->sources.first != NULL ? c->sources.first : c) &&
-            host->consumers[i].topic->marked_at <= host->inbox.replies.read_at)
+        if (depends(inbox, c->sources.first != NULL ? c->sources.first : c) &&
+            inbox->host->consumers[i].topic->marked_at <=
+                inbox->replies.read_at)
             return false;
     }
     return true;
 }
 
-static void release(struct host *host)
+static void release(struct host_inbox *inbox)
 {
-    for (size_t i = 0; i < host->nconsumers; i++) {
-        struct consumer *c = consumer_at(host, i);
+    for (size_t i = 0; i < inbox->host->nconsumers; i++) {
+        struct consumer *c = consumer_at(inbox, i);
         int64_t until = INT64_MAX;
 
         if (!fire_is_held(c))
             continue;
-        for (size_t n = 0; n < host->inbox.count; n++) {
-            const struct host_inbox_lane *lane = &host->inbox.lanes[n];
+        for (size_t n = 0; n < inbox->count; n++) {
+            const struct host_inbox_lane *lane = &inbox->lanes[n];
 
             if (feeds(lane, c) && lane->replies.allowed < until)
                 until = lane->replies.allowed;
@@ -212,30 +216,32 @@ static void release(struct host *host)
         if (fire_is_held(c))
             fire_poll_now(c);
     }
-    host->inbox.replies.read_at = 0;
+    inbox->replies.read_at = 0;
+    inbox->host->awaits_marks = false;
 }
 
-enum status host_replies_step(struct host *host, bool *worked,
+enum status host_replies_step(struct host_inbox *inbox, bool *worked,
                               struct diag *diag)
 {
-    struct host_replies *replies = &host->inbox.replies;
+    struct host_replies *replies = &inbox->replies;
     int64_t now = 0, first = INT64_MAX;
     bool held;
     enum status status;
 
-    if (replies->read_at != 0 && marks_are_newer(host)) {
-        release(host);
+    if (replies->read_at != 0 && marks_are_newer(inbox)) {
+        release(inbox);
         replies->poll_at = clock_monotonic() + BUSY_POLL_US;
         *worked = true;
     }
     if (replies->poll_at == 0 || clock_monotonic() < replies->poll_at)
         return STATUS_OK;
-    status = deadline_clock(host->app->db, &host->app->clock, &now, diag);
+    status = deadline_clock(inbox->host->app->db, &inbox->host->app->clock,
+                            &now, diag);
     if (status == STATUS_OK)
-        status = share(host, now, &first, diag);
-    held = !host_replies_is_idle(host);
+        status = share(inbox, now, &first, diag);
+    held = !host_replies_is_idle(inbox);
     if (status == STATUS_OK && held && replies->read_at == 0)
-        status = read_progress(host, now, diag);
+        status = read_progress(inbox, now, diag);
     replies->poll_at = clock_monotonic() + (held || first <= now + IDLE_POLL_US
                                                 ? BUSY_POLL_US
                                                 : IDLE_POLL_US);

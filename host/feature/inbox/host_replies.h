@@ -2,14 +2,14 @@
  * Host replies -- holds a saga's due deadlines until the inboxes that feed its
  * topics have read everything that reached their brokers in time. The worker
  * that reads an inbox stores its progress while a deadline is due, because the
- * saga may run elsewhere. Private to run/host.
+ * saga may run elsewhere.
  */
 #ifndef HOST_FEATURE_INBOX_HOST_REPLIES_H
 #define HOST_FEATURE_INBOX_HOST_REPLIES_H
 
 #include "feature/inbox/inbox_progress.h"
 
-struct host;
+struct host_inbox;
 
 /** The state for one inbox. Initially zero. */
 struct host_replies_lane {
@@ -31,15 +31,15 @@ struct host_replies {
 };
 
 /** Call it before consumers run. Makes new sagas wait for their inboxes. */
-void host_replies_open(struct host *host);
+void host_replies_open(struct host_inbox *inbox);
 
-enum status host_replies_step(struct host *host, bool *worked,
+enum status host_replies_step(struct host_inbox *inbox, bool *worked,
                               struct diag *diag) MUST_CHECK;
 
 /** Microseconds until the next step has work; `us` at most. */
-int64_t host_replies_due(const struct host *host, int64_t us);
+int64_t host_replies_due(const struct host_inbox *inbox, int64_t us);
 
 /** False while a due deadline waits. */
-bool host_replies_is_idle(const struct host *host);
+bool host_replies_is_idle(const struct host_inbox *inbox);
 
 #endif

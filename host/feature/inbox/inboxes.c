@@ -61,8 +61,8 @@ static enum status check_group(const struct inbox_declarations *inboxes,
     return STATUS_OK;
 }
 
-enum status inboxes_check(const struct application *app,
-                          const struct script *script, struct diag *diag)
+enum status inboxes_check(struct application *app, const struct script *script,
+                          struct diag *diag)
 {
     const struct connector_settings *settings = &app->settings->connectors;
     const struct inbox_declarations *inboxes = script_inboxes(script);

@@ -12,8 +12,7 @@ struct inbox_env inboxes_env(struct application *app);
 
 /** Validates the inboxes' sources and secrets, without network or database
  * access. CONFIG if one is invalid. */
-enum status inboxes_check(const struct application *app,
-                          const struct script *script,
+enum status inboxes_check(struct application *app, const struct script *script,
                           struct diag *diag) MUST_CHECK;
 
 /** Prepares the tables that inboxes can run without, or logs a warning. */

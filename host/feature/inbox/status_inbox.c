@@ -1,7 +1,6 @@
 #include "feature/inbox/status_inbox.h"
 
 #include "app/status/status_word.h"
-#include "base/json_member.h"
 #include "feature/inbox/inboxes.h"
 #include "sql_statements.h"
 #include "store/schema/schema.h"
@@ -19,20 +18,17 @@ static enum status on_count(void *arg, struct db_rows *row, struct diag *diag)
     struct status_report *report = counting->report;
     const char *name = arena_string(&report->arena, db_get_text(row, 0));
     int64_t letters = db_get_int64(row, 1);
-    struct buffer sentence = BUFFER_EMPTY;
 
     (void)diag;
     if (inbox_declaration_find(counting->declared, name) != NULL)
         return STATUS_OK;
-    buffer_printf(&sentence,
-                  "inbox '%s' is not declared but has %" PRId64
-                  " dead letter%s; see moontide inbox, then declare the inbox "
-                  "and retry, or delete",
-                  name, letters, letters == 1 ? "" : "s");
-    status_word_keep(&report->arena, &report->problems, &report->nproblems,
-                     &sentence);
+    status_word_say(
+        report, true,
+        "inbox '%s' is not declared but has %" PRId64
+        " dead letter%s; see moontide inbox, then declare the inbox "
+        "and retry, or delete",
+        name, letters, letters == 1 ? "" : "s");
     status_word_classify(report, "inbox_dead_letters", name, letters, NULL);
-    buffer_free(&sentence);
     return STATUS_OK;
 }
 
@@ -57,30 +53,28 @@ static enum status report_undeclared(const struct inbox_env *env,
     return status == STATUS_OK ? db_release(env->db, diag) : status;
 }
 
-enum status status_inbox_read(struct application *app,
-                              const struct status_request *request,
-                              struct status_report *report, struct diag *diag)
+static enum status read_states(void *self, const struct status_reading *reading,
+                               struct diag *diag)
 {
-    const struct inbox_env env = inboxes_env(app);
-    const struct script *script = request->script != NULL ? request->script
-                                                          : app->script;
+    struct status_inboxes *own = self;
+    struct status_report *report = reading->report;
+    const struct inbox_env env = inboxes_env(reading->app);
     const struct inbox_declarations *list;
     struct arena *arena = &report->arena;
     bool exists = false;
     enum status status;
 
-    if (script == NULL)
+    if (reading->script == NULL)
         return STATUS_OK;
-    list = script_inboxes(script);
+    list = script_inboxes(reading->script);
     status = report_undeclared(&env, &(struct counting){list, report}, diag);
     if (status != STATUS_OK || list->count == 0)
         return status;
-    report->inboxes = arena_alloc_zero(arena,
-                                       list->count * sizeof(*report->inboxes));
+    own->items = arena_alloc_zero(arena, list->count * sizeof(*own->items));
     status = schema_has_table(env.db, env.names, TABLE_INBOX_STATE, &exists,
                               diag);
     for (size_t i = 0; status == STATUS_OK && i < list->count; i++) {
-        struct inbox_state *state = &report->inboxes[report->ninboxes++];
+        struct inbox_state *state = &own->items[own->count++];
 
         state->name = arena_string(arena, text_of(list->items[i].name));
         state->from = arena_string(arena, text_of(list->items[i].from));
@@ -98,69 +92,106 @@ enum status status_inbox_read(struct application *app,
     return status;
 }
 
-void status_inbox_problems(struct status_report *report)
+static enum status add_problems(void *self,
+                                const struct status_reading *reading,
+                                struct diag *diag)
 {
-    struct buffer sentence = BUFFER_EMPTY;
+    const struct status_inboxes *own = self;
+    struct status_report *report = reading->report;
 
-    for (size_t i = 0; i < report->ninboxes; i++) {
-        const struct inbox_state *state = &report->inboxes[i];
+    (void)diag;
+    for (size_t i = 0; i < own->count; i++) {
+        const struct inbox_state *state = &own->items[i];
         int64_t letters = state->dead_letters - state->gaps;
 
         if (state->error != NULL) {
-            buffer_printf(&sentence, "inbox '%s' cannot receive: %s",
-                          state->name, state->error);
-            status_word_keep(&report->arena, &report->problems,
-                             &report->nproblems, &sentence);
+            status_word_say(report, true, "inbox '%s' cannot receive: %s",
+                            state->name, state->error);
             status_word_classify(report, "inbox_unavailable", state->name, 0,
                                  state->error);
         }
         if (state->gaps > 0) {
-            buffer_printf(&sentence,
-                          "inbox '%s' has %" PRId64
-                          " gap%s: %s; see moontide inbox",
-                          state->name, state->gaps,
-                          state->gaps == 1 ? "" : "s, for example", state->gap);
-            status_word_keep(&report->arena, &report->problems,
-                             &report->nproblems, &sentence);
+            status_word_say(
+                report, true,
+                "inbox '%s' has %" PRId64 " gap%s: %s; see moontide inbox",
+                state->name, state->gaps,
+                state->gaps == 1 ? "" : "s, for example", state->gap);
             status_word_classify(report, "inbox_gaps", state->name, state->gaps,
                                  state->gap);
         }
         if (letters > 0) {
-            buffer_printf(&sentence,
-                          "inbox '%s' has %" PRId64
-                          " dead letter%s; see moontide inbox",
-                          state->name, letters, letters == 1 ? "" : "s");
-            status_word_keep(&report->arena, &report->problems,
-                             &report->nproblems, &sentence);
+            status_word_say(report, true,
+                            "inbox '%s' has %" PRId64
+                            " dead letter%s; see moontide inbox",
+                            state->name, letters, letters == 1 ? "" : "s");
             status_word_classify(report, "inbox_dead_letters", state->name,
                                  letters, NULL);
         }
     }
-    buffer_free(&sentence);
+    return STATUS_OK;
 }
 
-void status_inbox_write(const struct status_report *report, struct buffer *out)
+static void inbox_members(struct result *r, const void *value)
 {
-    for (size_t i = 0; i < report->ninboxes; i++) {
-        const struct inbox_state *state = &report->inboxes[i];
-        bool first = true;
+    const struct inbox_state *state = value;
 
-        buffer_append_string(out, i > 0 ? ",{" : "{");
-        json_member_string(out, &first, "name", state->name);
-        json_member_string(out, &first, "from", state->from);
-        for (enum inbox_outcome o = INBOX_STORED; o < INBOX_OUTCOMES; o++)
-            json_member_int64(out, &first, inbox_outcome_word(o),
-                              state->counts[o]);
-        json_member_int64(out, &first, "dead_letters", state->dead_letters);
-        json_member_time_or_null(out, &first, "received_at",
-                                 state->received_at);
-        json_member_string(out, &first, "error", state->error);
-        json_member_int64(out, &first, "gaps", state->gaps);
-        json_member_bool(out, &first, "paused", state->source.paused_at != 0);
-        json_member_int64_if(out, &first, "lag", state->source.lag >= 0,
-                             state->source.lag);
-        json_member_time_or_null(out, &first, "lag_at",
-                                 state->source.measured_at);
-        buffer_append_char(out, '}');
-    }
+    result_string(r, "name", state->name);
+    result_string(r, "from|null", state->from);
+    for (enum inbox_outcome o = INBOX_STORED; o < INBOX_OUTCOMES; o++)
+        result_integer(r, inbox_outcome_word(o), state->counts[o]);
+    result_integer(r, "dead_letters", state->dead_letters);
+    result_time(r, "received_at|null", state->received_at);
+    result_string(r, "error|null", state->error);
+    result_integer(r, "gaps", state->gaps);
+    result_bool(r, "paused", state->source.paused_at != 0);
+    result_integer_if(r, "lag|null", state->source.lag >= 0, state->source.lag);
+    result_time(r, "lag_at|null", state->source.measured_at);
 }
+
+static void members(struct result *r, const void *self)
+{
+    const struct status_inboxes *own = self;
+
+    result_list(r, "inboxes", RESULT_OF(*own->items, inbox_members), own->items,
+                own->count);
+}
+
+static void write_inbox(struct exposition *e, const struct inbox_state *inbox)
+{
+    exposition_metric(e, "inbox_messages_total", "counter",
+                      "Messages that all hosts have received");
+    for (enum inbox_outcome i = 0; i < INBOX_OUTCOMES; i++) {
+        exposition_labels(e, "inbox", inbox->name, "result",
+                          inbox_outcome_word(i));
+        exposition_integer(e, "", inbox->counts[i]);
+    }
+    exposition_labels(e, "inbox", inbox->name);
+    exposition_gauge(e, "inbox_dead_letters", inbox->dead_letters,
+                     "Messages that wait for an operator");
+    exposition_gauge(e, "inbox_unavailable", inbox->error != NULL,
+                     "1 if the inbox cannot receive");
+    exposition_gauge(e, "inbox_paused", inbox->source.paused_at != 0,
+                     "1 if the inbox is paused");
+    exposition_gauge(e, "inbox_gaps", inbox->gaps,
+                     "Ranges of messages that the broker deleted unread");
+    if (inbox->source.lag >= 0)
+        exposition_gauge(e, "inbox_lag", inbox->source.lag,
+                         "Messages that wait in the broker");
+}
+
+static void write_metrics(const void *self, const struct status_report *report,
+                          const struct script *script, struct exposition *e)
+{
+    const struct status_inboxes *own = self;
+
+    (void)report, (void)script;
+    for (size_t i = 0; i < own->count; i++)
+        write_inbox(e, &own->items[i]);
+}
+
+const struct status_part status_inbox_part = {
+    .size = sizeof(struct status_inboxes),
+    .read = {[STATUS_SNAPSHOT] = read_states, [STATUS_URGENT] = add_problems},
+    .members = members,
+    .metrics = write_metrics,
+};

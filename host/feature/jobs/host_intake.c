@@ -1,7 +1,7 @@
-#include "feature/jobs/host_intake.h"
-
+/* Polls for due schedules and for job requests. */
 #include "app/typed_events.h"
 #include "base/memory.h"
+#include "feature/jobs/host_jobs.h"
 #include "feature/jobs/job_requests.h"
 #include "feature/jobs/schedules.h"
 #include "run/host/host_parts.h"
@@ -16,6 +16,9 @@
 
 /* All times are monotonic. */
 struct host_intake {
+    struct host *host;
+    bool open;
+    bool may_lack_schedules; /* a failover may have lost their rows */
     int64_t schedules_at;
     int64_t *retry_at; /* per schedule; 0 unless its last step has failed */
     bool *removed;     /* per schedule: its row was deleted */
@@ -26,28 +29,32 @@ struct host_intake {
     struct job_requests requests;
 };
 
-void host_intake_open(struct host *host)
+static enum status open_intake(void *self, struct diag *diag)
 {
-    const struct script *script = host->app->script;
+    struct host_intake *intake = self;
+    const struct script *script = intake->host->app->script;
 
-    if (host->intake != NULL)
-        return;
-    host->intake = mem_alloc(sizeof(*host->intake));
-    host->intake->retry_at = mem_alloc(
+    (void)diag;
+    if (intake->open)
+        return STATUS_OK;
+    intake->open = true;
+    intake->retry_at = mem_alloc(
         script_schedules(script)->count * sizeof(int64_t) + 1);
-    host->intake->removed = mem_alloc(script_schedules(script)->count + 1);
-    host->intake->reopen = backoff_make(CLOCK_SECOND, REOPEN_US);
-    host->intake->serves = job_requests_are_served(script);
+    intake->removed = mem_alloc(script_schedules(script)->count + 1);
+    intake->reopen = backoff_make(CLOCK_SECOND, REOPEN_US);
+    intake->serves = job_requests_are_served(script);
+    return STATUS_OK;
 }
 
-void host_intake_close(struct host *host)
+static void close_intake(void *self, int64_t timeout_us)
 {
-    if (host->intake == NULL)
-        return;
-    mem_free(host->intake->removed);
-    mem_free(host->intake->retry_at);
-    mem_free(host->intake);
-    host->intake = NULL;
+    struct host_intake *intake = self;
+
+    (void)timeout_us;
+    mem_free(intake->removed);
+    mem_free(intake->retry_at);
+    *intake = (struct host_intake){
+        .host = intake->host, .may_lack_schedules = intake->may_lack_schedules};
 }
 
 static bool can_continue(enum status status)
@@ -65,46 +72,48 @@ static enum status add_status(enum status status, enum status next,
     return diag_set(diag, next, "%s", why->message);
 }
 
-static enum status step_schedule(struct host *host, size_t index,
+static enum status step_schedule(struct host_intake *intake, size_t index,
                                  const char *stored_as, bool *worked,
                                  struct diag *diag)
 {
-    struct host_intake *intake = host->intake;
-    const struct schedule_declaration *s = &script_schedules(host->app->script)
-                                                ->items[index];
-    enum status status = schedules_step(host->app, s, stored_as, worked, diag);
+    const struct schedule_declaration
+        *s = &script_schedules(intake->host->app->script)->items[index];
+    enum status status = schedules_step(intake->host->app, s, stored_as, worked,
+                                        diag);
 
     intake->retry_at[index] = 0;
     if (status == STATUS_OK || backoff_helps(status))
         return status;
     intake->retry_at[index] = clock_monotonic() + SCHEDULES_RETRY_US;
-    host->before.failed++;
+    intake->host->before.failed++;
     diag_set(&intake->schedule_error, STATUS_BUSY,
              "schedule '%s' cannot emit %s, and will try again: %s", s->name,
              s->type, diag->message);
-    log_write(&host->app->log, LOG_ERROR, &(struct log_about){.alike = s->name},
-              "%s", intake->schedule_error.message);
+    log_write(&intake->host->app->log, LOG_ERROR,
+              &(struct log_about){.alike = s->name}, "%s",
+              intake->schedule_error.message);
     return STATUS_OK;
 }
 
 /* A row that disappears together with the server was not replicated. Otherwise
  * a later deployment has removed the schedule. */
-static enum status check_row(struct host *host, const struct typed_env *env,
-                             size_t index, const struct schedule_rows *rows,
+static enum status check_row(struct host_intake *intake,
+                             const struct typed_env *env, size_t index,
+                             const struct schedule_rows *rows,
                              struct diag *diag)
 {
-    struct application *app = host->app;
+    struct application *app = intake->host->app;
     const struct schedule_declaration *s = &script_schedules(app->script)
                                                 ->items[index];
     const bool missing = schedule_store_find(rows, s->name) == NULL;
-    bool *removed = &host->intake->removed[index];
+    bool *removed = &intake->removed[index];
     struct schedule_row *row;
     enum status status;
 
     *removed &= missing;
     if (!missing || *removed)
         return STATUS_OK;
-    if (host->may_lack_schedules)
+    if (intake->may_lack_schedules)
         return schedules_register(app, s, diag);
     /* Behind a pooler, only a write transaction notices another server. */
     status = schedule_store_lock(env, s->name, false, &row, diag);
@@ -119,10 +128,10 @@ static enum status check_row(struct host *host, const struct typed_env *env,
     return status;
 }
 
-static enum status step_schedules(struct host *host, bool *worked,
+static enum status step_schedules(struct host_intake *intake, bool *worked,
                                   struct diag *diag)
 {
-    struct application *app = host->app;
+    struct application *app = intake->host->app;
     const struct schedule_declarations *list = script_schedules(app->script);
     struct arena arena = ARENA_EMPTY;
     const struct typed_env env = typed_events_env(app, app->script, &arena);
@@ -133,8 +142,8 @@ static enum status step_schedules(struct host *host, bool *worked,
     enum status status = schedule_store_list(&env, &rows, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < list->count; i++)
-        status = check_row(host, &env, i, &rows, diag);
-    host->may_lack_schedules &= status != STATUS_OK;
+        status = check_row(intake, &env, i, &rows, diag);
+    intake->may_lack_schedules &= status != STATUS_OK;
     if (status == STATUS_OK)
         status = application_clock(app, &now, diag);
     if (status != STATUS_OK)
@@ -145,47 +154,47 @@ static enum status step_schedules(struct host *host, bool *worked,
             &rows, list->items[i].name);
 
         if (row == NULL || !schedules_is_due(app, &list->items[i], row, now)) {
-            host->intake->retry_at[i] = 0;
+            intake->retry_at[i] = 0;
             if (row != NULL && row->next_at > now && row->next_at - now < wait)
                 wait = row->next_at - now;
-        } else if (host->intake->retry_at[i] <= began) {
-            status = add_status(status,
-                                step_schedule(host, i, row->name, &fired, &why),
-                                &why, diag);
+        } else if (intake->retry_at[i] <= began) {
+            status = add_status(
+                status, step_schedule(intake, i, row->name, &fired, &why), &why,
+                diag);
         }
     }
-    host->intake->schedules_at = fired || status != STATUS_OK ? 0
-                                                              : began + wait;
+    intake->schedules_at = fired || status != STATUS_OK ? 0 : began + wait;
     *worked |= fired;
     arena_free(&arena);
     if (status == STATUS_OK || backoff_helps(status))
         return status;
-    host->intake->schedules_at = began + SCHEDULES_RETRY_US;
+    intake->schedules_at = began + SCHEDULES_RETRY_US;
     log_write(&app->log, LOG_ERROR, NULL, "cannot read the schedules: %s",
               diag->message);
     return STATUS_OK;
 }
 
-static enum status step_requests(struct host *host, bool *worked,
+static enum status step_requests(struct host_intake *intake, bool *worked,
                                  struct diag *diag)
 {
-    struct host_intake *intake = host->intake;
     const bool had_table = intake->has_table;
     bool took = false;
     enum status status = had_table ? STATUS_OK
-                                   : job_requests_open(host->app, diag);
+                                   : job_requests_open(intake->host->app, diag);
 
     intake->has_table = status == STATUS_OK;
     if (intake->has_table)
-        status = job_requests_step(host->app, &intake->requests, &took, diag);
+        status = job_requests_step(intake->host->app, &intake->requests, &took,
+                                   diag);
     if (status == STATUS_OK)
         backoff_reset(&intake->reopen);
     *worked |= took;
-    host->before.failed += intake->requests.refused;
+    intake->host->before.failed += intake->requests.refused;
     intake->requests_at = took ? 0 : clock_monotonic() + BUSY_POLL_US;
     if (status == STATUS_OK || backoff_helps(status))
         return status;
-    log_write(&host->app->log, intake->has_table ? LOG_ERROR : LOG_DEBUG, NULL,
+    log_write(&intake->host->app->log,
+              intake->has_table ? LOG_ERROR : LOG_DEBUG, NULL,
               "cannot take job requests: %s", diag->message);
     intake->requests = (struct job_requests){.waiting = false};
     intake->has_table = false;
@@ -193,66 +202,83 @@ static enum status step_requests(struct host *host, bool *worked,
     return STATUS_OK;
 }
 
-static bool has_schedules(const struct host *host)
+static size_t count_schedules(const struct host_intake *intake)
 {
-    return host->intake != NULL &&
-           script_schedules(host->app->script)->count > 0;
+    return intake->open ? script_schedules(intake->host->app->script)->count
+                        : 0;
 }
 
-enum status host_intake_step(struct host *host, enum status status,
-                             bool *worked, struct diag *diag)
+/* A conflict stops no other schedule or request, and is returned at the end. */
+static enum status step(void *self, enum status status, bool *worked,
+                        struct diag *diag)
 {
-    const struct host_intake *intake = host->intake;
+    struct host_intake *intake = self;
     const int64_t now = clock_monotonic();
-    const bool schedules = has_schedules(host) && now >= intake->schedules_at;
-    const bool requests = intake != NULL && intake->serves &&
-                          (now >= intake->requests_at ||
-                           (intake->has_table && !*worked));
+    const bool schedules = count_schedules(intake) > 0 &&
+                           now >= intake->schedules_at;
+    const bool requests = intake->serves && (now >= intake->requests_at ||
+                                             (intake->has_table && !*worked));
     struct diag why;
 
     if (can_continue(status) && schedules)
-        status = add_status(status, step_schedules(host, worked, &why), &why,
+        status = add_status(status, step_schedules(intake, worked, &why), &why,
                             diag);
     if (can_continue(status) && requests)
-        status = add_status(status, step_requests(host, worked, &why), &why,
+        status = add_status(status, step_requests(intake, worked, &why), &why,
                             diag);
     return status;
 }
 
-void host_intake_wake(struct host *host)
+static void notify(void *self, enum host_notice notice)
 {
-    if (host->intake == NULL)
+    struct host_intake *intake = self;
+
+    intake->may_lack_schedules |= notice == HOST_ROWS_LOST;
+    if (notice != HOST_WAKES || !intake->open)
         return;
-    host->intake->schedules_at = host->intake->requests_at = 0;
-    memset(host->intake->retry_at, 0,
-           script_schedules(host->app->script)->count * sizeof(int64_t));
+    intake->schedules_at = intake->requests_at = 0;
+    memset(intake->retry_at, 0, count_schedules(intake) * sizeof(int64_t));
 }
 
-int64_t host_intake_due(const struct host *host, int64_t us)
+/* False while another host is turning requests into jobs. */
+static bool is_idle(const void *self)
 {
-    int64_t left = has_schedules(host)
-                       ? host->intake->schedules_at - clock_monotonic()
+    return !((const struct host_intake *)self)->requests.waiting;
+}
+
+static int64_t due(const void *self, int64_t us)
+{
+    const struct host_intake *intake = self;
+    int64_t left = count_schedules(intake) > 0
+                       ? intake->schedules_at - clock_monotonic()
                        : us;
 
-    if (!host_intake_is_idle(host) && left > BUSY_POLL_US)
+    if (!is_idle(intake) && left > BUSY_POLL_US)
         left = BUSY_POLL_US;
     if (left < 0)
         return 0;
     return left < us ? left : us;
 }
 
-bool host_intake_is_idle(const struct host *host)
+static enum status report(const void *self, struct diag *diag)
 {
-    return host->intake == NULL || !host->intake->requests.waiting;
-}
+    const struct host_intake *intake = self;
 
-enum status host_intake_report(const struct host *host, struct diag *diag)
-{
-    for (size_t i = 0;
-         has_schedules(host) && i < script_schedules(host->app->script)->count;
-         i++)
-        if (host->intake->retry_at[i] != 0)
+    for (size_t i = 0; i < count_schedules(intake); i++)
+        if (intake->retry_at[i] != 0)
             return diag_set(diag, STATUS_BUSY, "%s",
-                            host->intake->schedule_error.message);
+                            intake->schedule_error.message);
     return STATUS_OK;
 }
+
+const struct host_task host_intake_task = {
+    .size = sizeof(struct host_intake),
+    .stage = HOST_EMITS,
+    .open = open_intake,
+    .step = step,
+    .due = due,
+    .is_idle = is_idle,
+    .report = report,
+    .close = close_intake,
+    .notify = notify,
+};

@@ -24,6 +24,8 @@ struct deferred {
 };
 
 struct host_jobs {
+    struct host *host;
+    bool open;
     struct typed_env env;
     struct arena arena; /* memory for one step */
     struct job_heads heads;
@@ -33,8 +35,9 @@ struct host_jobs {
     int64_t poll_at, upkeep_at, due_at, stalled_until; /* monotonic */
 };
 
-static void add_listener(struct host *host, const struct declaration *d)
+static void add_listener(struct host_jobs *jobs, const struct declaration *d)
 {
+    struct host *host = jobs->host;
     struct application *app = host->app;
     const struct job_lane_options options = {
         .listener = {d, script_handler(app->script), app->db,
@@ -47,8 +50,8 @@ static void add_listener(struct host *host, const struct declaration *d)
         .tracer = app->telemetry.tracer,
         .slot = host->options.slot,
     };
-    struct deferred *listeners = host->jobs->listeners;
-    size_t at = host->jobs->count++;
+    struct deferred *listeners = jobs->listeners;
+    size_t at = jobs->count++;
 
     for (; at > 0 && listeners[at - 1].declaration->delivery.priority >
                          d->delivery.priority;
@@ -58,15 +61,16 @@ static void add_listener(struct host *host, const struct declaration *d)
                                       .lane = job_lane_new(&options)};
 }
 
-enum status host_jobs_open(struct host *host, struct diag *diag)
+static enum status open_listeners(void *self, struct diag *diag)
 {
+    struct host_jobs *jobs = self;
+    struct host *host = jobs->host;
     struct application *app = host->app;
     const struct event_types *types = script_event_types(app->script);
     char **allow = app->settings->http_allow;
     const bool calls = allow != NULL && *allow != NULL;
-    struct host_jobs *jobs;
 
-    if (host->jobs != NULL)
+    if (jobs->open)
         return STATUS_OK;
     if (calls && host_wakeup_open(host, diag) != STATUS_OK)
         return STATUS_FAILED;
@@ -78,14 +82,14 @@ enum status host_jobs_open(struct host *host, struct diag *diag)
                   "and restart the host",
                   app->settings->names.table[TABLE_CALL_KEYS]);
     http_client_set_wake(app->http, host_wakeup_send, host);
-    host->jobs = jobs = mem_alloc(sizeof(*jobs));
+    jobs->open = true;
     jobs->env = typed_events_env(app, app->script, &jobs->arena);
     jobs->due_at = JOB_NEVER;
     jobs->listeners = mem_alloc(types->nlisteners * sizeof(*jobs->listeners) +
                                 1);
     for (size_t i = 0; i < types->nlisteners; i++)
         if (types->listeners[i].delivery.mode == DELIVERY_DEFERRED)
-            add_listener(host, &types->listeners[i]);
+            add_listener(jobs, &types->listeners[i]);
     for (size_t i = 0; i < types->count; i++)
         jobs->stores |= typed_is_stored(types, &types->items[i]);
     return STATUS_OK;
@@ -93,14 +97,15 @@ enum status host_jobs_open(struct host *host, struct diag *diag)
 
 /* Finishes the work whose HTTP responses have arrived. Returns whether any work
  * still waits for a response. */
-static bool drain(struct host *host)
+static bool drain(struct host_jobs *jobs)
 {
+    struct host *host = jobs->host;
     struct job_progress progress = {.worked = false};
     struct diag ignored;
     bool waits = false, unused;
 
-    for (size_t i = 0; i < host->jobs->count; i++) {
-        struct job_lane *lane = host->jobs->listeners[i].lane;
+    for (size_t i = 0; i < jobs->count; i++) {
+        struct job_lane *lane = jobs->listeners[i].lane;
 
         waits |= job_lane_has_jobs(lane) &&
                  job_lane_step(lane, NULL, &progress, &ignored) == STATUS_OK &&
@@ -120,15 +125,16 @@ static bool drain(struct host *host)
     return waits;
 }
 
-void host_jobs_close(struct host *host, int64_t timeout_us)
+static void close_listeners(void *self, int64_t timeout_us)
 {
-    struct host_jobs *jobs = host->jobs;
+    struct host_jobs *jobs = self;
+    struct host *host = jobs->host;
     int64_t until = clock_monotonic() + timeout_us;
     struct diag ignored;
 
-    if (jobs == NULL)
+    if (!jobs->open)
         return;
-    while (drain(host) && clock_monotonic() < until)
+    while (drain(jobs) && clock_monotonic() < until)
         host_pause(host, DRAIN_POLL_US);
     for (size_t i = 0; i < jobs->count; i++) {
         /* If the release fails, the jobs' leases expire. */
@@ -138,13 +144,13 @@ void host_jobs_close(struct host *host, int64_t timeout_us)
     http_client_set_wake(host->app->http, NULL, NULL);
     arena_free(&jobs->arena);
     mem_free(jobs->listeners);
-    mem_free(jobs);
-    host->jobs = NULL;
+    *jobs = (struct host_jobs){.host = host};
 }
 
-static enum status upkeep(struct host *host, int64_t now, struct diag *diag)
+static enum status upkeep(struct host_jobs *jobs, int64_t now,
+                          struct diag *diag)
 {
-    struct host_jobs *jobs = host->jobs;
+    struct host *host = jobs->host;
     enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && i < jobs->count; i++) {
@@ -189,11 +195,11 @@ static enum status step_listener(struct host *host, const struct deferred *d,
     return status;
 }
 
-static enum status step_listeners(struct host *host, int64_t now,
+static enum status step_listeners(struct host_jobs *jobs, int64_t now,
                                   struct job_progress *progress,
                                   struct diag *diag)
 {
-    struct host_jobs *jobs = host->jobs;
+    struct host *host = jobs->host;
     int64_t began = clock_monotonic();
     int urgent = APPEND_PRIORITY_MAX;
     enum status result = STATUS_OK;
@@ -226,15 +232,15 @@ static enum status step_listeners(struct host *host, int64_t now,
     return result;
 }
 
-enum status host_jobs_step(struct host *host, bool *worked, struct diag *diag)
+static enum status step(void *self, enum status status, bool *worked,
+                        struct diag *diag)
 {
-    struct host_jobs *jobs = host->jobs;
+    struct host_jobs *jobs = self;
+    struct host *host = jobs->host;
     struct job_progress progress = {.worked = false};
     int64_t now = 0;
-    enum status status;
 
-    if (jobs == NULL || !jobs->stores ||
-        clock_monotonic() < jobs->stalled_until ||
+    if (!jobs->stores || clock_monotonic() < jobs->stalled_until ||
         (*worked && clock_monotonic() < jobs->poll_at))
         return STATUS_OK;
     arena_reset(&jobs->arena);
@@ -244,9 +250,9 @@ enum status host_jobs_step(struct host *host, bool *worked, struct diag *diag)
     if (status == STATUS_OK)
         status = job_store_now(&jobs->env, &now, diag);
     if (status == STATUS_OK && clock_monotonic() >= jobs->upkeep_at)
-        status = upkeep(host, now, diag);
+        status = upkeep(jobs, now, diag);
     if (status == STATUS_OK)
-        status = step_listeners(host, now, &progress, diag);
+        status = step_listeners(jobs, now, &progress, diag);
     jobs->poll_at = progress.worked ? 0 : clock_monotonic() + BUSY_POLL_US;
     host->before.applied += progress.completed;
     host->before.failed += progress.failed;
@@ -259,22 +265,21 @@ enum status host_jobs_step(struct host *host, bool *worked, struct diag *diag)
     return STATUS_OK;
 }
 
-void host_jobs_note_outage(struct host *host)
+static void notify(void *self, enum host_notice notice)
 {
-    for (size_t i = 0; host->jobs != NULL && i < host->jobs->count; i++)
-        job_lane_note_outage(host->jobs->listeners[i].lane);
+    struct host_jobs *jobs = self;
+
+    if (notice == HOST_WAKES)
+        jobs->upkeep_at = 0;
+    for (size_t i = 0; notice == HOST_OUTAGE_ENDED && i < jobs->count; i++)
+        job_lane_note_outage(jobs->listeners[i].lane);
 }
 
-void host_jobs_wake(struct host *host)
+static int64_t next_due(const void *self, int64_t us)
 {
-    if (host->jobs != NULL)
-        host->jobs->upkeep_at = 0;
-}
-
-int64_t host_jobs_due(const struct host *host, int64_t us)
-{
-    int64_t left = host->jobs != NULL ? host->jobs->due_at - clock_monotonic()
-                                      : us;
+    const struct host_jobs *jobs = self;
+    const struct host *host = jobs->host;
+    int64_t left = jobs->open ? jobs->due_at - clock_monotonic() : us;
 
     for (size_t i = 0; i < host->nconsumers; i++) {
         const struct caller *caller = host->consumers[i].declared.caller;
@@ -292,7 +297,7 @@ int64_t host_jobs_due(const struct host *host, int64_t us)
 static const char *listener_with(const struct host_jobs *jobs,
                                  enum job_status status)
 {
-    for (size_t i = 0; jobs != NULL && i < jobs->count; i++) {
+    for (size_t i = 0; i < jobs->count; i++) {
         const struct deferred *d = &jobs->listeners[i];
         const struct job_head *head = job_upkeep_head(&jobs->heads,
                                                       d->declaration->name);
@@ -305,8 +310,12 @@ static const char *listener_with(const struct host_jobs *jobs,
     return NULL;
 }
 
-bool host_jobs_is_idle(const struct host *host)
+/* No job is ready or running on any host, and no listener is suspended. */
+static bool is_idle(const void *self)
 {
+    const struct host_jobs *jobs = self;
+    const struct host *host = jobs->host;
+
     for (size_t i = 0; i < host->nconsumers; i++) {
         const struct caller *caller = host->consumers[i].declared.caller;
 
@@ -314,19 +323,21 @@ bool host_jobs_is_idle(const struct host *host)
             (caller_is_suspended(caller) || caller_delay(caller) > 0))
             return false;
     }
-    for (size_t i = 0; host->jobs != NULL && i < host->jobs->count; i++)
-        if (host->jobs->listeners[i].error.status == STATUS_OK &&
-            job_lane_awaits_lock(host->jobs->listeners[i].lane))
+    for (size_t i = 0; i < jobs->count; i++)
+        if (jobs->listeners[i].error.status == STATUS_OK &&
+            job_lane_awaits_lock(jobs->listeners[i].lane))
             return false;
-    return listener_with(host->jobs, JOB_PENDING) == NULL &&
-           listener_with(host->jobs, JOB_FAILING) == NULL &&
-           listener_with(host->jobs, JOB_RUNNING) == NULL;
+    return listener_with(jobs, JOB_PENDING) == NULL &&
+           listener_with(jobs, JOB_FAILING) == NULL &&
+           listener_with(jobs, JOB_RUNNING) == NULL;
 }
 
-enum status host_jobs_stalled(const struct host *host, struct diag *diag)
+static enum status stalled(const void *self, struct diag *diag)
 {
-    for (size_t i = 0; host->jobs != NULL && i < host->jobs->count; i++) {
-        const struct diag *error = &host->jobs->listeners[i].error;
+    const struct host_jobs *jobs = self;
+
+    for (size_t i = 0; i < jobs->count; i++) {
+        const struct diag *error = &jobs->listeners[i].error;
 
         if (error->status != STATUS_OK)
             return diag_set(diag, error->status, "%s", error->message);
@@ -334,9 +345,9 @@ enum status host_jobs_stalled(const struct host *host, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status host_jobs_report(const struct host *host, struct diag *diag)
+static enum status report(const void *self, struct diag *diag)
 {
-    const char *name = listener_with(host->jobs, JOB_DELAYED);
+    const char *name = listener_with(self, JOB_DELAYED);
 
     if (name == NULL)
         return STATUS_OK;
@@ -345,3 +356,17 @@ enum status host_jobs_report(const struct host *host, struct diag *diag)
                     "`moontide jobs`, and run again later",
                     name);
 }
+
+const struct host_task host_jobs_task = {
+    .size = sizeof(struct host_jobs),
+    .stage = HOST_WORKS,
+    .reload_us = 2 * CLOCK_SECOND,
+    .open = open_listeners,
+    .step = step,
+    .due = next_due,
+    .is_idle = is_idle,
+    .report = report,
+    .close = close_listeners,
+    .notify = notify,
+    .stalled = stalled,
+};

@@ -1,36 +1,17 @@
 /*
- * Host jobs -- schedules the deferred listeners, their upkeep, and the
- * listeners that wait for HTTP responses.
+ * Host jobs -- the tasks that a host runs for jobs.
  */
 #ifndef HOST_FEATURE_JOBS_HOST_JOBS_H
 #define HOST_FEATURE_JOBS_HOST_JOBS_H
 
-#include "run/host/host.h"
+#include "run/host/host_tasks.h"
+#include "run/upkeep/cleanup.h"
 
-struct host_jobs;
-
-/** Open and close the listeners of the host's current script. host_jobs_close
- * waits for HTTP responses until its timeout. */
-enum status host_jobs_open(struct host *host, struct diag *diag) MUST_CHECK;
-void host_jobs_close(struct host *host, int64_t timeout_us);
-
-/** On entry, *worked says whether the round has done other work. */
-enum status host_jobs_step(struct host *host, bool *worked,
-                           struct diag *diag) MUST_CHECK;
-/** Makes the next step do its periodic work. */
-void host_jobs_wake(struct host *host);
-/** Call it when an outage has ended, which other workers may have had too. */
-void host_jobs_note_outage(struct host *host);
-/** Microseconds until a step is needed, at most `us`. */
-int64_t host_jobs_due(const struct host *host, int64_t us);
-/** Whether no job is ready or running on any host, and no listener is
- * suspended. */
-bool host_jobs_is_idle(const struct host *host);
-/** The error that stalls a listener, if any. */
-enum status host_jobs_stalled(const struct host *host,
-                              struct diag *diag) MUST_CHECK;
-/** Returns BUSY if jobs wait for a retry. */
-enum status host_jobs_report(const struct host *host,
-                             struct diag *diag) MUST_CHECK;
+/** Runs the deferred listeners, their upkeep, and the listeners that wait for
+ * HTTP responses. */
+extern const struct host_task host_jobs_task;
+/** Emits the events of due schedules, and those that were requested in SQL. */
+extern const struct host_task host_intake_task;
+extern const struct cleanup_kind host_jobs_cleanup;
 
 #endif

@@ -73,8 +73,8 @@ static enum status end_waits(const struct typed_env *env,
         if (job->status > JOB_HELD || strcmp(job->listener, done) == 0)
             continue;
         done = job->listener;
-        status = job_throttle_end(env, job_view_listener(env->types, done), now,
-                                  &ended, diag);
+        status = job_throttle_end(env, job_listener_named(env->types, done),
+                                  now, &ended, diag);
     }
     return status;
 }
@@ -156,7 +156,7 @@ enum status job_operate_pause(const struct typed_env *env,
     status = begin(env, op, diag);
     if (status == STATUS_OK && !paused && heads.count > 0)
         status = job_throttle_end(
-            env, job_view_listener(env->types, op->filter.listener), op->now,
+            env, job_listener_named(env->types, op->filter.listener), op->now,
             &changed, diag);
     for (size_t i = 0; status == STATUS_OK && i < past.count; i++) {
         const struct job_head *head = job_upkeep_head(&heads, past.names[i]);
@@ -269,8 +269,8 @@ static enum status plan_jobs(struct replay *r, const struct stream *s,
 
     for (size_t i = 0; i < known.count; i++) {
         const struct job *job = &known.items[i];
-        const struct declaration *d = job_view_listener(r->env.types,
-                                                        job->listener);
+        const struct declaration *d = job_listener_named(r->env.types,
+                                                         job->listener);
         const bool is_own = d == r->how->listener ||
                             job_past_has_name(&r->past, job->listener);
 

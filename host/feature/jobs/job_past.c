@@ -30,7 +30,7 @@ bool job_past_has_name(const struct job_past *past, const char *name)
 static void add_name(const struct typed_env *env, const struct declaration *own,
                      const char *name, struct job_past *past)
 {
-    const struct declaration *owner = job_view_listener(env->types, name);
+    const struct declaration *owner = job_listener_named(env->types, name);
 
     if (owner != NULL && own != NULL && owner != own) {
         past->reused = true;
@@ -60,7 +60,7 @@ static enum status read_expiry(const struct state_table *state,
 enum status job_past_read(const struct typed_env *env, const char *listener,
                           struct job_past *past, struct diag *diag)
 {
-    const struct declaration *own = job_view_listener(env->types, listener);
+    const struct declaration *own = job_listener_named(env->types, listener);
     struct state_table state;
     struct state_row *renames = NULL;
     size_t count = 0;

@@ -1,6 +1,5 @@
 #include "feature/jobs/job_view.h"
 
-#include "base/json_member.h"
 #include "base/sizes.h"
 #include "feature/jobs/job_upkeep.h"
 #include "model/typed/job_unique.h"
@@ -9,20 +8,11 @@
 
 #include <stdlib.h>
 
-const struct declaration *job_view_listener(const struct event_types *types,
-                                            const char *name)
-{
-    for (size_t i = 0; types != NULL && i < types->nlisteners; i++)
-        if (job_belongs_to(name, &types->listeners[i]))
-            return &types->listeners[i];
-    return NULL;
-}
-
 static enum job_status shown(const struct event_types *types,
                              const char *listener, enum job_status stored)
 {
     if (stored < JOB_BLOCKED && types != NULL &&
-        job_view_listener(types, listener) == NULL)
+        job_listener_named(types, listener) == NULL)
         return JOB_BLOCKED;
     return stored < JOB_RUNNING && stored != JOB_SCHEDULED ? JOB_PENDING
                                                            : stored;
@@ -61,8 +51,8 @@ static bool fits(const char *wanted, const char *actual)
 
 static bool in_range(const struct walk *w, const struct job *job)
 {
-    const struct declaration *d = job_view_listener(w->env.types,
-                                                    job->listener);
+    const struct declaration *d = job_listener_named(w->env.types,
+                                                     job->listener);
 
     return (fits(w->filter->listener, job->listener) ||
             (d != NULL && fits(w->filter->listener, d->name))) &&
@@ -338,8 +328,8 @@ enum status job_view_counts(const struct typed_env *env,
         arena_alloc(env->arena, heads.count * sizeof(*counts->items) + 1), 0};
     for (size_t i = 0; status == STATUS_OK && i < heads.count; i++) {
         const struct job_head *head = &heads.items[i];
-        const struct declaration *d = job_view_listener(env->types,
-                                                        head->listener);
+        const struct declaration *d = job_listener_named(env->types,
+                                                         head->listener);
         int64_t sum[JOB_DONE] = {0}, oldest = 0;
 
         if (head->due_at[JOB_PENDING] != JOB_NEVER)
@@ -361,21 +351,24 @@ enum status job_view_counts(const struct typed_env *env,
     return status;
 }
 
-void job_view_write_counts(const struct job_counts *counts, struct buffer *out)
+static void count_members(struct result *r, const void *value)
 {
-    for (size_t i = 0; i < counts->count; i++) {
-        const struct job_count *count = &counts->items[i];
-        bool first = true;
+    const struct job_count *count = value;
 
-        buffer_append_string(out, i > 0 ? ",{" : "{");
-        json_member_string(out, &first, "listener", count->listener);
-        json_member_int64(out, &first, "pending", count->pending);
-        json_member_int64(out, &first, "scheduled", count->scheduled);
-        json_member_int64(out, &first, "running", count->running);
-        json_member_int64(out, &first, "failed", count->failed);
-        json_member_int64(out, &first, "blocked", count->blocked);
-        json_member_time_or_null(out, &first, "oldest_at", count->oldest_at);
-        json_member_bool(out, &first, "paused", count->paused);
-        buffer_append_char(out, '}');
-    }
+    result_string(r, "listener", count->listener);
+    result_integer(r, "pending", count->pending);
+    result_integer(r, "scheduled", count->scheduled);
+    result_integer(r, "running", count->running);
+    result_integer(r, "failed", count->failed);
+    result_integer(r, "blocked", count->blocked);
+    result_time(r, "oldest_at|null", count->oldest_at);
+    result_bool(r, "paused", count->paused);
+}
+
+void job_view_counts_member(struct result *r, const void *value)
+{
+    const struct job_counts *counts = value;
+
+    result_list(r, "jobs", RESULT_AS("JobCount", *counts->items, count_members),
+                counts->items, counts->count);
 }

@@ -6,6 +6,7 @@
 #ifndef HOST_FEATURE_JOBS_JOB_VIEW_H
 #define HOST_FEATURE_JOBS_JOB_VIEW_H
 
+#include "base/result.h"
 #include "driver/db/search.h"
 #include "model/typed/job_store.h"
 
@@ -35,10 +36,6 @@ struct job_counts {
     struct job_count *items;
     size_t count;
 };
-
-/** The deferred listener with this name or former name, or NULL. */
-const struct declaration *job_view_listener(const struct event_types *types,
-                                            const char *name);
 
 /** "pending", "scheduled", "running", "blocked", "failed" or "done". */
 const char *job_view_status(const struct event_types *types,
@@ -78,7 +75,7 @@ enum status job_view_page(const struct typed_env *env,
 enum status job_view_counts(const struct typed_env *env,
                             struct job_counts *counts,
                             struct diag *diag) MUST_CHECK;
-/** Appends the items of a JSON array. */
-void job_view_write_counts(const struct job_counts *counts, struct buffer *out);
+/** Writes a struct job_counts as the member `jobs`. */
+void job_view_counts_member(struct result *r, const void *value);
 
 #endif

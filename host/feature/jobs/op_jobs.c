@@ -7,6 +7,7 @@
 #include "app/typed_events.h"
 #include "feature/erasure/erasure_indexes.h"
 #include "feature/jobs/job_operate.h"
+#include "feature/jobs/job_types.h"
 #include "model/typed/job_detail.h"
 #include "model/typed/typed_history.h"
 #include "model/typed/typed_schema.h"
@@ -361,13 +362,9 @@ static enum status run_list(struct op_call *call, struct diag *diag)
 static enum status run_counts(struct op_call *call, struct diag *diag)
 {
     const struct typed_env env = env_of(call);
-    struct job_counts *counts = op_data(call, sizeof(*counts));
-    enum status status = job_view_counts(&env, counts, diag);
 
-    buffer_append_string(&call->json, "{\"jobs\":[");
-    job_view_write_counts(counts, &call->json);
-    buffer_append_string(&call->json, "]}");
-    return status;
+    return job_view_counts(&env, op_data(call, sizeof(struct job_counts)),
+                           diag);
 }
 
 static enum status run_events(struct op_call *call, struct diag *diag)
@@ -405,7 +402,7 @@ static enum status check_retry(struct op_call *call, struct diag *diag)
     return op_selection_check(call, diag);
 }
 
-struct change {
+struct job_change {
     struct typed_env env;
     struct job_operation op;
     struct job_replay replay;
@@ -414,7 +411,7 @@ struct change {
 
 static enum status change_once(void *arg, struct diag *diag)
 {
-    struct change *c = arg;
+    struct job_change *c = arg;
 
     if (c->pauses || c->resumes)
         return job_operate_pause(&c->env, &c->op, c->pauses, diag);
@@ -424,7 +421,7 @@ static enum status change_once(void *arg, struct diag *diag)
                       : job_operate_retry(&c->env, &c->op, diag);
 }
 
-static enum status change_jobs(struct op_call *call, struct change *c,
+static enum status change_jobs(struct op_call *call, struct job_change *c,
                                struct diag *diag)
 {
     const int64_t keep = call->context.app->settings->jobs_keep_us;
@@ -449,23 +446,24 @@ static enum status change_jobs(struct op_call *call, struct change *c,
 
 static enum status run_retry(struct op_call *call, struct diag *diag)
 {
-    return change_jobs(call, &(struct change){.op.filter = filter_of(call)},
+    return change_jobs(call, &(struct job_change){.op.filter = filter_of(call)},
                        diag);
 }
 
 static enum status run_delete(struct op_call *call, struct diag *diag)
 {
     return change_jobs(
-        call, &(struct change){.op.filter = filter_of(call), .deletes = true},
+        call,
+        &(struct job_change){.op.filter = filter_of(call), .deletes = true},
         diag);
 }
 
 static enum status set_paused(struct op_call *call, bool paused,
                               struct diag *diag)
 {
-    struct change c = {.op.filter.listener = op_text(call, "listener"),
-                       .pauses = paused,
-                       .resumes = !paused};
+    struct job_change c = {.op.filter.listener = op_text(call, "listener"),
+                           .pauses = paused,
+                           .resumes = !paused};
     enum status status = change_jobs(call, &c, diag);
 
     call->missing = status == STATUS_USAGE;
@@ -485,9 +483,9 @@ static enum status run_resume(struct op_call *call, struct diag *diag)
 static enum status run_replay(struct op_call *call, struct diag *diag)
 {
     struct application *app = call->context.app;
-    struct change c = {
+    struct job_change c = {
         .op.filter = filter_of(call),
-        .replay = {.listener = job_view_listener(
+        .replay = {.listener = job_listener_named(
                        script_event_types(app->script),
                        op_text(call, "listener")),
                    .missing = op_flag(call, "missing")},
@@ -515,8 +513,8 @@ static enum status run_replay(struct op_call *call, struct diag *diag)
 
 static enum status run_check(struct op_call *call, struct diag *diag)
 {
-    return typed_events_check(call->context.app, op_data(call, sizeof(int64_t)),
-                              diag);
+    return job_types_check(call->context.app, op_data(call, sizeof(int64_t)),
+                           diag);
 }
 
 static enum status run_migration(struct op_call *call, struct diag *diag)
@@ -561,7 +559,8 @@ const struct op op_jobs[] = {
      .doc = "Count the unfinished jobs of each listener",
      .params = op_no_params,
      .needs = OP_DECLARATIONS,
-     .run = run_counts},
+     .run = run_counts,
+     .result = RESULT_OF(struct job_counts, job_view_counts_member)},
     {.name = "jobs.events",
      .doc = "List the stored events of one typed event type",
      .params = events_params,

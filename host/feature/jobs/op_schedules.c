@@ -1,8 +1,8 @@
 #include "feature/jobs/op_schedules.h"
 
+#include "app/ops/op_subject.h"
 #include "app/tries.h"
 #include "app/typed_events.h"
-#include "base/json_member.h"
 #include "feature/jobs/schedule_event.h"
 #include "feature/jobs/schedules.h"
 #include "model/typed/job_store.h"
@@ -62,10 +62,12 @@ static enum status read_list(struct op_call *call,
 
 /* Due times after the first can be computed only if the scripts declare the
  * stored definition. */
-static enum status write_times(struct op_call *call,
-                               const struct status_schedule *schedule,
-                               int64_t *times, size_t count, struct diag *diag)
+static enum status add_times(struct op_call *call,
+                             struct status_schedule *schedule,
+                             struct diag *diag)
 {
+    const size_t count = (size_t)op_integer(call, "count");
+    int64_t *times = arena_alloc_zero(&call->arena, count * sizeof(*times));
     enum status status = STATUS_OK;
 
     times[0] = schedule->row.next_at;
@@ -74,14 +76,9 @@ static enum status write_times(struct op_call *call,
         status = script_schedule_next(call->context.app->script,
                                       schedule->declaration, times[i - 1],
                                       &times[i], diag);
-    buffer_append_string(&call->json, ",\"next\":[");
-    for (size_t i = 0; i < count && times[i] != 0; i++) {
-        char text[CLOCK_TEXT_SIZE];
-
-        clock_format(times[i], text);
-        buffer_printf(&call->json, "%s\"%s\"", i > 0 ? "," : "", text);
-    }
-    buffer_append_char(&call->json, ']');
+    schedule->times = times;
+    while (schedule->ntimes < count && times[schedule->ntimes] != 0)
+        schedule->ntimes++;
     return status;
 }
 
@@ -89,21 +86,9 @@ static enum status run_list(struct op_call *call, struct diag *diag)
 {
     struct op_schedules_result *result;
     enum status status = read_list(call, &result, diag);
-    const struct status_intake *list = &result->list;
 
-    result->count = (size_t)op_integer(call, "count");
-    result->times = arena_alloc_zero(
-        &call->arena, list->nschedules * result->count * sizeof(int64_t) + 1);
-    buffer_append_string(&call->json, "{\"schedules\":[");
-    for (size_t i = 0; status == STATUS_OK && i < list->nschedules; i++) {
-        status_intake_write_schedule(&list->schedules[i], &call->json);
-        status = write_times(call, &list->schedules[i],
-                             result->times + i * result->count, result->count,
-                             diag);
-        buffer_append_string(&call->json,
-                             i + 1 < list->nschedules ? "}," : "}");
-    }
-    buffer_append_string(&call->json, "]}");
+    for (size_t i = 0; status == STATUS_OK && i < result->list.nschedules; i++)
+        status = add_times(call, &result->list.schedules[i], diag);
     return status;
 }
 
@@ -135,7 +120,7 @@ static enum status edit_once(void *arg, struct diag *diag)
                                      diag);
     if (row != NULL && (edit->action == DELETE ||
                         (row->paused_at != 0) != (edit->action == PAUSE))) {
-        edit->result->changed = true;
+        edit->result->changed = 1;
         row->paused_at = edit->action == PAUSE ? edit->result->list.now : 0;
         status = schedule_store_write(
             &env, edit->action == DELETE ? DB_DELETE : DB_UPDATE, row, diag);
@@ -158,7 +143,6 @@ static enum status run_edit(struct op_call *call, enum action action,
                         op_text(call, "name"));
     if (status == STATUS_OK)
         status = tries_run(app->db, edit_once, &edit, diag);
-    buffer_printf(&call->json, "{\"changed\":%d}", edit.result->changed);
     return status;
 }
 
@@ -183,44 +167,60 @@ static enum status run_now(struct op_call *call, struct diag *diag)
     const struct schedule_declaration *schedule = schedules_find(
         app->script, op_text(call, "name"));
     struct op_schedules_result *result = op_data(call, sizeof(*result));
-    enum status status;
-    bool first = true;
 
     if (schedule == NULL)
         return unknown(call, diag);
-    status = schedule_event_emit(app, schedule, &result->event_id, diag);
-    buffer_append_char(&call->json, '{');
-    json_member_id(&call->json, &first, "id", &result->event_id);
-    json_member_string(&call->json, &first, "type", schedule->type);
-    buffer_append_char(&call->json, '}');
-    return status;
+    result->event_type = schedule->type;
+    return schedule_event_emit(app, schedule, &result->event_id, diag);
 }
+
+static void emitted_members(struct result *r, const void *value)
+{
+    const struct op_schedules_result *result = value;
+
+    result_id(r, "id", &result->event_id);
+    result_string(r, "type", result->event_type);
+}
+
+static void changed_members(struct result *r, const void *value)
+{
+    op_changed.members(r,
+                       &((const struct op_schedules_result *)value)->changed);
+}
+
+static const struct result_type changed = RESULT(
+    "Changed", struct op_schedules_result, changed_members);
 
 const struct op op_schedules[] = {
     {.name = "schedules.list",
      .doc = "List the schedules with their next due times",
      .params = list_params,
      .needs = OP_DECLARATIONS,
-     .run = run_list},
+     .run = run_list,
+     .result = RESULT_OF(struct status_intake, status_intake_schedules_member)},
     {.name = "schedules.pause",
      .doc = "Stop a schedule on all hosts",
      .params = name_params,
      .needs = OP_WRITES | OP_DECLARATIONS,
-     .run = run_pause},
+     .run = run_pause,
+     .result = &changed},
     {.name = "schedules.resume",
      .doc = "Continue a paused schedule",
      .params = name_params,
      .needs = OP_WRITES | OP_DECLARATIONS,
-     .run = run_resume},
+     .run = run_resume,
+     .result = &changed},
     {.name = "schedules.run",
      .doc = "Emit an extra event of a schedule now",
      .params = name_params,
      .needs = OP_WRITES | OP_SCRIPTS,
-     .run = run_now},
+     .run = run_now,
+     .result = RESULT_OF(struct op_schedules_result, emitted_members)},
     {.name = "schedules.delete",
      .doc = "Delete a schedule that is no longer declared",
      .params = name_params,
      .needs = OP_WRITES | OP_SCRIPTS,
-     .run = run_delete},
+     .run = run_delete,
+     .result = &changed},
     {.name = NULL},
 };

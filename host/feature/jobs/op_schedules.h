@@ -9,11 +9,9 @@
 
 struct op_schedules_result {
     struct status_intake list;
-    /* `count` due times for each schedule of the list; 0 if unknown */
-    int64_t *times;
-    size_t count;
-    bool changed;
+    int64_t changed;
     struct uuid event_id; /* the event that schedules.run emitted */
+    const char *event_type;
 };
 
 extern const struct op op_schedules[];

@@ -4,6 +4,7 @@
 #include "app/typed_events.h"
 #include "feature/jobs/job_upkeep.h"
 #include "feature/jobs/schedules.h"
+#include "feature/jobs/status_jobs.h"
 
 static void add_listener(struct plan *plan, const struct declaration *d,
                          const struct job_heads *heads)
@@ -94,8 +95,8 @@ enum status plan_jobs_schedules(struct plan *plan, struct diag *diag)
     struct schedule_rows rows = {.count = 0};
     enum status status = STATUS_OK;
 
-    if (plan->schedules != NULL)
-        rows = *plan->schedules;
+    if (plan->report != NULL && !plan->report->alone)
+        rows = status_jobs_of(plan->report)->intake.stored;
     else if (optional_tables_can_read(plan->app, TABLE_SCHEDULES))
         status = schedule_store_list(&env, &rows, diag);
     if (status == STATUS_PERMANENT && list->count == 0)

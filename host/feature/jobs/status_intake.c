@@ -2,7 +2,6 @@
 
 #include "app/status/status_word.h"
 #include "app/typed_events.h"
-#include "base/json_member.h"
 #include "feature/jobs/schedules.h"
 #include "store/schema/schema.h"
 
@@ -22,7 +21,7 @@ static struct status_schedule describe(const struct schedule_row *row,
                                        const struct script *script, int64_t now)
 {
     const struct schedule_declaration *s = schedules_find(script, row->name);
-    struct status_schedule schedule = {*row, "active", NULL};
+    struct status_schedule schedule = {.row = *row, .state = "active"};
 
     if (s != NULL && strcmp(s->digest, row->definition) == 0)
         schedule.declaration = s;
@@ -67,11 +66,11 @@ enum status status_intake_schedules(struct application *app,
                                                     ->items[i];
         /* A status report can outlive its scripts. */
         struct status_schedule fresh = {
-            {.name = arena_string(arena, text_of(s->name)),
-             .timing = arena_string(arena, text_of(s->timing)),
-             .type = arena_string(arena, text_of(s->type))},
-            "new",
-            s};
+            .row = {.name = arena_string(arena, text_of(s->name)),
+                    .timing = arena_string(arena, text_of(s->timing)),
+                    .type = arena_string(arena, text_of(s->type))},
+            .state = "new",
+            .declaration = s};
 
         if (schedule_store_find(&rows, s->name) != NULL)
             continue;
@@ -90,7 +89,7 @@ static void keep_problem(struct status_report *report, struct buffer *sentence)
 
 static void add_schedule_problem(struct status_report *report,
                                  const struct status_schedule *schedule,
-                                 struct buffer *sentence)
+                                 int64_t now, struct buffer *sentence)
 {
     const struct schedule_row *row = &schedule->row;
     const char *kind;
@@ -110,7 +109,7 @@ static void add_schedule_problem(struct status_report *report,
     } else if (strcmp(schedule->state, "overdue") == 0) {
         kind = "schedule_overdue";
         buffer_printf(sentence, "schedule '%s' is overdue by ", row->name);
-        status_word_age(sentence, report->intake->now - row->next_at);
+        status_word_age(sentence, now - row->next_at);
         buffer_append_string(
             sentence,
             ": no host runs its stored version; start or restart a host");
@@ -121,10 +120,10 @@ static void add_schedule_problem(struct status_report *report,
     status_word_classify(report, kind, row->name, 0, row->error);
 }
 
-static void add_request_problems(struct status_report *report, int64_t now,
-                                 struct buffer *sentence)
+static void add_request_problems(struct status_report *report,
+                                 const struct request_counts *counts,
+                                 int64_t now, struct buffer *sentence)
 {
-    const struct request_counts *counts = &report->intake->requests;
     int64_t dead = counts->count[REQUEST_BLOCKED] +
                    counts->count[REQUEST_FAILED];
 
@@ -147,18 +146,18 @@ static void add_request_problems(struct status_report *report, int64_t now,
     }
 }
 
-void status_intake_add(struct application *app, const struct script *script,
-                       struct status_report *report)
+void status_intake_add(const struct status_reading *reading,
+                       struct status_intake *intake)
 {
+    struct application *app = reading->app;
+    const struct script *script = reading->script;
+    struct status_report *report = reading->report;
     const struct typed_env env = typed_events_env(app, script, &report->arena);
-    struct status_intake *intake = arena_alloc_zero(&report->arena,
-                                                    sizeof(*intake));
     struct buffer sentence = BUFFER_EMPTY;
     struct diag diag;
     bool exists = false;
     int64_t now;
 
-    report->intake = intake;
     /* An application without these features needs no privileges on their
      * tables. */
     if (status_intake_schedules(app, script, &report->arena, intake, &diag) !=
@@ -169,50 +168,58 @@ void status_intake_add(struct application *app, const struct script *script,
         keep_problem(report, &sentence);
     }
     for (size_t i = 0; i < intake->nschedules; i++)
-        add_schedule_problem(report, &intake->schedules[i], &sentence);
+        add_schedule_problem(report, &intake->schedules[i], intake->now,
+                             &sentence);
     if (schema_has_table(env.db, env.names, TABLE_JOB_REQUESTS, &exists,
                          &diag) == STATUS_OK &&
         exists &&
         request_store_counts(&env, &intake->requests, &diag) == STATUS_OK &&
         db_clock(env.db, &now, &diag) == STATUS_OK)
-        add_request_problems(report, now, &sentence);
+        add_request_problems(report, &intake->requests, now, &sentence);
     buffer_free(&sentence);
 }
 
-void status_intake_write_schedule(const struct status_schedule *schedule,
-                                  struct buffer *out)
+static void schedule_members(struct result *r, const void *value)
 {
+    const struct status_schedule *schedule = value;
     const struct schedule_row *row = &schedule->row;
-    bool first = true;
 
-    buffer_append_char(out, '{');
-    json_member_string(out, &first, "name", row->name);
-    json_member_string(out, &first, "state", schedule->state);
-    json_member_string(out, &first, "timing", row->timing);
-    json_member_string(out, &first, "emit", row->type);
-    json_member_time(out, &first, "next_at", row->next_at);
-    json_member_time_or_null(out, &first, "last_at", row->last_at);
-    json_member_time_or_null(out, &first, "paused_at", row->paused_at);
-    json_member_string(out, &first, "last_error", row->error);
+    result_string(r, "name", row->name);
+    result_string(r, "state", schedule->state);
+    result_string(r, "timing", row->timing);
+    result_string(r, "emit", row->type);
+    result_time(r, "next_at", row->next_at);
+    result_time(r, "last_at|null", row->last_at);
+    result_time(r, "paused_at|null", row->paused_at);
+    result_string(r, "last_error|null", row->error);
+    if (result_if(r, schedule->times != NULL))
+        result_times(r, "next?", schedule->times, schedule->ntimes);
 }
 
-void status_intake_write(const struct status_report *report, struct buffer *out)
+void status_intake_schedules_member(struct result *r, const void *value)
 {
-    static const struct status_intake none = {.nschedules = 0};
-    const struct status_intake *intake = report->intake != NULL ? report->intake
-                                                                : &none;
-    bool first = true;
+    const struct status_intake *intake = value;
 
-    buffer_append_string(out, ",\"schedules\":[");
-    for (size_t i = 0; i < intake->nschedules; i++) {
-        status_intake_write_schedule(&intake->schedules[i], out);
-        buffer_append_string(out, i + 1 < intake->nschedules ? "}," : "}");
-    }
-    buffer_append_string(out, "],\"job_requests\":{");
+    result_list(r, "schedules",
+                RESULT_AS("Schedule", *intake->schedules, schedule_members),
+                intake->schedules, intake->nschedules);
+}
+
+static void request_members(struct result *r, const void *value)
+{
+    const struct request_counts *counts = value;
+
     for (size_t i = 0; i <= REQUEST_FAILED; i++)
-        json_member_int64(out, &first, request_store_statuses[i],
-                          intake->requests.count[i]);
-    json_member_time_or_null(out, &first, "oldest_at",
-                             intake->requests.oldest_at);
-    buffer_append_char(out, '}');
+        result_integer(r, request_store_statuses[i], counts->count[i]);
+    result_time(r, "oldest_at|null", counts->oldest_at);
+}
+
+void status_intake_members(struct result *r, const void *value)
+{
+    const struct status_intake *intake = value;
+
+    status_intake_schedules_member(r, intake);
+    result_object(r, "job_requests",
+                  RESULT_OF(intake->requests, request_members),
+                  &intake->requests);
 }

@@ -5,7 +5,7 @@
 #ifndef HOST_FEATURE_JOBS_STATUS_INTAKE_H
 #define HOST_FEATURE_JOBS_STATUS_INTAKE_H
 
-#include "app/status/status.h"
+#include "app/status/status_part.h"
 #include "feature/jobs/request_store.h"
 #include "feature/jobs/schedule_store.h"
 
@@ -15,6 +15,8 @@ struct status_schedule {
     const char *state;
     /* NULL unless the scripts have the stored definition */
     const struct schedule_declaration *declaration;
+    int64_t *times; /* the next due times, if they were requested */
+    size_t ntimes;
 };
 
 struct status_intake {
@@ -33,15 +35,12 @@ enum status status_intake_schedules(struct application *app,
                                     struct status_intake *intake,
                                     struct diag *diag) MUST_CHECK;
 
-/** Sets report->intake and adds its problems. No transaction may be open. */
-void status_intake_add(struct application *app, const struct script *script,
-                       struct status_report *report);
+/** Fills `intake` and adds its problems. No transaction may be open. */
+void status_intake_add(const struct status_reading *reading,
+                       struct status_intake *intake);
 
-/** Writes a schedule as a JSON object, without the closing brace. */
-void status_intake_write_schedule(const struct status_schedule *schedule,
-                                  struct buffer *out);
-/** Appends a comma and the JSON members `schedules` and `job_requests`. */
-void status_intake_write(const struct status_report *report,
-                         struct buffer *out);
+/** These write a struct status_intake: its schedules, or also its requests. */
+void status_intake_schedules_member(struct result *r, const void *value);
+void status_intake_members(struct result *r, const void *value);
 
 #endif

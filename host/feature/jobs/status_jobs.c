@@ -9,28 +9,23 @@
 static void add_problem(struct status_report *report, const char *listener,
                         int64_t count, const char *status, const char *advice)
 {
-    struct buffer sentence = BUFFER_EMPTY;
-
     if (count == 0)
         return;
-    buffer_printf(&sentence,
-                  "listener '%s' has %" PRId64
-                  " %s job%s; see `moontide jobs --status %s`, then %s",
-                  listener, count, status, count == 1 ? "" : "s", status,
-                  advice);
-    status_word_keep(&report->arena, &report->problems, &report->nproblems,
-                     &sentence);
+    status_word_say(report, true,
+                    "listener '%s' has %" PRId64
+                    " %s job%s; see `moontide jobs --status %s`, then %s",
+                    listener, count, status, count == 1 ? "" : "s", status,
+                    advice);
     status_word_classify(
         report, strcmp(status, "failed") == 0 ? "jobs_failed" : "jobs_blocked",
         listener, count, NULL);
-    buffer_free(&sentence);
 }
 
 static void note_wait(struct status_report *report, const struct typed_env *env,
                       const struct job_count *count)
 {
-    const struct declaration *d = job_view_listener(env->types,
-                                                    count->listener);
+    const struct declaration *d = job_listener_named(env->types,
+                                                     count->listener);
     struct buffer sentence = BUFFER_EMPTY;
     struct diag ignored;
     int64_t now;
@@ -50,35 +45,31 @@ static void note_wait(struct status_report *report, const struct typed_env *env,
     buffer_free(&sentence);
 }
 
-void status_jobs_add(struct application *app, const struct script *script,
-                     struct status_report *report)
+static enum status read_all(void *self, const struct status_reading *reading,
+                            struct diag *diag)
 {
-    const struct typed_env env = typed_events_env(app, script, &report->arena);
-    struct buffer sentence = BUFFER_EMPTY;
-    struct diag diag;
+    struct status_jobs *own = self;
+    struct status_report *report = reading->report;
+    const struct typed_env env = typed_events_env(reading->app, reading->script,
+                                                  &report->arena);
 
     /* An application without typed listeners needs no privileges on these
      * tables. */
-    if (job_view_counts(&env, &report->jobs, &diag) != STATUS_OK &&
-        env.types != NULL && env.types->nlisteners > 0) {
-        buffer_printf(&sentence, "the jobs cannot be read: %s", diag.message);
-        status_word_keep(&report->arena, &report->problems, &report->nproblems,
-                         &sentence);
-        buffer_free(&sentence);
-    }
-    for (size_t i = 0; i < report->jobs.count; i++) {
-        const struct job_count *count = &report->jobs.items[i];
+    if (job_view_counts(&env, &own->counts, diag) != STATUS_OK &&
+        env.types != NULL && env.types->nlisteners > 0)
+        status_word_say(report, true, "the jobs cannot be read: %s",
+                        diag->message);
+    for (size_t i = 0; i < own->counts.count; i++) {
+        const struct job_count *count = &own->counts.items[i];
 
         if (count->paused) {
-            buffer_printf(&sentence,
-                          "listener '%s' is paused; continue it with `moontide "
-                          "jobs resume`",
-                          count->listener);
-            status_word_keep(&report->arena, &report->problems,
-                             &report->nproblems, &sentence);
+            status_word_say(
+                report, true,
+                "listener '%s' is paused; continue it with `moontide "
+                "jobs resume`",
+                count->listener);
             status_word_classify(report, "jobs_paused", count->listener, 0,
                                  NULL);
-            buffer_free(&sentence);
         }
         note_wait(report, &env, count);
         add_problem(report, count->listener, count->failed, "failed",
@@ -86,4 +77,46 @@ void status_jobs_add(struct application *app, const struct script *script,
         add_problem(report, count->listener, count->blocked, "blocked",
                     "restore the handler, set renamed_from, or delete");
     }
+    status_intake_add(reading, &own->intake);
+    return STATUS_OK;
 }
+
+static void members(struct result *r, const void *self)
+{
+    const struct status_jobs *own = self;
+
+    job_view_counts_member(r, &own->counts);
+    status_intake_members(r, &own->intake);
+}
+
+static void write_jobs(struct exposition *e, const struct job_count *count)
+{
+    exposition_labels(e, "listener", count->listener);
+    exposition_gauge(e, "jobs_pending", count->pending,
+                     "Jobs that wait to run");
+    exposition_gauge(e, "jobs_scheduled", count->scheduled,
+                     "Jobs that are not due yet");
+    exposition_gauge(e, "jobs_running", count->running,
+                     "Jobs that are claimed");
+    exposition_gauge(e, "jobs_failed", count->failed,
+                     "Jobs that wait for an operator");
+    exposition_gauge(e, "jobs_blocked", count->blocked,
+                     "Jobs without a handler");
+}
+
+static void write_metrics(const void *self, const struct status_report *report,
+                          const struct script *script, struct exposition *e)
+{
+    const struct status_jobs *own = self;
+
+    (void)report, (void)script;
+    for (size_t i = 0; i < own->counts.count; i++)
+        write_jobs(e, &own->counts.items[i]);
+}
+
+const struct status_part status_jobs_part = {
+    .size = sizeof(struct status_jobs),
+    .read[STATUS_LAST] = read_all,
+    .members = members,
+    .metrics = write_metrics,
+};

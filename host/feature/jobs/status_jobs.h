@@ -5,10 +5,20 @@
 #ifndef HOST_FEATURE_JOBS_STATUS_JOBS_H
 #define HOST_FEATURE_JOBS_STATUS_JOBS_H
 
-#include "app/status/status.h"
+#include "feature/jobs/job_view.h"
+#include "feature/jobs/status_intake.h"
 
-/** Runs outside a transaction. `script` may be NULL. */
-void status_jobs_add(struct application *app, const struct script *script,
-                     struct status_report *report);
+struct status_jobs {
+    struct job_counts counts;
+    struct status_intake intake;
+};
+
+extern const struct status_part status_jobs_part;
+
+static inline const struct status_jobs *
+status_jobs_of(const struct status_report *report)
+{
+    return status_part_of(report, &status_jobs_part);
+}
 
 #endif

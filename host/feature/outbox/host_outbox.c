@@ -1,12 +1,23 @@
 #include "feature/outbox/host_outbox.h"
 
 #include "engine/rows/deadline.h"
+#include "feature/outbox/publishing.h"
 #include "feature/outbox/route.h"
 #include "model/publish/outbox_delay.h"
 #include "run/host/host_parts.h"
 
 /* The shortest time between two polls for new delayed messages. */
 #define DELAYS_POLL_US (CLOCK_SECOND / 4)
+
+struct host_outbox {
+    struct host *host;
+    struct publishing publishing;
+    bool open;
+    uint64_t activity; /* changes when messages may have been staged */
+    /* Monotonic time of the next poll for delayed messages, and the time at
+     * which the first delayed message is due (0 if there is none). */
+    int64_t delays_poll_at, delay_due_at;
+};
 
 static struct host_consumer *consumer_of(const struct host *host,
                                          const struct publishing_lane *lane)
@@ -30,13 +41,15 @@ static void log_staging_only(const struct application *app)
     }
 }
 
-enum status host_outbox_open(struct host *host, struct diag *diag)
+static enum status open_lanes(void *self, struct diag *diag)
 {
+    struct host_outbox *own = self;
+    struct host *host = own->host;
     struct application *app = host->app;
-    struct publishing *publishing = &host->outbox.publishing;
+    struct publishing *publishing = &own->publishing;
     enum status status;
 
-    if (host->outbox.open)
+    if (own->open)
         return STATUS_OK;
     status = publishing_open(app, host_wakeup_send, host, publishing, diag);
     if (status == STATUS_OK && publishing->count > 0)
@@ -51,7 +64,7 @@ enum status host_outbox_open(struct host *host, struct diag *diag)
         if (lane->route != NULL)
             route_attach(consumer_of(host, lane)->declared.route, lane->sender);
     }
-    host->outbox.open = true;
+    own->open = true;
     if (publishing->count > 0)
         host_lease_consumers(host);
     if (!app->settings->outbox_relay && app->stand_in == NULL)
@@ -68,7 +81,7 @@ static enum status step_relay(struct host *host, struct relay *relay,
     if (relay_delay(relay) > 0)
         return STATUS_OK;
     status = relay_step(relay, worked, diag);
-    host->outbox.sent += relay_sent(relay) - before;
+    host->before.sent += relay_sent(relay) - before;
     return status;
 }
 
@@ -91,68 +104,65 @@ static void settle_lane(struct host *host, const struct publishing_lane *lane)
     route_attach(hosted->declared.route, NULL);
 }
 
-void host_outbox_close(struct host *host, int64_t timeout_us)
+/* Waits for the sends in progress, interrupts the rest, and stores the outcomes
+ * if it can. */
+static void close_lanes(void *self, int64_t timeout_us)
 {
-    struct publishing *publishing = &host->outbox.publishing;
+    struct host_outbox *own = self;
+    struct publishing *publishing = &own->publishing;
     int64_t until = clock_monotonic() + timeout_us;
     struct diag ignored;
 
-    host->outbox.open = false;
+    own->open = false;
     if (publishing->count == 0)
         return;
-    for (size_t i = 0; i < publishing->count; i++) {
+    for (size_t i = 0; timeout_us != HOST_DISCARDS && i < publishing->count;
+         i++) {
         sender_stop(publishing->lanes[i].sender, until);
-        settle_lane(host, &publishing->lanes[i]);
+        settle_lane(own->host, &publishing->lanes[i]);
         (void)!sender_end_wait(publishing->lanes[i].sender, &ignored);
     }
     publishing_close(publishing);
-    host_lease_consumers(host);
+    host_lease_consumers(own->host);
 }
 
-void host_reopen_outbox(struct host *host)
+void host_outbox_reopen(struct host *host)
 {
-    host_outbox_close(host, 0);
+    close_lanes(host_tasks_self(host, &host_outbox_task), 0);
 }
 
-size_t host_outbox_leases(struct host *host, struct coordinator_consumer *out)
+static void wake_relays(const struct publishing *publishing, bool urgent)
 {
-    const struct publishing *publishing = &host->outbox.publishing;
-    size_t count = 0;
-
-    for (size_t i = 0; i < publishing->count; i++) {
-        const struct publishing_lane *lane = &publishing->lanes[i];
-
-        if (lane->relay != NULL)
-            out[count++] = (struct coordinator_consumer){
-                .type = lane->type,
-                .name = lane->name,
-                .leases = relay_leases(lane->relay),
-            };
-    }
-    return count;
-}
-
-static void wake_relays(struct host *host, bool urgent)
-{
-    const struct publishing *publishing = &host->outbox.publishing;
-
     for (size_t i = 0; i < publishing->count; i++)
         if (publishing->lanes[i].relay != NULL)
             relay_wake(publishing->lanes[i].relay, urgent);
 }
 
-void host_outbox_wake(struct host *host)
+static void notify(void *self, enum host_notice notice)
 {
-    host->outbox.delays_poll_at = 0;
-    wake_relays(host, true);
+    struct host_outbox *own = self;
+
+    if (notice == HOST_WAKES) {
+        own->delays_poll_at = 0;
+        wake_relays(&own->publishing, true);
+    }
+    for (size_t i = 0; notice == HOST_LISTS_LEASES && i < own->publishing.count;
+         i++) {
+        const struct publishing_lane *lane = &own->publishing.lanes[i];
+
+        if (lane->relay != NULL)
+            host_lease_add(own->host, &(struct coordinator_consumer){
+                                          .type = lane->type,
+                                          .name = lane->name,
+                                          .leases = relay_leases(lane->relay)});
+    }
 }
 
 /* Stages a batch of the delayed messages that are due. */
-static enum status step_delays(struct host *host, bool *worked,
+static enum status step_delays(struct host_outbox *own, bool *worked,
                                struct diag *diag)
 {
-    struct application *app = host->app;
-    struct host_outbox *own = &host->outbox;
+    struct application *app = own->host->app;
     int64_t began = clock_monotonic(), now = 0, first = INT64_MAX;
     enum status status;
 
@@ -190,27 +200,32 @@ static uint64_t activity_of(const struct host *host)
     return activity;
 }
 
-enum status host_outbox_step(struct host *host, bool *worked, struct diag *diag)
+static enum status step(void *self, enum status status, bool *worked,
+                        struct diag *diag)
 {
-    const struct publishing *publishing = &host->outbox.publishing;
-    enum status status = step_delays(host, worked, diag);
-    uint64_t activity = activity_of(host);
+    struct host_outbox *own = self;
+    struct host *host = own->host;
+    const struct publishing *publishing = &own->publishing;
+    uint64_t activity;
 
-    if (activity != host->outbox.activity)
-        wake_relays(host, host->app->stand_in != NULL);
-    host->outbox.activity = activity;
+    status = step_delays(own, worked, diag);
+    activity = activity_of(host);
+    if (activity != own->activity)
+        wake_relays(publishing, host->app->stand_in != NULL);
+    own->activity = activity;
     for (size_t i = 0; status == STATUS_OK && i < publishing->count; i++)
         if (publishing->lanes[i].relay != NULL)
             status = step_relay(host, publishing->lanes[i].relay, worked, diag);
     return status;
 }
 
-int64_t host_outbox_due(const struct host *host, int64_t us)
+static int64_t due(const void *self, int64_t us)
 {
-    const struct publishing *publishing = &host->outbox.publishing;
-    int64_t left = host->outbox.delay_due_at - clock_monotonic();
+    const struct host_outbox *own = self;
+    const struct publishing *publishing = &own->publishing;
+    int64_t left = own->delay_due_at - clock_monotonic();
 
-    if (host->app->outbox.has_delays && host->outbox.delay_due_at != 0 &&
+    if (own->host->app->outbox.has_delays && own->delay_due_at != 0 &&
         left < us)
         us = left > 0 ? left : 0;
     for (size_t i = 0; i < publishing->count; i++) {
@@ -225,9 +240,11 @@ int64_t host_outbox_due(const struct host *host, int64_t us)
     return us;
 }
 
-bool host_outbox_is_idle(const struct host *host)
+static bool is_idle(const void *self)
 {
-    const struct publishing *publishing = &host->outbox.publishing;
+    const struct host_outbox *own = self;
+    const struct host *host = own->host;
+    const struct publishing *publishing = &own->publishing;
 
     for (size_t i = 0; i < publishing->count; i++) {
         const struct publishing_lane *lane = &publishing->lanes[i];
@@ -243,9 +260,10 @@ bool host_outbox_is_idle(const struct host *host)
     return true;
 }
 
-enum status host_outbox_report(const struct host *host, struct diag *diag)
+static enum status report(const void *self, struct diag *diag)
 {
-    const struct publishing *publishing = &host->outbox.publishing;
+    const struct host_outbox *own = self;
+    const struct publishing *publishing = &own->publishing;
     enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && i < publishing->count; i++) {
@@ -255,3 +273,41 @@ enum status host_outbox_report(const struct host *host, struct diag *diag)
     }
     return status;
 }
+
+static enum status refresh(void *self, struct diag *diag)
+{
+    struct host_outbox *own = self;
+
+    return publishing_refresh(&own->publishing, own->host->app, diag);
+}
+
+const struct host_task host_outbox_task = {
+    .size = sizeof(struct host_outbox),
+    .stage = HOST_SENDS,
+    .opens_early = true,
+    .reload_us = SENDER_BATCH_US,
+    .open = open_lanes,
+    .step = step,
+    .due = due,
+    .is_idle = is_idle,
+    .report = report,
+    .close = close_lanes,
+    .notify = notify,
+    .refresh = refresh,
+};
+
+/* A relay deletes between two of its batches, and reports its own errors. */
+static enum status prune(struct cleanup_batch *b, struct diag *diag)
+{
+    const struct host_outbox *own = host_tasks_self(b->cleanup->host,
+                                                    &host_outbox_task);
+
+    (void)diag;
+    for (size_t i = 0; i < own->publishing.count; i++)
+        if (own->publishing.lanes[i].relay != NULL)
+            relay_prune_soon(own->publishing.lanes[i].relay);
+    return STATUS_OK;
+}
+
+const struct cleanup_kind host_outbox_cleanup = {"sent messages", prune,
+                                                 CLEANUP_SCRIPTS, 10, false};

@@ -5,7 +5,6 @@
 #include "app/tries.h"
 #include "feature/outbox/outbox_retry.h"
 #include "feature/outbox/publisher_state.h"
-#include "model/publish/outbox_delay.h"
 
 static const char *const statuses[] = {"pending", "processing", "published",
                                        "parked",  "cancelled",  "scheduled",
@@ -250,10 +249,11 @@ static enum status delete_delayed(void *arg, struct diag *diag)
     struct op_call *call = deleting->call;
     const struct outbox_filter filter = filter_of(call);
 
-    return has_delays(call) ? outbox_delay_delete(&call->context.app->outbox,
-                                                  &filter, &call->env.selection,
-                                                  deleting->deleted, diag)
-                            : STATUS_OK;
+    return has_delays(call)
+               ? outbox_retry_delete_delayed(&call->context.app->outbox,
+                                             &filter, &call->env.selection,
+                                             deleting->deleted, diag)
+               : STATUS_OK;
 }
 
 static enum status run_delete(struct op_call *call, struct diag *diag)

@@ -4,6 +4,7 @@
 #include "engine/operate/operation.h"
 #include "engine/operate/operation_walk.h"
 #include "engine/rows/deadline.h"
+#include "model/publish/outbox_delay.h"
 #include "sql_statements.h"
 
 /* The state of one transaction, which may be run more than once. */
@@ -133,4 +134,48 @@ enum status outbox_delete(const struct operate_env *env,
                           struct diag *diag)
 {
     return change(env, filter, true, changed, diag);
+}
+
+enum status outbox_retry_delete_delayed(const struct outbox *outbox,
+                                        const struct outbox_filter *filter,
+                                        const struct row_selection *selection,
+                                        int64_t *deleted, struct diag *diag)
+{
+    struct outbox_filter rest = *filter;
+    struct outbox_rows rows = {.more = true};
+    struct arena arena = ARENA_EMPTY;
+    char after[UUID_TEXT_LEN + 1];
+    enum status status = STATUS_OK;
+
+    while (status == STATUS_OK && rows.more &&
+           !selection_is_done(selection, *deleted)) {
+        struct db_value *ids;
+        size_t count = 0;
+
+        arena_reset(&arena);
+        rows = (struct outbox_rows){.count = 0};
+        status = outbox_list_delayed(outbox->db, outbox->catalog, &rest,
+                                     SIZE(DELAYED_DELETE_ROWS), false, &arena,
+                                     &rows, diag);
+        if (status != STATUS_OK || rows.count == 0)
+            break;
+        ids = arena_alloc(&arena, rows.count * sizeof(*ids));
+        for (size_t i = 0; i < rows.count; i++) {
+            const struct outbox_row *row = &rows.items[i];
+            struct uuid id = {{0}};
+
+            (void)uuid_parse(text_of(row->id), &id);
+            if (selection_takes(selection, text_of(row->id), row))
+                ids[count++] = db_uuid(id);
+            uuid_format(&id, after);
+            rest.after = after;
+            rest.after_due = row->available_at;
+        }
+        if (count > 0 && !selection->dry_run)
+            status = outbox_delay_delete(outbox, ids, count, &arena, diag);
+        if (status == STATUS_OK)
+            *deleted += (int64_t)count;
+    }
+    arena_free(&arena);
+    return status;
 }

@@ -7,6 +7,7 @@
 
 #include "engine/operate/operate.h"
 #include "feature/outbox/outbox_list.h"
+#include "model/publish/outbox.h"
 
 /**
  * Makes the parked messages pending and due now, with their attempts reset. It
@@ -23,5 +24,13 @@ enum status outbox_retry(const struct operate_env *env,
 enum status outbox_delete(const struct operate_env *env,
                           const struct outbox_filter *filter, int64_t *changed,
                           struct diag *diag) MUST_CHECK;
+
+/** Deletes the matching delayed messages, in one transaction per page, and adds
+ * their number to *deleted. After CONFLICT, call it again. */
+enum status outbox_retry_delete_delayed(const struct outbox *outbox,
+                                        const struct outbox_filter *filter,
+                                        const struct row_selection *selection,
+                                        int64_t *deleted,
+                                        struct diag *diag) MUST_CHECK;
 
 #endif

@@ -1,43 +1,11 @@
 #include "feature/outbox/publishing.h"
 
+#include "app/publisher_use.h"
 #include "feature/outbox/foreign_columns.h"
 #include "feature/outbox/foreign_source.h"
 #include "feature/outbox/foreign_table.h"
 #include "feature/outbox/outbox_source.h"
 #include "feature/outbox/publisher_state.h"
-
-static bool relays(const struct application *app,
-                   const struct publisher *publisher)
-{
-    return app->settings->outbox_relay && publisher->relay && !app->stages_only;
-}
-
-static bool is_used(const struct application *app, const struct script *script,
-                    const struct publisher *publisher)
-{
-    const struct publishers *publishers = script_publishers(script);
-    size_t count;
-    const struct declaration *list = script_declarations(script, &count);
-
-    for (size_t i = 0; i < count; i++)
-        if (list[i].publisher == publisher)
-            return true;
-    for (size_t i = 0; i < publishers->noutboxes; i++)
-        if (publishers->outboxes[i].publisher == publisher)
-            return true;
-    return relays(app, publisher);
-}
-
-bool publishing_sends(const struct application *app,
-                      const struct script *script)
-{
-    const struct publishers *publishers = script_publishers(script);
-
-    for (size_t i = 0; i < publishers->count; i++)
-        if (is_used(app, script, &publishers->items[i]))
-            return true;
-    return false;
-}
 
 struct collection_target
 publishing_collection(const struct foreign_outbox *declared)
@@ -74,7 +42,7 @@ static enum status open_collection(const struct application *app,
     return status;
 }
 
-enum status publishing_check(const struct application *app,
+enum status publishing_check(struct application *app,
                              const struct script *script, struct diag *diag)
 {
     const struct publishers *publishers = script_publishers(script);
@@ -85,7 +53,7 @@ enum status publishing_check(const struct application *app,
         struct connector *connector = NULL;
 
         if (app->stand_in == NULL && publisher->to != NULL &&
-            is_used(app, script, publisher))
+            publisher_use_sends(app, script, publisher))
             status = sender_connect(&app->settings->connectors, publisher,
                                     &connector, diag);
         connector_close(connector);
@@ -272,7 +240,7 @@ enum status publishing_open(struct application *app, void (*wake)(void *),
 
     *out = (struct publishing){.count = 0};
     for (size_t i = 0; status == STATUS_OK && i < publishers->count; i++)
-        if (relays(app, &publishers->items[i]))
+        if (publisher_use_relays(app, &publishers->items[i]))
             status = add_publisher(&opening, &publishers->items[i], diag);
     for (size_t i = 0; status == STATUS_OK && i < publishers->noutboxes; i++)
         if (!app->stages_only)

@@ -26,13 +26,9 @@ struct publishing {
     size_t count;
 };
 
-/** Whether a host with this script sends to any publisher. */
-bool publishing_sends(const struct application *app,
-                      const struct script *script);
-
 /** Validates the destinations in use, without network or database access.
  * CONFIG if one is invalid. */
-enum status publishing_check(const struct application *app,
+enum status publishing_check(struct application *app,
                              const struct script *script,
                              struct diag *diag) MUST_CHECK;
 

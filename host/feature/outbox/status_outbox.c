@@ -1,6 +1,8 @@
 #include "feature/outbox/status_outbox.h"
 
 #include "app/optional_tables.h"
+#include "app/publisher_use.h"
+#include "app/status/status_json.h"
 #include "app/status/status_word.h"
 #include "feature/outbox/foreign_table.h"
 #include "feature/outbox/publisher_state.h"
@@ -14,63 +16,51 @@
  * long is considered over. */
 #define OUTAGE_STALE_US (60 * CLOCK_SECOND)
 
-static void PRINTF_LIKE(3, 4)
-    say(struct status_report *report, bool problem, const char *format, ...)
-{
-    struct buffer sentence = BUFFER_EMPTY;
-    va_list args;
-
-    va_start(args, format);
-    buffer_vprintf(&sentence, format, args);
-    va_end(args);
-    status_word_keep(&report->arena,
-                     problem ? &report->problems : &report->notes,
-                     problem ? &report->nproblems : &report->nnotes, &sentence);
-    buffer_free(&sentence);
-}
-
-static struct outbox_pending *entry_of(struct status_report *report,
+static struct outbox_pending *entry_of(struct status_outbox *own,
                                        const char *publisher, bool create)
 {
-    for (size_t i = 0; i < report->npending; i++)
-        if (strcmp(report->pending[i].route, publisher) == 0)
-            return &report->pending[i];
+    for (size_t i = 0; i < own->count; i++)
+        if (strcmp(own->pending[i].route, publisher) == 0)
+            return &own->pending[i];
     if (!create)
         return NULL;
-    report->pending = arena_grow(&report->arena, report->pending,
-                                 report->npending, sizeof(*report->pending));
-    report->pending[report->npending].route = arena_string(&report->arena,
-                                                           text_of(publisher));
-    return &report->pending[report->npending++];
+    own->pending = arena_grow(&own->report->arena, own->pending, own->count,
+                              sizeof(*own->pending));
+    own->pending[own->count].route = arena_string(&own->report->arena,
+                                                  text_of(publisher));
+    return &own->pending[own->count++];
 }
 
 static void judge_own(const struct application *app,
-                      const struct script *script, struct status_report *report)
+                      const struct script *script, struct status_outbox *own)
 {
     bool relays = app->settings->outbox_relay;
     int64_t staged = 0;
 
-    for (size_t i = 0; i < report->npending; i++) {
-        const struct outbox_pending *entry = &report->pending[i];
+    for (size_t i = 0; i < own->count; i++) {
+        const struct outbox_pending *entry = &own->pending[i];
 
         staged += entry->count;
         if (relays && entry->parked > 0) {
-            say(report, true,
+            status_word_say(
+                own->report, true,
                 "publisher '%s' has %" PRId64 " parked message%s; see "
                 "`moontide outbox --status parked`, then retry or delete",
                 entry->route, entry->parked, entry->parked == 1 ? "" : "s");
-            status_word_classify(report, "parked", entry->route, entry->parked,
-                                 NULL);
+            status_word_classify(own->report, "parked", entry->route,
+                                 entry->parked, NULL);
         }
         if (relays && script != NULL &&
             publishers_find(script_publishers(script), text_of(entry->route)) ==
                 NULL)
-            say(report, true,
+            status_word_say(
+                own->report, true,
                 "publisher '%s' has unsent messages, but no script declares it",
                 entry->route);
     }
     if (!relays && staged > 0)
-        say(report, false,
+        status_word_say(
+            own->report, false,
             "%" PRId64 " message%s staged in the outbox, and the relay is off; "
             "set outbox.relay = true unless you run your own",
             staged, staged == 1 ? " is" : "s are");
@@ -120,7 +110,7 @@ static enum status count_collection(const struct application *app,
 
 static void add_foreign(struct application *app,
                         const struct foreign_outbox *declared,
-                        struct status_report *report)
+                        struct status_outbox *own)
 {
     struct outbox_pending found = {.count = 0}, *entry;
     struct diag diag;
@@ -129,11 +119,11 @@ static void add_foreign(struct application *app,
                              : count_collection(app, declared, &found, &diag);
 
     if (status != STATUS_OK)
-        say(report, true, "outbox '%s' cannot be read: %s", declared->lease,
-            diag.message);
+        status_word_say(own->report, true, "outbox '%s' cannot be read: %s",
+                        declared->lease, diag.message);
     if (found.count + found.processing + found.parked == 0)
         return;
-    entry = entry_of(report, declared->publisher->name, true);
+    entry = entry_of(own, declared->publisher->name, true);
     entry->count += found.count;
     entry->processing += found.processing;
     entry->parked += found.parked;
@@ -141,29 +131,31 @@ static void add_foreign(struct application *app,
         (entry->oldest_at == 0 || found.oldest_at < entry->oldest_at))
         entry->oldest_at = found.oldest_at;
     if (found.parked > 0 && declared->table == NULL) {
-        say(report, true,
+        status_word_say(
+            own->report, true,
             "outbox '%s' has %" PRId64
             " parked document%s; read last_error in MongoDB, then set status "
             "to pending or delete",
             declared->lease, found.parked, found.parked == 1 ? "" : "s");
     } else if (found.parked > 0) {
-        say(report, true,
+        status_word_say(
+            own->report, true,
             "outbox '%s' has %" PRId64 " parked message%s; see `moontide "
             "outbox --from %s --status parked`, then retry or delete",
             declared->lease, found.parked, found.parked == 1 ? "" : "s",
             declared->name);
-        status_word_classify(report, "foreign_parked", declared->name,
+        status_word_classify(own->report, "foreign_parked", declared->name,
                              found.parked, NULL);
     }
 }
 
 static void add_state(const struct publisher_state *state,
-                      struct status_report *report)
+                      struct status_outbox *own)
 {
     bool failing = state->outage != NULL &&
-                   report->now_us - state->retry_at < OUTAGE_STALE_US;
+                   own->report->now_us - state->retry_at < OUTAGE_STALE_US;
     bool gone = state->pause_reason != NULL;
-    struct outbox_pending *entry = entry_of(report, state->name,
+    struct outbox_pending *entry = entry_of(own, state->name,
                                             state->paused || failing);
 
     if (entry == NULL)
@@ -171,16 +163,17 @@ static void add_state(const struct publisher_state *state,
     entry->paused = state->paused;
     entry->error = state->paused ? state->pause_reason : state->outage;
     if (state->paused)
-        say(report, gone,
+        status_word_say(
+            own->report, gone,
             "publisher '%s' is paused%s%s; continue with `moontide outbox "
             "resume %s`",
             state->name, gone ? ": " : "", gone ? state->pause_reason : "",
             state->name);
     else if (state->outage != NULL)
-        say(report, true, "publisher '%s' is unavailable: %s", state->name,
-            state->outage);
+        status_word_say(own->report, true, "publisher '%s' is unavailable: %s",
+                        state->name, state->outage);
     if (state->paused ? gone : state->outage != NULL)
-        status_word_classify(report,
+        status_word_classify(own->report,
                              state->paused ? "publisher_paused"
                                            : "publisher_unavailable",
                              state->name, entry->count, entry->error);
@@ -189,15 +182,16 @@ static void add_state(const struct publisher_state *state,
 static enum status take_delayed(void *arg, struct db_rows *row,
                                 struct diag *diag)
 {
-    struct status_report *report = arg;
-    const char *publisher = arena_string(&report->arena, db_get_text(row, 0));
+    struct status_outbox *own = arg;
+    const char *publisher = arena_string(&own->report->arena,
+                                         db_get_text(row, 0));
 
     (void)diag;
-    entry_of(report, publisher, true)->scheduled = db_get_int64(row, 1);
+    entry_of(own, publisher, true)->scheduled = db_get_int64(row, 1);
     return STATUS_OK;
 }
 
-static void add_delayed(struct application *app, struct status_report *report)
+static void add_delayed(struct application *app, struct status_outbox *own)
 {
     struct diag diag;
 
@@ -205,40 +199,128 @@ static void add_delayed(struct application *app, struct status_report *report)
          optional_tables_can_read(app, TABLE_OUTBOX_DELAYS)) &&
         db_rows_each(app->db,
                      catalog_sql(app->catalog, SQL_OUTBOX_DELAY_COUNTS), NULL,
-                     0, take_delayed, report, &diag) != STATUS_OK)
-        say(report, true, "the delayed messages cannot be read: %s",
-            diag.message);
+                     0, take_delayed, own, &diag) != STATUS_OK)
+        status_word_say(own->report, true,
+                        "the delayed messages cannot be read: %s",
+                        diag.message);
 }
 
-void status_outbox_add(struct application *app, const struct script *script,
-                       struct status_report *report)
+static enum status read_pending(void *self,
+                                const struct status_reading *reading,
+                                struct diag *diag)
 {
+    struct status_outbox *own = self;
+
+    own->report = reading->report;
+    return outbox_list_pending(reading->app->db, reading->app->catalog,
+                               &own->report->arena, &own->pending, &own->count,
+                               diag);
+}
+
+/* Runs outside a transaction, because a foreign table that cannot be read is
+ * only a problem to report. */
+static enum status read_rest(void *self, const struct status_reading *reading,
+                             struct diag *diag)
+{
+    struct status_outbox *own = self;
+    struct application *app = reading->app;
+    const struct script *script = reading->script;
     const struct publishers *publishers = script != NULL
                                               ? script_publishers(script)
                                               : NULL;
     struct publisher_states states = {.count = 0};
     bool exists = false;
-    struct diag diag;
     enum status status = STATUS_OK;
 
     if (publishers == NULL || publishers->count > 0)
-        add_delayed(app, report);
-    judge_own(app, script, report);
+        add_delayed(app, own);
+    judge_own(app, script, own);
     for (size_t i = 0; publishers != NULL && i < publishers->noutboxes; i++)
         if (!publishing_skips(app, &publishers->outboxes[i]))
-            add_foreign(app, &publishers->outboxes[i], report);
+            add_foreign(app, &publishers->outboxes[i], own);
     if (app->settings->outbox_relay ||
-        (script != NULL && publishing_sends(app, script)))
+        (script != NULL && publisher_use_any(app, script)))
         status = schema_has_table(app->db, &app->settings->names,
-                                  TABLE_OUTBOX_PUBLISHERS, &exists, &diag);
+                                  TABLE_OUTBOX_PUBLISHERS, &exists, diag);
     if (status == STATUS_OK && exists)
-        status = publisher_states_read(&app->outbox, &report->arena, &states,
-                                       &diag);
+        status = publisher_states_read(&app->outbox, &own->report->arena,
+                                       &states, diag);
     if (status != STATUS_OK)
-        say(report, true, "the states of the publishers cannot be read: %s",
-            diag.message);
+        status_word_say(own->report, true,
+                        "the states of the publishers cannot be read: %s",
+                        diag->message);
     for (size_t i = 0; i < states.count; i++)
         if (publishers == NULL ||
             publishers_find(publishers, text_of(states.items[i].name)) != NULL)
-            add_state(&states.items[i], report);
+            add_state(&states.items[i], own);
+    return STATUS_OK;
 }
+
+static void pending_members(struct result *r, const void *value)
+{
+    const struct outbox_pending *pending = value;
+
+    result_string(r, "publisher", pending->route);
+    result_integer(r, "pending", pending->count);
+    result_integer(r, "processing", pending->processing);
+    result_integer(r, "parked", pending->parked);
+    result_integer(r, "scheduled", pending->scheduled);
+    result_bool(r, "paused", pending->paused);
+    result_string(r, "error|null", pending->error);
+    result_time(r, "oldest_at|null", pending->oldest_at);
+    status_json_age(r, "seconds", pending->oldest_at);
+}
+
+static void members(struct result *r, const void *self)
+{
+    const struct status_outbox *own = self;
+
+    result_list(r, "outbox", RESULT_OF(*own->pending, pending_members),
+                own->pending, own->count);
+}
+
+static void write_publisher(struct exposition *e,
+                            const struct outbox_pending *p, int64_t now)
+{
+    exposition_labels(e, "publisher", p->route);
+    exposition_gauge(e, "outbox_pending", p->count + p->processing,
+                     "Messages that wait or are being sent");
+    exposition_gauge(e, "outbox_scheduled", p->scheduled,
+                     "Messages that are not due yet");
+    exposition_gauge(e, "outbox_parked", p->parked,
+                     "Messages that wait for an operator");
+    exposition_fraction(e, "outbox_oldest_seconds",
+                        p->oldest_at != 0 ? now - p->oldest_at : 0,
+                        "Age of the oldest unsent message");
+    exposition_gauge(e, "outbox_paused", p->paused,
+                     "1 if the publisher is paused");
+    exposition_gauge(e, "outbox_unavailable", p->error != NULL,
+                     "1 if the destination is unavailable");
+}
+
+static void write_metrics(const void *self, const struct status_report *report,
+                          const struct script *script, struct exposition *e)
+{
+    const struct status_outbox *own = self;
+    const struct publishers *declared = script_publishers(script);
+
+    for (size_t i = 0; i < own->count; i++)
+        write_publisher(e, &own->pending[i], report->now_us);
+    for (size_t i = 0; i < declared->count; i++) {
+        const struct outbox_pending idle = {.route = declared->items[i].name};
+        bool listed = false;
+
+        for (size_t k = 0; k < own->count; k++)
+            listed |= strcmp(own->pending[k].route, idle.route) == 0;
+        if (!listed)
+            write_publisher(e, &idle, report->now_us);
+    }
+}
+
+const struct status_part status_outbox_part = {
+    .size = sizeof(struct status_outbox),
+    .read = {[STATUS_ALWAYS] = read_pending, [STATUS_LAST] = read_rest},
+    .members = members,
+    .leads = true,
+    .metrics = write_metrics,
+};

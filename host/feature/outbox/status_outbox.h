@@ -4,12 +4,15 @@
 #ifndef HOST_FEATURE_OUTBOX_STATUS_OUTBOX_H
 #define HOST_FEATURE_OUTBOX_STATUS_OUTBOX_H
 
-#include "app/status/status.h"
+#include "app/status/status_part.h"
+#include "feature/outbox/outbox_list.h"
 
-/** Adds other programs' outboxes and the publishers' states to report->pending,
- * and appends problems and notes. Runs outside a transaction, because a foreign
- * table that cannot be read is only a problem to report. */
-void status_outbox_add(struct application *app, const struct script *script,
-                       struct status_report *report);
+struct status_outbox {
+    struct status_report *report;   /* only during the read */
+    struct outbox_pending *pending; /* by publisher */
+    size_t count;
+};
+
+extern const struct status_part status_outbox_part;
 
 #endif

@@ -2,6 +2,8 @@
 
 #include "app/application.h"
 #include "front/cli/parse.h"
+#include "front/features.h"
+#include "run/worker/worker.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -72,8 +74,18 @@ enum status cli_settings(struct cli *cli, const struct settings **settings,
             return status;
         cli->settings_loaded = true;
     }
+    cli->settings.features = features_all;
     *settings = &cli->settings;
     return STATUS_OK;
+}
+
+enum status cli_inherit_settings(struct cli *cli, struct diag *diag)
+{
+    enum status status = worker_settings(&cli->settings, diag);
+
+    cli->settings_loaded = status == STATUS_OK;
+    cli->settings.features = features_all;
+    return status;
 }
 
 enum status cli_open(struct cli *cli, unsigned needs, struct application *app,

@@ -111,6 +111,8 @@ enum status cli_integer(const struct cli *cli, const char *name,
 /** Loads the configuration on the first call; owned by `cli`. */
 enum status cli_settings(struct cli *cli, const struct settings **settings,
                          struct diag *diag) MUST_CHECK;
+/** Loads cli->settings in a child of the supervisor. */
+enum status cli_inherit_settings(struct cli *cli, struct diag *diag) MUST_CHECK;
 /**
  * Loads the settings and calls application_open with the application_need bits.
  * On OK, the caller must call application_close.

@@ -4,6 +4,7 @@
 #include "front/cli/printer.h"
 #include "front/cli/progress.h"
 #include "front/cli/stop.h"
+#include "front/features.h"
 
 #include <assert.h>
 
@@ -15,12 +16,12 @@ static const struct op *op_of(const struct cli_subcommand *subcommand, size_t n)
     if (subcommand->ops == NULL)
         return NULL;
     if (subcommand->words == NULL)
-        return n == 0 ? op_find(subcommand->ops) : NULL;
+        return n == 0 ? features_op_find(subcommand->ops) : NULL;
     if (subcommand->words[n] == NULL)
         return NULL;
     snprintf(name, sizeof(name), "%s.%s", subcommand->ops,
              subcommand->words[n]);
-    return op_find(name);
+    return features_op_find(name);
 }
 
 static void add_option(struct operator_options *options, size_t *count,

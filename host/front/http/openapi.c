@@ -1,6 +1,7 @@
 #include "front/http/openapi.h"
 
 #include "base/json.h"
+#include "front/features.h"
 #include "front/http/shape.h"
 #include "front/http/ticket.h"
 #include "model/field_value.h"
@@ -76,9 +77,11 @@ static void shape_member(struct result *r, const struct op *op)
     if (op->result == NULL)
         result_document(r, "result?", text_of(listed->shape));
     else if (result_member(r, "result", "any", false))
-        result_write(
-            &(struct result){.out = r->out, .named = add_shape, .arg = r->arg},
-            op->result, NULL);
+        result_write(&(struct result){.out = r->out,
+                                      .named = add_shape,
+                                      .arg = r->arg,
+                                      .plugins = features_all},
+                     op->result, NULL);
 }
 
 static void route_members(struct result *r, const void *value)

@@ -56,15 +56,6 @@ const struct admin_shape admin_named_shapes[] = {
         "skips": "integer", "checkpoints_removed": "integer",
         "unread_topic?": "string", "declaration_accepted?": "boolean",
         "incomplete_through?": "integer"}),
-    SHAPE("JobCount", {
-        "listener": "string", "pending": "integer", "running": "integer",
-        "failed": "integer", "blocked": "integer", "oldest_at": "time|null",
-        "scheduled": "integer", "paused": "boolean"}),
-    SHAPE("Schedule", {
-        "name": "string", "state": "string", "timing": "string",
-        "emit": "string", "next_at": "time", "last_at": "time|null",
-        "paused_at": "time|null", "last_error": "string|null",
-        "next?": ["time"]}),
     SHAPE("Declaration", {
         "name": "string", "kind": "string", "file": "string", "line": "integer",
         "types?": ["string"], "commands?": ["string"], "target?": "string",
@@ -77,86 +68,6 @@ const struct admin_shape admin_named_shapes[] = {
             "compensation_aggregate?": "string",
             "compensation_publisher?": "string"}]}),
 
-    SHAPE("Lag", {"messages": "integer", "seconds": "number",
-        "position?": "integer", "estimated?": "boolean"}),
-    SHAPE("Replay", {
-        "position": "integer", "through": "integer", "percent": "integer",
-        "seconds_left": "number|null"}),
-    SHAPE("Failure", {
-        "position": "integer", "key": "string|null", "type?": "string|null",
-        "status": "string", "attempts": "integer", "reason": "string|null",
-        "recorded_at?": "time"}),
-    SHAPE("DeadlineFailure", {
-        "saga_id": "string", "name": "string", "status": "string",
-        "attempts": "integer", "next_retry_at": "time|null",
-        "reason": "string|null"}),
-    SHAPE("CompactionHolder", {
-        "type": "string", "name": "string", "position": "integer"}),
-    SHAPE("ConsumerStatus", {
-        "type": "string", "name": "string", "source": "string|null",
-        "sources?": [{
-            "name": "string", "position": "integer", "lag": "integer|null"}],
-        "state": "string", "halt_reason?": "string", "state_since?": "time",
-        "declared": "boolean", "changed": ["string"], "rebuild_due": "boolean",
-        "owners": [{
-            "instance": "string", "host": "string|null", "live": "boolean",
-            "partitions": ["integer"]}],
-        "epoch": "integer", "position": "integer", "lag": "Lag|null",
-        "rate": "number|null", "replay": "Replay|null",
-        "side_by_side?": {
-            "phase": "string", "table": "string|null", "rollback": "boolean",
-            "percent": "integer", "awaits_snapshots": "boolean",
-            "kept_until": "time|null"},
-        "undelivered": {"*": "integer"},
-        "oldest": {"*": {"recorded_at": "time", "seconds": "number"}},
-        "next_retry_at": "time|null", "blocked_partitions": "integer",
-        "incomplete_through": "integer|null", "last_error": "Failure|null",
-        "failed_messages": "integer", "failed?": ["Failure"]}),
-    SHAPE("Status", {
-        "topics": [{
-            "name": "string", "mark": "integer", "end": "integer",
-            "start": "integer", "held?": "string", "rule?": "string|null",
-            "error?": "string|null"}],
-        "consumers": ["ConsumerStatus"],
-        "deadlines": [{
-            "saga_type": "string", "deadlines": "integer", "failed": "integer",
-            "dead_letters": "integer", "overdue": "integer",
-            "overdue_since": "time|null", "next_at": "time|null",
-            "last_error": "DeadlineFailure|null"}],
-        "outbox": [{
-            "publisher": "string", "pending": "integer",
-            "processing": "integer", "parked": "integer", "paused": "boolean",
-            "error": "string|null", "oldest_at": "time|null",
-            "seconds": "number", "scheduled": "integer"}],
-        "compaction": [{
-            "topic": "string", "through": "integer|null", "mark": "integer",
-            "behind_seconds": "number", "held_by": "CompactionHolder|null"}],
-        "streams?": [{
-            "aggregate": "string", "closed": "integer", "archived": "integer"}],
-        "archives?": [{
-            "file": "string", "state": "string", "streams": "integer"}],
-        "inboxes": [{
-            "name": "string", "from": "string|null", "stored": "integer",
-            "duplicate": "integer", "expired": "integer", "ignored": "integer",
-            "refused": "integer",
-            "dead_letters": "integer", "received_at": "time|null",
-            "error": "string|null", "gaps": "integer", "paused": "boolean",
-            "lag": "integer|null", "lag_at": "time|null"}],
-        "jobs": ["JobCount"], "schedules": ["Schedule"],
-        "job_requests": {
-            "pending": "integer", "blocked": "integer", "failed": "integer",
-            "oldest_at": "time|null"},
-        "sagas": [{
-            "saga_type": "string", "state": "string", "steps": "integer",
-            "example": "string|null"}],
-        "scripts": [{
-            "host": "string", "version": "string", "since": "time",
-            "changes": "string", "refused_at": "time|null",
-            "error": "string|null"}],
-        "findings": [{
-            "kind": "string", "subject": "string|null", "count": "integer",
-            "error": "string|null"}],
-        "problems": ["string"], "notes": ["string"]}),
     {NULL, NULL},
 };
 
@@ -207,14 +118,12 @@ const struct admin_shape admin_result_shapes[] = {
     SHAPE("livez", "Health"),
     SHAPE("readyz", "Health"),
 
-    SHAPE("status", "Status"),
     SHAPE("history", {
         "now": "time",
         "samples": [{
             "at": "time", "topics": {"*": "integer"},
             "positions": {"*": "integer"}, "lag": {"*": "integer"},
             "failed_messages": {"*": "integer"}}]}),
-    SHAPE("consumers.show", "Status"),
     SHAPE("consumers.checkpoints", {"checkpoints": ["integer"]}),
     SHAPE("consumers.pause", "ConsumerChange"),
     SHAPE("consumers.resume", "ConsumerChange"),
@@ -240,7 +149,6 @@ const struct admin_shape admin_result_shapes[] = {
             "reason": "string|null", "recorded_at": "time"}],
         "grouped": "integer", "total": "integer"}),
 
-    SHAPE("jobs.counts", {"jobs": ["JobCount"]}),
 
     SHAPE("subjects.forget", {
         "dry_run": "boolean", "refused": "boolean", "complete": "boolean",
@@ -248,11 +156,6 @@ const struct admin_shape admin_result_shapes[] = {
         "notified": ["ErasureEntry"], "remaining": ["ErasureEntry"],
         "obstacles": ["ErasureEntry"], "warnings": ["ErasureEntry"]}),
 
-    SHAPE("schedules.list", {"schedules": ["Schedule"]}),
-    SHAPE("schedules.pause", "Changed"),
-    SHAPE("schedules.resume", "Changed"),
-    SHAPE("schedules.delete", "Changed"),
-    SHAPE("schedules.run", {"id": "string", "type": "string"}),
 
     SHAPE("scripts.list", {
         "version": "string",

@@ -82,7 +82,7 @@ static void run_json(const struct op_context *context,
     (void)count;
     if (report == NULL)
         return;
-    status_json_write(report, op_text(call, "consumer") != NULL, &call->json);
+    status_json_write(report, &call->json);
     admin_finish(requests[0], STATUS_OK, NULL);
 }
 

@@ -1,6 +1,7 @@
 #include "front/http/routes.h"
 
 #include "base/json.h"
+#include "front/features.h"
 #include "front/http/access.h"
 #include "front/http/console.h"
 #include "front/http/health.h"
@@ -78,7 +79,7 @@ void admin_routes_build(struct admin_routes *routes)
     for (size_t i = 0; lists[i] != NULL; i++)
         for (const struct admin_route *r = lists[i]; r->path != NULL; r++)
             add(routes, r);
-    for (size_t i = 0; (op = op_at(i)) != NULL; i++) {
+    for (size_t i = 0; (op = features_op_at(i)) != NULL; i++) {
         bool writes = (op->needs & OP_WRITES) != 0;
         const struct admin_route route = {
             .method = writes ? "POST" : "GET",

@@ -6,15 +6,7 @@
 #define HOST_FRONT_HTTP_SESSION_H
 
 #include "app/application.h"
-#include "app/ipc/script_store.h"
-
-#include <stdatomic.h>
-
-/** Shared memory that only the supervisor writes. */
-struct admin_shared {
-    atomic_uint generation; /* odd while `scripts` changes */
-    struct script_place scripts;
-};
+#include "app/ipc/listen.h"
 
 struct admin_options {
     const struct settings *settings;

@@ -2,6 +2,7 @@
 
 #include "app/ops/ops.h"
 #include "base/sizes.h"
+#include "front/features.h"
 #include "front/kit/core_module.h"
 #include "front/kit/test_host.h"
 #include "script/value/value.h"
@@ -84,7 +85,7 @@ static enum status set_arguments(lua_State *L, int table, struct op_call *call,
 static int method_call(lua_State *L)
 {
     const struct op_context context = {.app = &core_module_host(L, 1)->app};
-    const struct op *op = op_find(luaL_checkstring(L, 2));
+    const struct op *op = features_op_find(luaL_checkstring(L, 2));
     bool optional = lua_toboolean(L, 4) != 0;
     struct buffer *out;
     struct op_call call;

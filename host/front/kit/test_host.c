@@ -4,6 +4,7 @@
 #include "app/deploy/deploy_tables.h"
 #include "app/deploy/plan_apply.h"
 #include "base/memory.h"
+#include "front/features.h"
 #include "front/kit/test_http.h"
 #include "front/kit/test_mock.h"
 #include "front/kit/test_probe.h"
@@ -33,6 +34,7 @@ enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
     status = settings_from_table(L, index, app_dir, &host->settings, diag);
     if (status != STATUS_OK)
         goto fail_settings;
+    host->settings.features = features_all;
     test_mock_connect(L, &host->settings.inputs);
     test_probe_connect(L, host->settings.app_dir, &host->settings.inputs);
     status = application_load(&host->settings, APPLICATION_SCRIPTS, TEXT_NONE,

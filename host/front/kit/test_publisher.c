@@ -2,6 +2,7 @@
 
 #include "app/deploy/needed_rights.h"
 #include "app/optional_tables.h"
+#include "feature/outbox/host_outbox.h"
 #include "feature/outbox/publishing.h"
 #include "front/kit/core_module.h"
 #include "front/kit/test_host.h"
@@ -118,7 +119,7 @@ static int method_relaying(lua_State *L)
     struct diag diag;
 
     if (host->host != NULL)
-        host_reopen_outbox(host->host);
+        host_outbox_reopen(host->host);
     app->stages_only = !lua_toboolean(L, 2);
     host->settings.outbox_relay = true;
     app->outbox.hlc = &app->hlc;

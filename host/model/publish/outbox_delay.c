@@ -225,49 +225,12 @@ enum status outbox_delay_release(const struct outbox *outbox, int64_t now,
 }
 
 enum status outbox_delay_delete(const struct outbox *outbox,
-                                const struct outbox_filter *filter,
-                                const struct row_selection *selection,
-                                int64_t *deleted, struct diag *diag)
+                                const struct db_value *ids, size_t count,
+                                struct arena *arena, struct diag *diag)
 {
-    struct outbox_filter rest = *filter;
-    struct outbox_rows rows = {.more = true};
-    struct arena arena = ARENA_EMPTY;
-    char after[UUID_TEXT_LEN + 1];
-    enum status status = STATUS_OK;
+    enum status status = db_begin(outbox->db, diag);
 
-    while (status == STATUS_OK && rows.more &&
-           !selection_is_done(selection, *deleted)) {
-        struct db_value *ids;
-        size_t count = 0;
-
-        arena_reset(&arena);
-        rows = (struct outbox_rows){.count = 0};
-        status = outbox_list_delayed(outbox->db, outbox->catalog, &rest,
-                                     SIZE(DELAYED_DELETE_ROWS), false, &arena,
-                                     &rows, diag);
-        if (status != STATUS_OK || rows.count == 0)
-            break;
-        ids = arena_alloc(&arena, rows.count * sizeof(*ids));
-        for (size_t i = 0; i < rows.count; i++) {
-            const struct outbox_row *row = &rows.items[i];
-            struct uuid id = {{0}};
-
-            (void)uuid_parse(text_of(row->id), &id);
-            if (selection_takes(selection, text_of(row->id), row))
-                ids[count++] = db_uuid(id);
-            uuid_format(&id, after);
-            rest.after = after;
-            rest.after_due = row->available_at;
-        }
-        if (count > 0 && !selection->dry_run) {
-            status = db_begin(outbox->db, diag);
-            if (status == STATUS_OK)
-                status = queue(outbox, DB_DELETE, ids, count, &arena, diag);
-            status = outbox_commit(outbox->db, status, diag);
-        }
-        if (status == STATUS_OK)
-            *deleted += (int64_t)count;
-    }
-    arena_free(&arena);
-    return status;
+    if (status == STATUS_OK)
+        status = queue(outbox, DB_DELETE, ids, count, arena, diag);
+    return outbox_commit(outbox->db, status, diag);
 }

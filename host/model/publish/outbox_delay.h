@@ -6,8 +6,6 @@
 #ifndef HOST_MODEL_PUBLISH_OUTBOX_DELAY_H
 #define HOST_MODEL_PUBLISH_OUTBOX_DELAY_H
 
-#include "driver/db/selection.h"
-#include "feature/outbox/outbox_list.h"
 #include "model/publish/outbox.h"
 
 bool outbox_delay_applies(const struct outgoing *message, int64_t now);
@@ -30,11 +28,10 @@ enum status outbox_delay_first(const struct outbox *outbox, int64_t *due_at,
 enum status outbox_delay_release(const struct outbox *outbox, int64_t now,
                                  bool notify, struct diag *diag) MUST_CHECK;
 
-/** Deletes the matching messages, in one transaction per page, and adds their
- * number to *deleted. After CONFLICT, call it again. */
+/** Deletes messages by id, in its own transaction. */
 enum status outbox_delay_delete(const struct outbox *outbox,
-                                const struct outbox_filter *filter,
-                                const struct row_selection *selection,
-                                int64_t *deleted, struct diag *diag) MUST_CHECK;
+                                const struct db_value *ids, size_t count,
+                                struct arena *arena,
+                                struct diag *diag) MUST_CHECK;
 
 #endif

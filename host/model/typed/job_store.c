@@ -92,6 +92,15 @@ bool job_belongs_to(const char *name, const struct declaration *listener)
            strcmp(listener->name, name) == 0;
 }
 
+const struct declaration *job_listener_named(const struct event_types *types,
+                                             const char *name)
+{
+    for (size_t i = 0; types != NULL && i < types->nlisteners; i++)
+        if (job_belongs_to(name, &types->listeners[i]))
+            return &types->listeners[i];
+    return NULL;
+}
+
 struct db_value job_ids(const struct jobs *jobs, struct arena *arena)
 {
     struct text *ids = arena_alloc(arena, jobs->count * sizeof(*ids) + 1);

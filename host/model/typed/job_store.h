@@ -106,6 +106,9 @@ bool job_is_expired(const struct job *job, const struct declaration *listener,
 bool job_limits_keys(const struct declaration *listener);
 /** Whether the deferred listener has this name or former name. */
 bool job_belongs_to(const char *name, const struct declaration *listener);
+/** The deferred listener with this name or former name, or NULL. */
+const struct declaration *job_listener_named(const struct event_types *types,
+                                             const char *name);
 /** Returns the jobs' ids as a list parameter. */
 struct db_value job_ids(const struct jobs *jobs, struct arena *arena);
 

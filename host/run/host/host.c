@@ -19,8 +19,7 @@
 
 static void host_free(struct host *host)
 {
-    host_inbox_close(host);
-    publishing_close(&host->outbox.publishing);
+    host_tasks_free(host);
     host_free_consumers(host);
     host_shadow_free(host);
     host_lease_free(host);
@@ -48,9 +47,7 @@ static enum status start_all(struct host *host, struct diag *diag)
     if (status == STATUS_OK)
         status = host_open_consumers(host, diag);
     if (status == STATUS_OK)
-        status = host_outbox_open(host, diag);
-    if (status == STATUS_OK)
-        status = host_inbox_open(host, diag);
+        status = host_tasks_open(host, true, diag);
     if (status == STATUS_OK && host->env.deploying)
         status = deployment_claim(&deployment, diag);
     host->env.deploying = false;
@@ -71,7 +68,8 @@ enum status host_open(struct application *app,
         host->options = *options;
     host->cleanup.scopes = CLEANUP_SCRIPTS |
                            (host->options.supervised ? 0 : CLEANUP_SHARED);
-    host->cleanup.publishing = &host->outbox.publishing;
+    host->cleanup.host = host;
+    host_tasks_init(host);
     host->env = declared_consumer_env(app);
     host->env.pending_commit = &host->pending_commit;
     host->env.pages = &host->pages;
@@ -136,7 +134,7 @@ enum status host_close(struct host *host, struct diag *diag)
     int64_t until = clock_monotonic() + close_timeout(host);
     enum status status;
 
-    host_tasks_close(host, close_timeout(host) / 2, close_timeout(host) / 2);
+    host_tasks_close(host, close_timeout(host) / 2);
     status = leave(host, diag);
     while ((status == STATUS_CONFLICT || status == STATUS_LOST) &&
            clock_monotonic() < until) {
@@ -160,7 +158,7 @@ static enum status refresh(struct host *host, enum status status,
     if (status == STATUS_OK)
         status = host_refresh_states(host, diag);
     if (status == STATUS_OK)
-        status = publishing_refresh(&host->outbox.publishing, host->app, diag);
+        status = host_tasks_refresh(host, diag);
     host_fill_forget(host);
     return status;
 }
@@ -217,7 +215,7 @@ static enum status step_tasks(struct host *host, enum status status,
 static void count_progress(const struct host *host,
                            struct host_progress *progress)
 {
-    progress->sent = host->outbox.sent;
+    progress->sent = host->before.sent;
     progress->applied = host->before.applied;
     progress->failed = host->before.failed;
     progress->fired = host->before.fired;
@@ -237,7 +235,7 @@ enum status host_step(struct host *host, struct host_progress *progress,
     enum status status = refreshes ? host_end_stalls(host, diag) : STATUS_OK;
 
     if (status == STATUS_OK)
-        status = host_tasks_open(host, diag);
+        status = host_tasks_open(host, false, diag);
     if (status == STATUS_OK)
         status = host_lease_step(host, diag);
     if (status == STATUS_OK)

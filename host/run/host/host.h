@@ -113,7 +113,4 @@ void host_lose_next_answer(struct host *host);
  * its commit had been lost, and continues from there. */
 void host_forget_last_batch(struct host *host);
 
-/** Testing kit: the next round opens relays and senders again. */
-void host_reopen_outbox(struct host *host);
-
 #endif

@@ -10,7 +10,6 @@
 #include "engine/step/rebuild.h"
 #include "engine/step/start.h"
 #include "engine/step/step.h"
-#include "feature/outbox/route.h"
 #include "model/http/caller.h"
 #include "model/saga/saga_table.h"
 #include "run/host/host_parts.h"
@@ -130,7 +129,7 @@ static enum status check_owner(struct host *host, struct host_consumer *hosted,
         status = deploy_tables_restore(host->app, hosted->declared.declaration,
                                        &lost, diag);
     if (lost) {
-        host->may_lack_schedules = true;
+        host_tasks_notify(host, HOST_ROWS_LOST);
         c->declaration.superseded = status != STATUS_OK &&
                                     !backoff_helps(status);
         return status;
@@ -332,8 +331,9 @@ static enum status run_consumer(struct host *host, struct host_consumer *hosted,
     if (status != STATUS_OK || *worked)
         return status;
     if (hosted->declared.route != NULL)
-        status = route_step(hosted->declared.route, consumer,
-                            &hosted->topic->watch.mark, worked, diag);
+        status = hosted->declared.routing->step(
+            hosted->declared.route, consumer, &hosted->topic->watch.mark,
+            worked, diag);
     else if (hosted->declared.caller != NULL)
         status = caller_step(hosted->declared.caller, consumer,
                              &hosted->topic->watch.mark, worked, diag);

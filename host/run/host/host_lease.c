@@ -3,7 +3,6 @@
 #include "base/memory.h"
 #include "engine/core/attempt_slot.h"
 #include "engine/step/checkpoint_cache.h"
-#include "feature/outbox/route.h"
 #include "run/host/host_parts.h"
 
 void host_lease_consumers(struct host *host)
@@ -12,10 +11,7 @@ void host_lease_consumers(struct host *host)
     size_t count = host_link_sources(host);
 
     mem_free(lease->consumers);
-    lease->consumers = mem_alloc(
-        (host->nconsumers + host->outbox.publishing.count + host->inbox.count) *
-            sizeof(*lease->consumers) +
-        1);
+    lease->consumers = mem_alloc(count * sizeof(*lease->consumers) + 1);
     for (size_t i = 0; i < host->nconsumers; i++) {
         struct declared_consumer *declared = &host->consumers[i].declared;
         struct coordinator_consumer
@@ -34,11 +30,18 @@ void host_lease_consumers(struct host *host)
         };
     }
     lease->coordinator.consumers = lease->consumers;
-    lease->coordinator.count = count + host_outbox_leases(
-                                           host, lease->consumers + count);
-    lease->coordinator.count += host_inbox_leases(
-        host, lease->consumers + lease->coordinator.count);
+    lease->coordinator.count = count;
+    host_tasks_notify(host, HOST_LISTS_LEASES);
     lease->coordinator.outdated = true;
+}
+
+void host_lease_add(struct host *host, const struct coordinator_consumer *own)
+{
+    struct host_lease *lease = &host->lease;
+
+    lease->coordinator.consumers = lease->consumers = mem_grow(
+        lease->consumers, lease->coordinator.count + 1, sizeof(*own));
+    lease->consumers[lease->coordinator.count++] = *own;
 }
 
 enum status host_lease_open(struct host *host, struct diag *diag)
@@ -99,11 +102,11 @@ static enum status poll_leases(struct host *host, struct diag *diag)
 static void note_busy_routes(struct host *host)
 {
     for (size_t i = 0; i < host->nconsumers; i++) {
-        const struct route *route = host->consumers[i].declared.route;
+        const struct declared_consumer *d = &host->consumers[i].declared;
         struct coordinator_consumer
             *consumer = &host->lease.consumers[host->consumers[i].lease];
 
-        consumer->busy = route != NULL && route_is_sending(route);
+        consumer->busy = d->route != NULL && d->routing->is_busy(d->route);
         if (consumer->deferred && !consumer->busy)
             host_lease_poll_soon(host);
     }

@@ -11,8 +11,7 @@ struct host;
 
 struct host_lease {
     struct coordinator coordinator;
-    struct coordinator_consumer
-        *consumers; /* consumers, then relays and inboxes */
+    struct coordinator_consumer *consumers; /* then those of tasks */
     bool waits_logged;
 };
 
@@ -26,6 +25,8 @@ void host_lease_free(struct host *host);
 /** Call it before the first step and whenever the consumers were replaced.
  * Their leases are known after the next step. */
 void host_lease_consumers(struct host *host);
+/** Adds the leases of a task, in response to HOST_LISTS_LEASES. */
+void host_lease_add(struct host *host, const struct coordinator_consumer *own);
 
 /** Sends a heartbeat and polls, if due. Consumers whose leases changed must
  * then be reloaded. */

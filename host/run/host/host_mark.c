@@ -126,8 +126,7 @@ void host_marks_moved(struct host *host, unsigned marks)
 static bool is_unchanged(const struct host *host,
                          const struct host_topic *topic)
 {
-    if (!host->options.supervised || topic->announced ||
-        host->inbox.replies.read_at != 0 ||
+    if (!host->options.supervised || topic->announced || host->awaits_marks ||
         high_water_mark_kind_of(topic->name) == HIGH_WATER_MARK_KINDS ||
         clock_monotonic() - topic->marked_at >=
             host->app->settings->poll_max_us)

@@ -1,17 +1,15 @@
 /*
  * Host parts -- the state and functions that the files of run/host share.
- * Private to this folder.
+ * Private to this folder and the features' tasks.
  */
 #ifndef HOST_RUN_HOST_HOST_PARTS_H
 #define HOST_RUN_HOST_HOST_PARTS_H
 
 #include "app/declared_consumer.h"
 #include "app/deploy/deployment.h"
+#include "app/feature.h"
 #include "base/backoff.h"
 #include "engine/batch/pending_commit.h"
-#include "feature/inbox/host_inbox.h"
-#include "feature/jobs/host_jobs.h"
-#include "feature/outbox/host_outbox.h"
 #include "run/host/host.h"
 #include "run/host/host_lease.h"
 #include "run/host/host_live.h"
@@ -86,12 +84,9 @@ struct host {
     struct pending_commit pending_commit;
     struct host_lease lease;
     struct host_live live;
-    struct host_inbox inbox;
-    struct host_intake *intake;
+    struct host_tasks tasks;
     struct host_tags tags;
-    struct host_jobs *jobs;
     struct host_shadow *shadow;
-    struct host_outbox outbox;
     int wakeup; /* an eventfd; -1 until a background thread needs it */
     struct host_consumer *consumers;
     size_t nconsumers;
@@ -103,17 +98,17 @@ struct host {
     int64_t marked_at; /* monotonic time of the last poll of the marks */
     bool worked;       /* the last round applied something */
     bool marks_wait;   /* this round postponed the poll of a mark */
+    bool awaits_marks; /* a task needs marks that are read from now on */
     struct cleanup cleanup;
     struct compactor compactor;
-    struct wake *wake;       /* during host_run, unless options.wait is set */
-    struct backoff backoff;  /* after conflicts and lost connections */
-    int64_t refreshed_at;    /* monotonic */
-    uint64_t server_id;      /* the server that has the registrations */
-    bool may_lack_schedules; /* a failover may have lost their rows */
+    struct wake *wake;      /* during host_run, unless options.wait is set */
+    struct backoff backoff; /* after conflicts and lost connections */
+    int64_t refreshed_at;   /* monotonic */
+    uint64_t server_id;     /* the server that has the registrations */
     bool lose_answer;
     bool error_logged;
     int64_t conflicted_at; /* monotonic start of consecutive conflicts, or 0 */
-    struct host_progress before; /* counters of freed consumers */
+    struct host_progress before; /* counters of tasks and freed consumers */
 };
 
 /** Stalls one consumer after a lasting error. Logs each new kind of error, and

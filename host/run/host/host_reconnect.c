@@ -80,7 +80,7 @@ static enum status restore_registrations(struct host *host, struct diag *diag)
     }
     if (status != STATUS_OK)
         return status;
-    host->may_lack_schedules = true;
+    host_tasks_notify(host, HOST_ROWS_LOST);
     status = deploy_tables_prepare(app, app->script, app->script, diag);
     if (status == STATUS_OK || backoff_helps(status) || lost)
         return status;

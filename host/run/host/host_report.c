@@ -110,7 +110,7 @@ enum status host_stalled(const struct host *host, struct diag *diag)
                 hosted->declared.consumer.name.type,
                 hosted->declared.consumer.name.name, hosted->error.message);
     }
-    return host_jobs_stalled(host, diag);
+    return host_tasks_stalled(host, diag);
 }
 
 void host_log_error(struct host *host, const struct diag *why)
@@ -122,7 +122,7 @@ void host_log_error(struct host *host, const struct diag *why)
         return;
     host->error_logged = why != NULL;
     if (why == NULL)
-        host_jobs_note_outage(host);
+        host_tasks_notify(host, HOST_OUTAGE_ENDED);
     if (options->error != NULL)
         options->error(options->error_arg, why);
     else if (why != NULL)

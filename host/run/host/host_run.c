@@ -87,7 +87,7 @@ static enum status recover(struct host *host, enum status status,
 void host_retry_stalled(struct host *host)
 {
     host->refreshed_at = 0;
-    host_tasks_wake(host);
+    host_tasks_notify(host, HOST_WAKES);
     for (size_t i = 0; i < host->nconsumers; i++) {
         host->consumers[i].stalled_until = 0;
         retry_turn_now(&host->consumers[i].declared.consumer);

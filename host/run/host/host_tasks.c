@@ -1,78 +1,140 @@
 #include "run/host/host_tasks.h"
 
-#include "feature/jobs/host_intake.h"
+#include "base/memory.h"
 #include "run/host/host_parts.h"
 
-enum status host_tasks_open(struct host *host, struct diag *diag)
-{
-    enum status status = host_outbox_open(host, diag);
+#define TASK_EACH(t, host, condition)                                          \
+    for (const struct host_running *t = (host)->tasks.items;                   \
+         t < (host)->tasks.items + (host)->tasks.count && (condition); t++)
 
-    if (status == STATUS_OK)
-        status = host_inbox_open(host, diag);
-    if (status == STATUS_OK)
-        status = host_jobs_open(host, diag);
-    host_replies_open(host);
-    host_intake_open(host);
+void host_tasks_init(struct host *host)
+{
+    struct host_tasks *tasks = &host->tasks;
+
+    FEATURE_EACH (f, host->app->settings, true)
+        for (size_t i = 0; f->tasks != NULL && f->tasks[i] != NULL; i++) {
+            struct host **self = mem_alloc(f->tasks[i]->size);
+
+            *self = host;
+            tasks->items = mem_grow(tasks->items, tasks->count + 1,
+                                    sizeof(*tasks->items));
+            tasks->items[tasks->count++] = (struct host_running){f->tasks[i],
+                                                                 self};
+        }
+}
+
+void host_tasks_free(struct host *host)
+{
+    host_tasks_close(host, HOST_DISCARDS);
+    TASK_EACH (t, host, true)
+        mem_free(t->self);
+    mem_free(host->tasks.items);
+    host->tasks = (struct host_tasks){.count = 0};
+}
+
+void *host_tasks_self(const struct host *host, const struct host_task *task)
+{
+    TASK_EACH (t, host, true)
+        if (t->task == task)
+            return t->self;
+    return NULL;
+}
+
+enum status host_tasks_open(struct host *host, bool early, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    TASK_EACH (t, host, true) {
+        if (early && !t->task->opens_early)
+            continue;
+        if (status == STATUS_OK)
+            status = t->task->open(t->self, diag);
+        else if (t->task->stage == HOST_EMITS)
+            (void)t->task->open(t->self, NULL);
+    }
+    return status;
+}
+
+static enum status step(struct host *host, enum host_stage stage,
+                        enum status status, bool *worked, struct diag *diag)
+{
+    TASK_EACH (t, host, status == STATUS_OK || stage == HOST_EMITS)
+        if (t->task->stage == stage)
+            status = t->task->step(t->self, status, worked, diag);
     return status;
 }
 
 enum status host_tasks_step(struct host *host, bool *worked, struct diag *diag)
 {
-    enum status status = host_outbox_step(host, worked, diag);
+    enum status status = step(host, HOST_SENDS, STATUS_OK, worked, diag);
 
     if (status == STATUS_OK)
         status = host_shadow_step(host, worked, diag);
-    if (status == STATUS_OK)
-        status = host_inbox_step(host, worked, diag);
-    if (status == STATUS_OK)
-        status = host_replies_step(host, worked, diag);
-    if (status == STATUS_OK)
-        status = host_jobs_step(host, worked, diag);
+    status = step(host, HOST_WORKS, status, worked, diag);
     if (status == STATUS_OK)
         status = host_tags_step(host, worked, diag);
-    return host_intake_step(host, status, worked, diag);
+    return step(host, HOST_EMITS, status, worked, diag);
 }
 
 int64_t host_tasks_due(const struct host *host, int64_t us)
 {
-    us = host_outbox_due(host, us);
-    us = host_inbox_due(host, us);
-    us = host_replies_due(host, us);
-    us = host_intake_due(host, us);
-    return host_jobs_due(host, us);
+    TASK_EACH (t, host, true)
+        us = t->task->due(t->self, us);
+    return us;
 }
 
 bool host_tasks_are_idle(const struct host *host)
 {
-    return host_outbox_is_idle(host) && host_inbox_is_idle(host) &&
-           host_replies_is_idle(host) && host_intake_is_idle(host) &&
-           host_jobs_is_idle(host) && host_tables_are_idle(host);
-}
-
-void host_tasks_wake(struct host *host)
-{
-    host_outbox_wake(host);
-    host_intake_wake(host);
-    host_jobs_wake(host);
+    TASK_EACH (t, host, true)
+        if (!t->task->is_idle(t->self))
+            return false;
+    return host_tables_are_idle(host);
 }
 
 enum status host_tasks_report(const struct host *host, struct diag *diag)
 {
-    enum status status = host_inbox_report(host, diag);
+    enum status status = STATUS_OK;
 
-    if (status == STATUS_OK)
-        status = host_intake_report(host, diag);
-    if (status == STATUS_OK)
-        status = host_jobs_report(host, diag);
-    if (status == STATUS_OK)
-        status = host_outbox_report(host, diag);
+    for (int last = 0; last <= 1; last++)
+        TASK_EACH (t, host, status == STATUS_OK)
+            if ((t->task->stage == HOST_SENDS) == last)
+                status = t->task->report(t->self, diag);
     return status;
 }
 
-void host_tasks_close(struct host *host, int64_t jobs_us, int64_t outbox_us)
+void host_tasks_close(struct host *host, int64_t timeout_us)
 {
-    host_inbox_close(host);
-    host_intake_close(host);
-    host_jobs_close(host, jobs_us);
-    host_outbox_close(host, outbox_us);
+    for (int last = 0; last <= 1; last++)
+        TASK_EACH (t, host, true)
+            if ((t->task->stage == HOST_SENDS) == last)
+                t->task->close(t->self, timeout_us == HOST_RELOADS
+                                            ? t->task->reload_us
+                                            : timeout_us);
+}
+
+void host_tasks_notify(struct host *host, enum host_notice notice)
+{
+    TASK_EACH (t, host, true)
+        if (t->task->notify != NULL)
+            t->task->notify(t->self, notice);
+}
+
+enum status host_tasks_refresh(struct host *host, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    TASK_EACH (t, host, status == STATUS_OK)
+        if (t->task->refresh != NULL)
+            status = t->task->refresh(t->self, diag);
+    return status;
+}
+
+enum status host_tasks_stalled(const struct host *host, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    TASK_EACH (t, host, status == STATUS_OK)
+        if (t->task->stalled != NULL)
+            status = t->task->stalled(t->self, diag);
+    return status;
 }

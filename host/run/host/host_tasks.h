@@ -1,33 +1,83 @@
 /*
- * Host tasks -- the work of a round other than consumers: the outbox,
- * side-by-side rebuilds, inboxes, jobs and the intake. Each function calls the
- * tasks in a specific order, which must be preserved.
+ * Host tasks -- the work of a round other than consumers: the features' tasks,
+ * side-by-side rebuilds and the index of tags.
  */
 #ifndef HOST_RUN_HOST_HOST_TASKS_H
 #define HOST_RUN_HOST_HOST_TASKS_H
 
 #include "run/host/host.h"
 
-/** Opens the tasks of the current scripts, unless they are open. */
-enum status host_tasks_open(struct host *host, struct diag *diag) MUST_CHECK;
+/** Stages step in this order, and the tasks of a stage in that of features. */
+enum host_stage {
+    HOST_SENDS, /* closes and reports last, because the others give it work */
+    HOST_WORKS,
+    HOST_EMITS, /* opens and steps even after another task's error */
+};
 
-/** On entry, *worked says whether the round has done other work. */
+enum host_notice {
+    HOST_WAKES,        /* poll in the next round, and retry what has failed */
+    HOST_LISTS_LEASES, /* call host_lease_add */
+    HOST_OUTAGE_ENDED, /* other workers may have had it too */
+    HOST_ROWS_LOST,    /* a failover may have lost recent commits */
+};
+
+/* Special timeouts for closing. */
+#define HOST_DISCARDS INT64_C(-1) /* do not use the database */
+#define HOST_RELOADS  INT64_C(-2) /* each task gets its reload_us */
+
+/** `self` is `size` bytes that live as long as the host. They start with the
+ * struct host pointer, and are otherwise zero at first. Any function may be
+ * called while the task is closed. Those after `close` may be NULL. */
+struct host_task {
+    size_t size;
+    enum host_stage stage;
+    bool opens_early;  /* its error refuses a start before the deployment */
+    int64_t reload_us; /* the timeout for closing in a reload */
+    /** Called in each round, to open the task for the current scripts. */
+    enum status (*open)(void *self, struct diag *);
+    /** On entry, *worked says whether the round has done other work. `status`
+     * is the round's so far, and is OK before HOST_EMITS. */
+    enum status (*step)(void *self, enum status status, bool *worked,
+                        struct diag *);
+    /** Microseconds until it needs a step, at most `us`. */
+    int64_t (*due)(const void *self, int64_t us);
+    bool (*is_idle)(const void *self);
+    /** For an idle host. BUSY: work waits for a retry or another system. */
+    enum status (*report)(const void *self, struct diag *);
+    /** Finishes the work in progress, for at most `timeout_us`. */
+    void (*close)(void *self, int64_t timeout_us);
+    void (*notify)(void *self, enum host_notice);
+    /** Reads the changes made by operators and other hosts. */
+    enum status (*refresh)(void *self, struct diag *);
+    /** Returns the lasting error that stalls some of its work. */
+    enum status (*stalled)(const void *self, struct diag *);
+};
+
+struct host_tasks {
+    struct host_running {
+        const struct host_task *task;
+        void *self;
+    } * items;
+    size_t count;
+};
+
+void host_tasks_init(struct host *host);
+void host_tasks_free(struct host *host);
+void *host_tasks_self(const struct host *host, const struct host_task *task);
+
+/* These call the function of each task, until one fails. */
+enum status host_tasks_open(struct host *host, bool early,
+                            struct diag *diag) MUST_CHECK;
 enum status host_tasks_step(struct host *host, bool *worked,
                             struct diag *diag) MUST_CHECK;
-
-/** Microseconds until a task needs a step, at most `us`. */
 int64_t host_tasks_due(const struct host *host, int64_t us);
-
 bool host_tasks_are_idle(const struct host *host);
-
-/** Makes the tasks poll in the next round. */
-void host_tasks_wake(struct host *host);
-
-/** For an idle host. BUSY: work waits for a retry or for another system. */
 enum status host_tasks_report(const struct host *host,
                               struct diag *diag) MUST_CHECK;
-
-/** Waits at most `jobs_us` for HTTP responses, then `outbox_us` for sends. */
-void host_tasks_close(struct host *host, int64_t jobs_us, int64_t outbox_us);
+void host_tasks_close(struct host *host, int64_t timeout_us);
+void host_tasks_notify(struct host *host, enum host_notice notice);
+enum status host_tasks_refresh(struct host *host, struct diag *diag) MUST_CHECK;
+enum status host_tasks_stalled(const struct host *host,
+                               struct diag *diag) MUST_CHECK;
 
 #endif

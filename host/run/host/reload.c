@@ -93,7 +93,7 @@ enum status host_switch(struct host *host, struct script *script,
                      : plan_apply(&deployment, diag);
     if (status != STATUS_OK)
         return status;
-    host_tasks_close(host, 2 * CLOCK_SECOND, SENDER_BATCH_US);
+    host_tasks_close(host, HOST_RELOADS);
     if (!terms->checked)
         status = deployment_claim(&deployment, diag);
     if (status != STATUS_OK)

@@ -2,7 +2,6 @@
 
 #include "app/ipc/listen.h"
 #include "base/memory.h"
-#include "front/http/session.h"
 #include "run/supervisor/supervisor_parts.h"
 
 #include <sysexits.h>

@@ -1,12 +1,12 @@
 /*
  * Cleanup -- deletes old rows periodically, one batch at a time. The table in
- * cleanup.c lists every kind of row with its interval.
+ * cleanup.c and the features list the kinds of row.
  */
 #ifndef HOST_RUN_UPKEEP_CLEANUP_H
 #define HOST_RUN_UPKEEP_CLEANUP_H
 
+#include "app/application.h"
 #include "engine/rows/failure_trace.h"
-#include "feature/outbox/publishing.h"
 #include "run/upkeep/retainer.h"
 
 enum cleanup_scope {
@@ -14,21 +14,40 @@ enum cleanup_scope {
     CLEANUP_SCRIPTS = 2, /* needs app->script; each worker runs it */
 };
 
-#define CLEANUP_KINDS 7
+/** One batch of one kind. */
+struct cleanup_batch {
+    struct cleanup *cleanup;
+    struct cleanup_turn *turn;
+    struct application *app;
+    const struct settings *settings;
+    bool first; /* of its turn */
+    bool more;  /* set if a further batch may follow */
+};
 
-/** The owner sets `scopes` and `publishing`, and zeroes the rest. */
+struct cleanup_kind {
+    const char *what;
+    enum status (*run)(struct cleanup_batch *, struct diag *);
+    enum cleanup_scope scope;
+    int seconds; /* between turns */
+    bool yields; /* busy consumers double the interval, and delay batches */
+};
+
+struct cleanup_turn {
+    const struct cleanup_kind *kind;
+    bool ran, more;
+    int64_t ran_at; /* when the last batch of a turn began */
+    void *state;    /* of the kind, from mem_alloc; cleanup_forget frees it */
+};
+
+/** The owner sets `scopes` and `host`, and zeroes the rest. */
 struct cleanup {
     unsigned scopes;
-    const struct publishing *publishing; /* for CLEANUP_SCRIPTS */
-    struct cleanup_turn {
-        bool ran, more;
-        int64_t ran_at; /* when the last batch of a turn began */
-    } turns[CLEANUP_KINDS];
+    struct host *host; /* for CLEANUP_SCRIPTS */
+    struct cleanup_turn *turns;
+    size_t count;
     bool last; /* see cleanup_finish */
     struct retainer retainer;
     struct trace_sweep sweep;
-    struct typed_page *pages; /* per event type of the scripts `version` */
-    char version[DIGEST_LEN + 1];
 };
 
 /** Deletes a batch of each kind that is due at `now`, on any monotonic clock.

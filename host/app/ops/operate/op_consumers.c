@@ -7,7 +7,7 @@
 #include "app/status/status_json.h"
 #include "app/status/status_rate.h"
 #include "base/system.h"
-#include "feature/jobs/job_view.h"
+#include "model/typed/job_store.h"
 
 #define CONSUMER OP_PARAM_REQUIRED("consumer", "the name of the consumer")
 
@@ -113,8 +113,8 @@ static enum status run_status(struct op_call *call, struct diag *diag)
     call->missing = status == STATUS_USAGE;
     if (status != STATUS_OK)
         return status;
-    status_json_write(&report, request.consumer != NULL, &call->json);
-    status_report_free(&report);
+    call->adopted = report.arena;
+    *(struct status_report *)op_data(call, sizeof(report)) = report;
     return STATUS_OK;
 }
 
@@ -140,7 +140,7 @@ static enum status hint_at_jobs(const struct op_call *call, const char *action,
     const char *name = op_text(call, "consumer");
 
     if (status != STATUS_USAGE || script == NULL ||
-        job_view_listener(script_event_types(script), name) == NULL)
+        job_listener_named(script_event_types(script), name) == NULL)
         return status;
     return diag_set(diag, status,
                     "'%s' is a deferred listener; use `moontide jobs %s`", name,
@@ -298,13 +298,15 @@ const struct op op_consumers[] = {
      .doc = "Report problems, topics and consumers",
      .params = status_params + 1,
      .needs = OP_DECLARATIONS,
-     .run = run_status},
+     .run = run_status,
+     .result = &status_json_type},
     {.name = "consumers.show",
      .doc = "Report the status of one consumer",
      .path = "/v1/consumers/{consumer}",
      .params = status_params,
      .needs = OP_DECLARATIONS,
-     .run = run_status},
+     .run = run_status,
+     .result = &status_json_type},
     {.name = "consumers.pause",
      .doc = "Pause a consumer",
      .path = "/v1/consumers/{consumer}/pause",

@@ -138,8 +138,7 @@ static enum status check_search(struct op_call *call, struct diag *diag)
 {
     enum status status = op_search_check(call, diag);
 
-    return status == STATUS_OK ? op_find("events.list")->check(call, diag)
-                               : status;
+    return status == STATUS_OK ? op_events_check(call, diag) : status;
 }
 
 const struct op op_event_search[] = {

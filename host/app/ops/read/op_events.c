@@ -101,7 +101,7 @@ static const char *topic_of(const struct op_call *call)
     return topic != NULL ? topic : TOPIC_EVENT_STORE;
 }
 
-static enum status check_list(struct op_call *call, struct diag *diag)
+enum status op_events_check(struct op_call *call, struct diag *diag)
 {
     const char *topic = topic_of(call);
     bool store = strcmp(topic, TOPIC_EVENT_STORE) == 0;
@@ -292,7 +292,7 @@ const struct op op_events[] = {
     {.name = "events.list",
      .doc = "List the messages of a topic",
      .params = params,
-     .check = check_list,
+     .check = op_events_check,
      .run = run_list},
     {.name = NULL},
 };

@@ -10,6 +10,8 @@
 extern const struct op op_events[];
 extern const char *const op_events_starts[];
 
+enum status op_events_check(struct op_call *call, struct diag *diag) MUST_CHECK;
+
 /** The parameters that select events. */
 /* clang-format off */
 #define OP_EVENTS_PARAMS                                                       \

@@ -1,8 +1,6 @@
+#include "app/feature.h"
 #include "app/table_sources.h"
 #include "app/typed_events.h"
-#include "feature/inbox/inboxes.h"
-#include "feature/jobs/schedule_event.h"
-#include "feature/outbox/publishing.h"
 #include "front/cli/develop/check_report.h"
 #include "front/cli/printer.h"
 #include "front/http/scope_warnings.h"
@@ -18,15 +16,13 @@ enum status cli_check(struct cli *cli, struct diag *diag)
 
     if (status != STATUS_OK)
         return status;
-    status = publishing_check(&app, app.script, diag);
-    if (status == STATUS_OK)
-        status = inboxes_check(&app, app.script, diag);
+    status = feature_run(FEATURE_CHECK_SETTINGS, &app, app.script, diag);
     if (status == STATUS_OK)
         status = table_sources_check(&app, diag);
     if (status == STATUS_OK)
         status = typed_events_check_names(&app, app.script, diag);
     if (status == STATUS_OK)
-        status = schedule_event_check(&app, app.script, diag);
+        status = feature_run(FEATURE_CHECK_SCRIPTS, &app, app.script, diag);
     if (status != STATUS_OK) {
         application_close(&app);
         return status;

@@ -33,8 +33,7 @@ enum status cli_http(struct cli *cli, struct diag *diag)
     if (status == STATUS_OK)
         status = worker_attach((pid_t)supervisor, diag);
     if (status == STATUS_OK)
-        status = worker_settings(&cli->settings, diag);
-    cli->settings_loaded = status == STATUS_OK;
+        status = cli_inherit_settings(cli, diag);
     if (status == STATUS_OK)
         status = streams_queue_log(cli, diag);
     if (status == STATUS_OK)

@@ -20,8 +20,7 @@ enum status cli_load(struct cli *cli, struct diag *diag)
     status = script_check_attach((pid_t)supervisor, diag);
     if (status != STATUS_OK) /* started by a user, not a supervisor */
         return status;
-    status = worker_settings(&cli->settings, diag);
-    cli->settings_loaded = status == STATUS_OK;
+    status = cli_inherit_settings(cli, diag);
     if (status == STATUS_OK)
         status = streams_queue_log(cli, diag);
     if (status == STATUS_OK)

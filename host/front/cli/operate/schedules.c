@@ -15,9 +15,7 @@ static void add_time(struct output_table *table, int64_t time)
     output_cell_string(table, time != 0 ? text : "-");
 }
 
-/* `times` has `count` due times per schedule, or is NULL. */
-static void print_table(FILE *out, bool color, const struct status_intake *list,
-                        const int64_t *times, size_t count)
+static void print_table(FILE *out, bool color, const struct status_intake *list)
 {
     static const char *const headings[] = {
         "schedule", "state", "timing", "emits", "last", "next", NULL};
@@ -34,10 +32,10 @@ static void print_table(FILE *out, bool color, const struct status_intake *list,
         output_cell_string(&table, row->type);
         add_time(&table, row->last_at);
         add_time(&table, row->next_at);
-        for (size_t n = 1; n < count && times[i * count + n] != 0; n++) {
+        for (size_t n = 1; n < list->schedules[i].ntimes; n++) {
             for (size_t column = 0; column < before_next; column++)
                 output_cell_string(&table, "");
-            add_time(&table, times[i * count + n]);
+            add_time(&table, list->schedules[i].times[n]);
         }
     }
     output_table_end(&table, out);
@@ -46,15 +44,12 @@ static void print_table(FILE *out, bool color, const struct status_intake *list,
 void schedules_print_status(FILE *out, bool color,
                             const struct status_intake *intake)
 {
-    const int64_t *count;
+    const int64_t *count = intake->requests.count;
 
-    if (intake == NULL)
-        return;
     if (intake->nschedules > 0) {
         fputc('\n', out);
-        print_table(out, color, intake, NULL, 0);
+        print_table(out, color, intake);
     }
-    count = intake->requests.count;
     if (count[REQUEST_PENDING] + count[REQUEST_BLOCKED] +
             count[REQUEST_FAILED] >
         0)
@@ -69,8 +64,7 @@ static void print_list(struct cli *cli,
                        const struct op_schedules_result *result)
 {
     if (result->list.nschedules > 0)
-        print_table(cli->out, cli->color_out, &result->list, result->times,
-                    result->count);
+        print_table(cli->out, cli->color_out, &result->list);
     else if (!cli->quiet)
         fputs("no schedules\n", cli->err);
     for (size_t i = 0; i < result->list.nschedules; i++) {

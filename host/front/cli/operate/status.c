@@ -37,7 +37,7 @@ static enum status print_report(struct cli *cli,
     struct buffer json = BUFFER_EMPTY;
 
     if (cli->json) {
-        status_json_write(report, alone, &json);
+        status_json_write(report, &json);
         fwrite(json.data, 1, json.len, cli->out);
         buffer_free(&json);
     } else {

@@ -1,7 +1,10 @@
 #include "front/cli/operate/status_print.h"
 
 #include "app/deploy/script_version.h"
+#include "feature/archive/status_streams.h"
 #include "feature/inbox/status_inbox.h"
+#include "feature/jobs/status_jobs.h"
+#include "feature/outbox/status_outbox.h"
 #include "front/cli/operate/jobs.h"
 #include "front/cli/operate/schedules.h"
 #include "front/cli/output.h"
@@ -238,14 +241,16 @@ static void print_pending(FILE *out, bool color,
     static const char *const headings[] = {
         "publisher",  ">staged", ">sending", ">parked",
         ">scheduled", ">oldest", NULL};
+    const struct status_outbox *own = status_part_of(report,
+                                                     &status_outbox_part);
     struct output_table table;
 
-    if (report->npending == 0)
+    if (own->count == 0)
         return;
     fputc('\n', out);
     output_table_begin(&table, headings, color);
-    for (size_t i = 0; i < report->npending; i++) {
-        const struct outbox_pending *pending = &report->pending[i];
+    for (size_t i = 0; i < own->count; i++) {
+        const struct outbox_pending *pending = &own->pending[i];
         struct buffer age = BUFFER_EMPTY;
 
         if (pending->oldest_at != 0)
@@ -367,16 +372,18 @@ static void print_streams(FILE *out, bool color,
 {
     static const char *const headings[] = {"streams", ">closed", ">archived",
                                            NULL};
+    const struct status_closed *own = status_part_of(report,
+                                                     &status_streams_part);
     struct output_table table;
 
-    if (report->nstreams == 0)
+    if (own->nstreams == 0)
         return;
     fputc('\n', out);
     output_table_begin(&table, headings, color);
-    for (size_t i = 0; i < report->nstreams; i++) {
-        output_cell_string(&table, report->streams[i].aggregate);
-        output_cell_int64(&table, report->streams[i].closed);
-        output_cell_int64(&table, report->streams[i].archived);
+    for (size_t i = 0; i < own->nstreams; i++) {
+        output_cell_string(&table, own->streams[i].aggregate);
+        output_cell_int64(&table, own->streams[i].closed);
+        output_cell_int64(&table, own->streams[i].archived);
     }
     output_table_end(&table, out);
 }
@@ -386,16 +393,18 @@ static void print_archives(FILE *out, bool color,
 {
     static const char *const headings[] = {"archive", "state", ">streams",
                                            NULL};
+    const struct status_closed *own = status_part_of(report,
+                                                     &status_streams_part);
     struct output_table table;
 
-    if (report->narchives == 0)
+    if (own->narchives == 0)
         return;
     fputc('\n', out);
     output_table_begin(&table, headings, color);
-    for (size_t i = 0; i < report->narchives; i++) {
-        output_cell_string(&table, report->archives[i].file);
-        output_cell_string(&table, report->archives[i].state);
-        output_cell_int64(&table, report->archives[i].streams);
+    for (size_t i = 0; i < own->narchives; i++) {
+        output_cell_string(&table, own->archives[i].file);
+        output_cell_string(&table, own->archives[i].state);
+        output_cell_int64(&table, own->archives[i].streams);
     }
     output_table_end(&table, out);
 }
@@ -406,14 +415,16 @@ static void print_inboxes(FILE *out, bool color,
     static const char *const headings[] = {
         "inbox",    "from",  ">stored", ">duplicate", ">expired", ">ignored",
         ">refused", ">dead", ">lag",    "state",      NULL};
+    const struct status_inboxes *own = status_part_of(report,
+                                                      &status_inbox_part);
     struct output_table table;
 
-    if (report->ninboxes == 0)
+    if (own->count == 0)
         return;
     fputc('\n', out);
     output_table_begin(&table, headings, color);
-    for (size_t i = 0; i < report->ninboxes; i++) {
-        const struct inbox_state *inbox = &report->inboxes[i];
+    for (size_t i = 0; i < own->count; i++) {
+        const struct inbox_state *inbox = &own->items[i];
 
         output_cell_string(&table, inbox->name);
         output_cell_string(&table, inbox->from);
@@ -450,6 +461,8 @@ static void print_scripts(FILE *out, const struct status_report *report)
 void status_print(const struct status_report *report, bool alone, bool color,
                   FILE *out)
 {
+    const struct status_jobs *jobs = status_jobs_of(report);
+
     print_problems(out, color, report);
     print_notes(out, report);
     if (report->nproblems + report->nnotes > 0)
@@ -464,11 +477,11 @@ void status_print(const struct status_report *report, bool alone, bool color,
     if (!alone) {
         print_pending(out, color, report);
         print_inboxes(out, color, report);
-        if (report->jobs.count > 0) {
+        if (jobs->counts.count > 0) {
             fputc('\n', out);
-            jobs_print_counts(out, color, &report->jobs, report->now_us);
+            jobs_print_counts(out, color, &jobs->counts, report->now_us);
         }
-        schedules_print_status(out, color, report->intake);
+        schedules_print_status(out, color, &jobs->intake);
         print_compactions(out, color, report);
         print_streams(out, color, report);
         print_archives(out, color, report);

@@ -27,8 +27,7 @@ enum status cli_worker(struct cli *cli, struct diag *diag)
     status = worker_attach(options.supervisor, diag);
     if (status != STATUS_OK)
         return status;
-    status = worker_settings(&cli->settings, diag);
-    cli->settings_loaded = status == STATUS_OK;
+    status = cli_inherit_settings(cli, diag);
     if (status == STATUS_OK)
         status = streams_queue_log(cli, diag);
     options.settings = &cli->settings;

@@ -1,0 +1,15 @@
+/* The hooks of this feature; see app/feature.h. */
+#include "app/feature.h"
+#include "feature/inbox/host_inbox.h"
+#include "feature/inbox/inboxes.h"
+#include "feature/inbox/op_inbox.h"
+#include "feature/inbox/status_inbox.h"
+
+const struct feature inbox_feature = {
+    .ops = (const struct op *const[]){op_inbox, NULL},
+    .deploy.phase[FEATURE_CHECK_SETTINGS] = inboxes_check,
+    .deploy.phase[FEATURE_PREPARE_TABLES] = inboxes_prepare,
+    .tasks = (const struct host_task *const[]){&host_inbox_task, NULL},
+    .status = &status_inbox_part,
+    .cleanup = &host_inbox_cleanup,
+};
