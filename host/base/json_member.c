@@ -28,15 +28,6 @@ void json_member_int64(struct buffer *out, bool *first, const char *key,
     buffer_printf(out, "%" PRId64, value);
 }
 
-void json_member_int64_if(struct buffer *out, bool *first, const char *key,
-                          bool known, int64_t value)
-{
-    if (known)
-        json_member_int64(out, first, key, value);
-    else
-        json_member_text(out, first, key, TEXT_NONE);
-}
-
 void json_member_bool(struct buffer *out, bool *first, const char *key,
                       bool value)
 {
@@ -51,15 +42,6 @@ void json_member_time(struct buffer *out, bool *first, const char *key,
 
     clock_format(time_us, text);
     json_member_string(out, first, key, text);
-}
-
-void json_member_time_or_null(struct buffer *out, bool *first, const char *key,
-                              int64_t time_us)
-{
-    if (time_us != 0)
-        json_member_time(out, first, key, time_us);
-    else
-        json_member_text(out, first, key, TEXT_NONE);
 }
 
 void json_member_id(struct buffer *out, bool *first, const char *key,

@@ -1,7 +1,7 @@
 /*
- * JSON members -- writes one key and value of a JSON object. *first is as for
- * json_write_key. A missing value is written as null; to omit the member, the
- * caller must check first.
+ * JSON members -- writes one key and value of a message or a stored document,
+ * without changing its text. Results use base/result.h instead. *first is as
+ * for json_write_key. A missing value is written as null.
  */
 #ifndef HOST_BASE_JSON_MEMBER_H
 #define HOST_BASE_JSON_MEMBER_H
@@ -21,18 +21,12 @@ void json_member_string(struct buffer *out, bool *first, const char *key,
 
 void json_member_int64(struct buffer *out, bool *first, const char *key,
                        int64_t value);
-/** Writes null when `known` is false. */
-void json_member_int64_if(struct buffer *out, bool *first, const char *key,
-                          bool known, int64_t value);
 void json_member_bool(struct buffer *out, bool *first, const char *key,
                       bool value);
 
 /** Writes the time as formatted by clock_format. */
 void json_member_time(struct buffer *out, bool *first, const char *key,
                       int64_t time_us);
-/** Writes null when `time_us` is 0. */
-void json_member_time_or_null(struct buffer *out, bool *first, const char *key,
-                              int64_t time_us);
 
 /** Writes null when `id` is NULL. */
 void json_member_id(struct buffer *out, bool *first, const char *key,

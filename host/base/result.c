@@ -14,9 +14,9 @@ static void write_object(const struct result *outer, struct buffer *out,
     r.out = out;
     r.type = type;
     r.first = true;
-    buffer_append_char(out, '{');
+    buffer_append_string(out, type->bare ? "" : "{");
     type->members(&r, value);
-    buffer_append_char(out, '}');
+    buffer_append_string(out, type->bare ? "" : "}");
 }
 
 /* Appends the type's name in quotes, or the shape of an unnamed type. */
@@ -79,9 +79,11 @@ bool result_member(struct result *r, const char *key, const char *shape,
     }
     if (!describes && empty && key[len] == '?' && *null == '\0')
         return false;
-    buffer_append_string(r->out, r->first ? "\"" : ",\"");
-    buffer_append(r->out, key, len);
-    buffer_append_string(r->out, "\":");
+    if (len > 0) {
+        buffer_append_string(r->out, r->first ? "\"" : ",\"");
+        buffer_append(r->out, key, len);
+        buffer_append_string(r->out, "\":");
+    }
     r->first = false;
     if (describes && (*shape == '[' || *shape == '{'))
         buffer_append_string(r->out, shape);
@@ -115,6 +117,16 @@ void result_text(struct result *r, const char *key, struct text value)
 void result_string(struct result *r, const char *key, const char *value)
 {
     result_text(r, key, text_of(value));
+}
+
+void result_constant(struct result *r, const char *key, const char *word)
+{
+    struct buffer shape = BUFFER_EMPTY;
+
+    buffer_printf(&shape, "=%s", word);
+    if (result_member(r, key, shape.data, false))
+        json_write_string(r->out, text_of(word));
+    buffer_free(&shape);
 }
 
 /* Starts the list's next item and returns true, or else ends the list. */
@@ -270,6 +282,26 @@ void result_list(struct result *r, const char *key,
         buffer_append_char(r->out, ']');
     }
     buffer_free(&shape);
+}
+
+void result_added(struct result *r, const char *key,
+                  const struct result_type *type, struct text items)
+{
+    if (r->named != NULL) {
+        result_list(r, key, type, NULL, 0);
+    } else if (result_member(r, key, "", false)) {
+        buffer_append_char(r->out, '[');
+        buffer_append_text(r->out, items);
+        buffer_append_char(r->out, ']');
+    }
+}
+
+void result_add(struct buffer *items, const struct result_type *type,
+                const void *value)
+{
+    if (items->len > 0)
+        buffer_append_string(items, type->own_line ? ",\n" : ",");
+    result_write(&(struct result){.out = items}, type, value);
 }
 
 void result_map(struct result *r, const char *key,

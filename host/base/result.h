@@ -1,7 +1,8 @@
 /*
  * Result -- describes the members of a JSON object once. A type's function
  * lists them with the calls below. With a value, it writes the JSON. With a
- * zeroed value, it writes the shape for OpenAPI (front/http/shape.h).
+ * zeroed value, it writes the shape for OpenAPI: JSON in which each value is a
+ * word for its type (see lua/moontide/openapi_schema.lua).
  *
  * A key can end with "?" if the member may be absent, then with "|null". An
  * empty value (NULL, TEXT_NONE or the time 0) is written as null if the key
@@ -23,6 +24,7 @@ struct result_type {
     void (*members)(struct result *r, const void *value);
     const void *arg; /* for a `members` that several types share */
     bool own_line;   /* in a list, each item starts a line */
+    bool bare;       /* not an object, but its one member, whose key is "" */
 };
 
 #define RESULT(name_, type, members_)                                          \
@@ -65,6 +67,8 @@ bool result_details(const struct result *r);
 /** Invalid UTF-8, which another program may have stored, becomes '?'. */
 void result_text(struct result *r, const char *key, struct text value);
 void result_string(struct result *r, const char *key, const char *value);
+/** Its shape allows only this word. */
+void result_constant(struct result *r, const char *key, const char *word);
 void result_integer(struct result *r, const char *key, int64_t value);
 void result_integer_if(struct result *r, const char *key, bool known,
                        int64_t value);
@@ -93,6 +97,11 @@ void result_object(struct result *r, const char *key,
 void result_list(struct result *r, const char *key,
                  const struct result_type *type, const void *items,
                  size_t count);
+/** A list whose items were written earlier, each with result_add. */
+void result_added(struct result *r, const char *key,
+                  const struct result_type *type, struct text items);
+void result_add(struct buffer *items, const struct result_type *type,
+                const void *value);
 /** An object with any keys. The type's function writes one member per item, and
  * passes its key through result_name. */
 void result_map(struct result *r, const char *key,

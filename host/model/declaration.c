@@ -1,6 +1,5 @@
 #include "model/declaration.h"
 
-#include "base/json.h"
 #include "engine/rows/registry.h"
 #include "store/topic/event_page.h"
 #include "store/topic/read_model_topic.h"
@@ -173,15 +172,4 @@ enum db_kind declaration_field_kind(enum field_type type)
         break;
     }
     return DB_KIND_OTHER;
-}
-
-void declaration_write_sources(const struct declaration *d, struct buffer *out)
-{
-    if (d->nsources <= 1)
-        return;
-    for (size_t i = 0; i < d->nsources; i++) {
-        buffer_append_string(out, i == 0 ? ",\"sources\":[" : ",");
-        json_write_string(out, text_of(d->sources[i]));
-    }
-    buffer_append_char(out, ']');
 }

@@ -198,10 +198,6 @@ declaration_source(const struct declaration *declaration, size_t index)
                                      : declaration;
 }
 
-/** Appends the JSON member "sources" if the declaration has several sources. */
-void declaration_write_sources(const struct declaration *declaration,
-                               struct buffer *out);
-
 /** The handler for "*" receives every type that has no handler of its own. */
 #define DECLARATION_ANY_TYPE TEXT_LITERAL("*")
 

@@ -22,7 +22,15 @@ function M.ref(name) return { ["$ref"] = "#/components/schemas/" .. name } end
 ---@return table
 local function or_null(schema) return { anyOf = { schema, { type = "null" } } } end
 
---- Converts the notation of host/front/http/shape.h. An object lists its keys in order.
+--- Converts a shape, which looks like the value that it describes. An object lists its keys in order.
+---
+---   "string", "integer", "number", "boolean", "time", "object", "any"
+---   "Job"                  the shape of that name
+---   "=ok"                  exactly this string
+---   "time|null"            one of the above, or null
+---   ["Job"]                an array
+---   {"a": ..., "b?": ...}  an object, in which b may be absent
+---   {"*": ...}             an object with any keys
 ---@param shape string|table
 ---@return table
 function M.shape(shape)

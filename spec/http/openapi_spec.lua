@@ -47,7 +47,7 @@ dialect.only("sqlite", function(database)
     assert.same({ true, false }, { whole.components.schemas.Job ~= nil, part.components.schemas.Job ~= nil })
   end)
 
-  it("describes the result of every operation; see host/front/http/result_shapes.c", function()
+  it("describes the result of every operation", function()
     local app, api = troubled.serve(database)
     finally(function() app:close() end)
     local document, wrong, checked = api:get("/openapi.json").json, {}, 0

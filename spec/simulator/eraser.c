@@ -42,7 +42,7 @@ static void forget(struct application *app, const struct erasure_order *order)
     if (status == STATUS_OK) {
         trace_count(order->resume ? "forget --resume" : "forget");
         count_places(&report.erased);
-        erasure_report_write(&report, &json);
+        result_add(&json, &erasure_report_type, &report);
     } else if (!backoff_helps(status) && !refusal_explains(&diag)) {
         trace_fail("forget failed: %s", diag.message);
     }

@@ -2,8 +2,6 @@
 
 #include "app/declared_consumer.h"
 #include "app/tries.h"
-#include "base/json.h"
-#include "base/json_member.h"
 #include "model/aggregate/command_digest.h"
 #include "model/aggregate/command_results.h"
 
@@ -83,52 +81,44 @@ enum status command_run(struct application *app, struct aggregates *aggregates,
 
 /* --- as JSON -------------------------------------------------------------- */
 
-static void write_event(struct buffer *out, const struct aggregate_event *event)
+static void event_members(struct result *r, const void *value)
 {
-    bool first = true;
+    const struct aggregate_event *event = value;
 
-    buffer_append_char(out, '{');
-    json_member_int64(out, &first, "position", event->position);
-    json_member_id(out, &first, "id", &event->id);
-    json_member_text(out, &first, "type", event->type);
-    json_member_int64(out, &first, "revision", event->revision);
-    json_member_text(out, &first, "aggregate_type", event->aggregate_type);
-    json_member_text(out, &first, "aggregate_id", event->aggregate_id);
-    json_member_int64(out, &first, "sequence", event->sequence);
-    json_member_raw(out, &first, "payload", event->payload);
-    json_member_raw(out, &first, "metadata", event->metadata);
-    json_member_time(out, &first, "occurred_at", event->occurred_at);
-    buffer_append_char(out, '}');
+    result_integer(r, "position", event->position);
+    result_id(r, "id", &event->id);
+    result_text(r, "type", event->type);
+    result_integer(r, "revision", event->revision);
+    result_text(r, "aggregate_type", event->aggregate_type);
+    result_text(r, "aggregate_id", event->aggregate_id);
+    result_integer(r, "sequence", event->sequence);
+    result_json(r, "payload", event->payload);
+    result_json(r, "metadata", event->metadata);
+    result_time(r, "occurred_at", event->occurred_at);
 }
 
-void command_json(const struct aggregate_outcome *outcome, struct buffer *out)
+static void outcome_members(struct result *r, const void *value)
 {
-    bool first = true;
+    const struct aggregate_outcome *outcome = value;
 
-    buffer_append_char(out, '{');
-    json_member_text(out, &first, "outcome",
-                     outcome->rejected ? TEXT_LITERAL("rejected")
-                                       : TEXT_LITERAL("accepted"));
-    json_member_id(out, &first, "command_id", &outcome->command_id);
-    json_member_bool(out, &first, "repeated", outcome->repeated);
+    result_constant(r, "outcome", outcome->rejected ? "rejected" : "accepted");
+    result_id(r, "command_id", &outcome->command_id);
+    result_bool(r, "repeated", outcome->repeated);
     if (outcome->rejected) {
-        json_member_text(out, &first, "reason", outcome->reason);
-        json_member_raw(out, &first, "details", outcome->details);
+        result_text(r, "reason", outcome->reason);
+        result_json(r, "details", outcome->details);
     } else {
-        json_write_key(out, &first, "events");
-        buffer_append_char(out, '[');
-        for (size_t i = 0; i < outcome->nevents; i++) {
-            buffer_append_string(out, i > 0 ? "," : "");
-            write_event(out, &outcome->events[i]);
-        }
-        buffer_append_char(out, ']');
-        json_member_int64_if(out, &first, "version", outcome->version >= 0,
-                             outcome->version);
+        result_list(r, "events", RESULT_OF(*outcome->events, event_members),
+                    outcome->events, outcome->nevents);
+        result_integer_if(r, "version|null", outcome->version >= 0,
+                          outcome->version);
     }
-    if (!outcome->repeated) {
-        json_member_int64(out, &first, "loaded", outcome->loaded);
-        json_member_int64_if(out, &first, "snapshot", outcome->snapshot >= 0,
-                             outcome->snapshot);
-    }
-    buffer_append_char(out, '}');
+    if (outcome->repeated)
+        return;
+    result_integer(r, "loaded?", outcome->loaded);
+    result_integer_if(r, "snapshot?|null", outcome->snapshot >= 0,
+                      outcome->snapshot);
 }
+
+const struct result_type command_outcome_type = RESULT(
+    "CommandResult", struct aggregate_outcome, outcome_members);

@@ -7,6 +7,7 @@
 #define HOST_APP_COMMAND_COMMAND_RUN_H
 
 #include "app/application.h"
+#include "base/result.h"
 #include "model/aggregate/aggregate.h"
 
 enum status command_open(struct application *app,
@@ -30,7 +31,7 @@ enum status command_run(struct application *app, struct aggregates *aggregates,
 enum status command_expire(struct application *app, size_t commands,
                            struct diag *diag) MUST_CHECK;
 
-/** Appends the outcome as a JSON object, see docs/command-line.md. */
-void command_json(const struct aggregate_outcome *outcome, struct buffer *out);
+/** A struct aggregate_outcome. Its shape is that of an accepted command. */
+extern const struct result_type command_outcome_type;
 
 #endif

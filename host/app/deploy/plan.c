@@ -9,7 +9,7 @@
 #include "app/deploy/undeclared.h"
 #include "app/feature.h"
 #include "app/optional_tables.h"
-#include "base/json_member.h"
+#include "base/json.h"
 
 #include <stdio.h>
 
@@ -40,44 +40,43 @@ bool plan_is_deployable(const struct plan *plan)
     return true;
 }
 
-static void write_finding(const struct finding *f, struct buffer *json)
+static void finding_members(struct result *r, const void *value)
 {
+    const struct finding *f = value;
     static const char *const words[] = {"allow", "warn",   "rebuild",
                                         "halt",  "accept", "refuse"};
-    bool first = true;
 
-    buffer_append_char(json, '{');
-    json_member_string(json, &first, "change", CHANGES[f->change].word);
-    json_member_string(json, &first, "name", f->name);
-    json_member_string(json, &first, "start", words[CHANGES[f->change].start]);
-    json_member_string(json, &first, "reload",
-                       words[CHANGES[f->change].reload]);
-    json_member_string(json, &first, "message", f->message);
-    buffer_append_char(json, '}');
+    result_string(r, "change", CHANGES[f->change].word);
+    result_string(r, "name|null", f->name);
+    result_string(r, "start", words[CHANGES[f->change].start]);
+    result_string(r, "reload", words[CHANGES[f->change].reload]);
+    result_string(r, "message", f->message);
 }
+
+const struct result_type plan_finding_type = RESULT(NULL, struct finding,
+                                                    finding_members);
 
 void plan_write(const struct plan *plan, size_t limit, struct buffer *json)
 {
-    struct buffer item = BUFFER_EMPTY;
+    struct buffer items = BUFFER_EMPTY;
     char rest[64];
 
-    buffer_append_char(json, '[');
     for (size_t i = 0; i < plan->count; i++) {
-        buffer_append_string(json, i > 0 ? "," : "");
-        buffer_clear(&item);
-        write_finding(&plan->findings[i], &item);
-        if (json->len + item.len > limit) {
-            snprintf(rest, sizeof(rest), "%zu more; see `moontide plan`",
-                     plan->count - i);
-            write_finding(&(struct finding){.change = CHANGE_NOT_CHECKED,
-                                            .message = rest},
-                          json);
-            break;
-        }
-        buffer_append_text(json, buffer_text(&item));
+        const size_t len = items.len;
+
+        result_add(&items, &plan_finding_type, &plan->findings[i]);
+        if (items.len < limit)
+            continue;
+        items.len = len;
+        snprintf(rest, sizeof(rest), "%zu more; see `moontide plan`",
+                 plan->count - i);
+        result_add(
+            &items, &plan_finding_type,
+            &(struct finding){.change = CHANGE_NOT_CHECKED, .message = rest});
+        break;
     }
-    buffer_append_char(json, ']');
-    buffer_free(&item);
+    buffer_printf(json, "[%s]", buffer_text(&items).data);
+    buffer_free(&items);
 }
 
 static void write_member(struct json_value item, const char *name,

@@ -10,6 +10,7 @@
 #include "app/deploy/manifest.h"
 #include "app/deploy/rekeying.h"
 #include "app/deploy/verdicts.h"
+#include "base/result.h"
 
 enum plan_occasion {
     PLAN_START,
@@ -72,6 +73,8 @@ enum verdict plan_verdict(enum change change, enum plan_occasion occasion);
 
 /** Whether neither a start nor a reload halts, refuses or needs --accept. */
 bool plan_is_deployable(const struct plan *plan);
+
+extern const struct result_type plan_finding_type;
 
 /** Appends the findings as a JSON array. Once it would exceed `limit` bytes, a
  * last item counts the remaining ones. */

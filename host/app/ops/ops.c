@@ -64,20 +64,51 @@ enum status op_run(struct op_call *call, const struct op_context *context,
     if (app->script != NULL)
         add_declarations(call, app->script);
     buffer_clear(&call->json);
+    buffer_clear(&call->items);
     status = call->op->run(call, diag);
-    if (status == STATUS_OK && call->op->result != NULL)
-        result_write(&(struct result){.out = &call->json,
-                                      .context = call,
-                                      .details = call->details},
-                     call->op->result, call->data);
+    if (status == STATUS_OK && call->op->result != NULL && call->json.len == 0)
+        op_write(call, call->data);
     return status;
+}
+
+void op_write(struct op_call *call, const void *value)
+{
+    buffer_clear(&call->json);
+    result_write(&(struct result){.out = &call->json,
+                                  .context = call,
+                                  .details = call->details},
+                 call->op->result, value);
+    buffer_free(&call->items);
+}
+
+void op_items(struct result *r, const char *key, const struct result_type *type)
+{
+    const struct op_call *call = r->context;
+
+    result_added(r, key, type,
+                 call != NULL ? buffer_text(&call->items) : TEXT_NONE);
 }
 
 void op_end(struct op_call *call)
 {
+    buffer_free(&call->items);
     buffer_free(&call->json);
     buffer_free(&call->reported);
     map_free(&call->selected);
     arena_free(&call->adopted);
     arena_free(&call->arena);
+}
+
+void op_note(struct op_notes *notes, const char *format, ...)
+{
+    struct buffer text = BUFFER_EMPTY;
+    va_list args;
+
+    va_start(args, format);
+    buffer_vprintf(&text, format, args);
+    va_end(args);
+    notes->items = arena_grow(notes->arena, notes->items, notes->count,
+                              sizeof(*notes->items));
+    notes->items[notes->count++] = arena_copy(notes->arena, buffer_text(&text));
+    buffer_free(&text);
 }

@@ -83,10 +83,10 @@ struct op {
     /** Checks combinations of arguments without a database; may be NULL.
      * Messages name arguments as options ("--all"). */
     enum status (*check)(struct op_call *call, struct diag *diag);
-    /** Sets call->data. Without a `result`, it also writes call->json. */
+    /** Sets call->data, or passes another value to op_write. */
     enum status (*run)(struct op_call *call, struct diag *diag);
-    /** Describes call->data, for the JSON and for OpenAPI. Its context is the
-     * call. NULL: the shape is in front/http/result_shapes.c. */
+    /** Describes that value, for the JSON and OpenAPI. Its context is the call.
+     */
     const struct result_type *result;
     const struct op_subject *subject; /* may be NULL */
 };
@@ -120,12 +120,13 @@ struct op_call {
     struct buffer reported; /* the rows of a dry run, or their ids */
     const struct result_type *reported_type; /* NULL: ids */
     /* set by the operation */
-    bool details;       /* the result includes payloads */
-    int64_t now;        /* the clock of the result's times; 0: the process's */
-    struct buffer json; /* the result, without a newline */
-    const void *data;   /* its type is stated in the operation's op_*.h */
-    bool missing;       /* the requested item does not exist */
-    bool differs;       /* differences were found: exit status 2 */
+    bool details;        /* the result includes payloads */
+    int64_t now;         /* the clock of the result's times; 0: the process's */
+    struct buffer json;  /* the result, without a newline */
+    struct buffer items; /* for result_add; op_write releases them */
+    const void *data;    /* its type is stated in the operation's op_*.h */
+    bool missing;        /* the requested item does not exist */
+    bool differs;        /* differences were found: exit status 2 */
 };
 
 extern const struct op_param op_no_params[];
@@ -147,6 +148,11 @@ enum status op_set_list(struct op_call *call, const char *name,
 enum status op_check(struct op_call *call, struct diag *diag) MUST_CHECK;
 enum status op_run(struct op_call *call, const struct op_context *context,
                    struct diag *diag) MUST_CHECK;
+/** Replaces call->json with a value of the operation's `result` type. */
+void op_write(struct op_call *call, const void *value);
+/** Writes call->items as a member. The context must be the call. */
+void op_items(struct result *r, const char *key,
+              const struct result_type *type);
 void op_end(struct op_call *call);
 
 /** NULL if the argument is absent. A UUID is in lower case. */
@@ -178,8 +184,6 @@ struct op_notes {
 };
 
 void op_note(struct op_notes *notes, const char *format, ...) PRINTF_LIKE(2, 3);
-/** Appends a comma and the JSON member `notes`. */
-void op_notes_write(const struct op_notes *notes, struct buffer *out);
 
 #define OP_OPTION_SIZE 32
 /** The parameter's option name without leading dashes. */

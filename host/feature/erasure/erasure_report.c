@@ -1,8 +1,5 @@
 #include "feature/erasure/erasure_report.h"
 
-#include "base/json.h"
-#include "base/json_member.h"
-
 static bool is_same(const struct erasure_entry *a,
                     const struct erasure_entry *b)
 {
@@ -56,48 +53,42 @@ bool erasure_report_is_open(const struct erasure_report *report, bool accept)
     return report->obstacles.count > 0;
 }
 
-static void write_entries(struct buffer *out, const char *key,
-                          const struct erasure_entries *list)
+static void entry_members(struct result *r, const void *value)
 {
-    buffer_printf(out, ",\"%s\":[", key);
-    for (size_t i = 0; i < list->count; i++) {
-        const struct erasure_entry *entry = &list->items[i];
-        bool first = true;
+    const struct erasure_entry *entry = value;
 
-        buffer_append_string(out, i > 0 ? ",{" : "{");
-        json_member_string(out, &first, "place", entry->place);
-        json_member_string(out, &first, "table", entry->table);
-        json_member_string(out, &first, "name", entry->name);
-        json_member_int64_if(out, &first, "count", entry->count > 0,
-                             entry->count);
-        json_member_string(out, &first, "reason", entry->reason);
-        json_member_bool(out, &first, "advisory", entry->advisory);
-        json_member_bool(out, &first, "unclear", entry->unclear);
-        buffer_append_string(out, ",\"ids\":[");
-        for (size_t n = 0; n < entry->nids; n++) {
-            buffer_append_string(out, n > 0 ? "," : "");
-            json_write_string(out, text_of(entry->ids[n]));
-        }
-        buffer_append_string(out, "]}");
-    }
-    buffer_append_char(out, ']');
+    result_string(r, "place", entry->place);
+    result_string(r, "table|null", entry->table);
+    result_string(r, "name|null", entry->name);
+    result_integer_if(r, "count|null", entry->count > 0, entry->count);
+    result_string(r, "reason|null", entry->reason);
+    result_bool(r, "advisory", entry->advisory);
+    result_bool(r, "unclear", entry->unclear);
+    result_words(r, "ids", entry->ids, entry->nids);
 }
 
-void erasure_report_write(const struct erasure_report *report,
-                          struct buffer *out)
+static void entries_member(struct result *r, const char *key,
+                           const struct erasure_entries *list)
 {
-    bool first = true;
-
-    buffer_append_char(out, '{');
-    json_member_bool(out, &first, "dry_run", report->dry_run);
-    json_member_bool(out, &first, "refused", report->refused);
-    json_member_bool(out, &first, "complete",
-                     report->remaining.count + report->obstacles.count == 0);
-    json_member_int64(out, &first, "events", report->events);
-    write_entries(out, "erased", &report->erased);
-    write_entries(out, "notified", &report->notified);
-    write_entries(out, "remaining", &report->remaining);
-    write_entries(out, "obstacles", &report->obstacles);
-    write_entries(out, "warnings", &report->warnings);
-    buffer_append_char(out, '}');
+    result_list(r, key, RESULT_AS("ErasureEntry", *list->items, entry_members),
+                list->items, list->count);
 }
+
+static void report_members(struct result *r, const void *value)
+{
+    const struct erasure_report *report = value;
+
+    result_bool(r, "dry_run", report->dry_run);
+    result_bool(r, "refused", report->refused);
+    result_bool(r, "complete",
+                report->remaining.count + report->obstacles.count == 0);
+    result_integer(r, "events", report->events);
+    entries_member(r, "erased", &report->erased);
+    entries_member(r, "notified", &report->notified);
+    entries_member(r, "remaining", &report->remaining);
+    entries_member(r, "obstacles", &report->obstacles);
+    entries_member(r, "warnings", &report->warnings);
+}
+
+const struct result_type erasure_report_type = RESULT(
+    NULL, struct erasure_report, report_members);

@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/buffer.h"
+#include "base/result.h"
 
 #define ERASURE_IDS_MAX 20 /* listed per entry; all rows are counted */
 
@@ -50,8 +51,6 @@ void erasure_report_add(struct erasure_report *report,
  * do not. */
 bool erasure_report_is_open(const struct erasure_report *report, bool accept);
 
-/** Appends the report as a JSON object. */
-void erasure_report_write(const struct erasure_report *report,
-                          struct buffer *out);
+extern const struct result_type erasure_report_type;
 
 #endif

@@ -35,13 +35,9 @@ static enum status run_forget(struct op_call *call, struct diag *diag)
         .waits = call->context.stop != NULL,
         .stop = call->context.stop,
     };
-    enum status status;
 
     report->arena = &call->arena;
-    status = erasure_run(call->context.app, &order, report, diag);
-    if (status == STATUS_OK)
-        erasure_report_write(report, &call->json);
-    return status;
+    return erasure_run(call->context.app, &order, report, diag);
 }
 
 const struct op op_forget[] = {
@@ -49,6 +45,7 @@ const struct op op_forget[] = {
      .doc = "Erase a subject's personal data, and report what remains",
      .params = params,
      .needs = OP_WRITES | OP_SCRIPTS | OP_STOPPABLE,
-     .run = run_forget},
+     .run = run_forget,
+     .result = &erasure_report_type},
     {.name = NULL},
 };

@@ -3,7 +3,6 @@
 #include "app/optional_tables.h"
 #include "app/tries.h"
 #include "base/backoff.h"
-#include "base/json_member.h"
 #include "driver/net/webhook.h"
 #include "feature/inbox/inbox_reader.h"
 #include "feature/inbox/inbox_source.h"
@@ -125,22 +124,27 @@ enum status inboxes_accept(struct application *app, struct inbox_batch *batch,
     return tries_run(app->db, accept_once, &accepting, diag);
 }
 
+static void item_members(struct result *r, const void *value)
+{
+    const struct inbox_item *item = value;
+
+    result_string(r, "outcome", inbox_outcome_word(item->outcome));
+    result_id(r, "event_id|null",
+              item->outcome == INBOX_STORED ? &item->event.id : NULL);
+}
+
+const struct result_type inbox_post_type = RESULT(NULL, struct inbox_item,
+                                                  item_members);
+
 static enum status respond(const struct inbox_item *item, struct buffer *json,
                            int *http_status, struct diag *diag)
 {
-    bool first = true;
-
     *http_status = item->outcome == INBOX_REFUSED ? 400 : 200;
     if (item->by_database) /* do not reveal a database error to the sender */
         *http_status = 503;
     if (item->outcome == INBOX_REFUSED)
         return diag_set(diag, STATUS_INVALID, "%s", item->reason);
-    buffer_append_char(json, '{');
-    json_member_string(json, &first, "outcome",
-                       inbox_outcome_word(item->outcome));
-    json_member_id(json, &first, "event_id",
-                   item->outcome == INBOX_STORED ? &item->event.id : NULL);
-    buffer_append_char(json, '}');
+    result_add(json, &inbox_post_type, item);
     return STATUS_OK;
 }
 

@@ -6,6 +6,7 @@
 #define HOST_FEATURE_INBOX_INBOXES_H
 
 #include "app/application.h"
+#include "base/result.h"
 #include "feature/inbox/inbox.h"
 
 struct inbox_env inboxes_env(struct application *app);
@@ -33,5 +34,6 @@ enum status inboxes_accept(struct application *app, struct inbox_batch *batch,
 enum status inbox_post(struct application *app, const char *name,
                        const struct wire_message *request, struct buffer *json,
                        int *http_status, struct diag *diag) MUST_CHECK;
+extern const struct result_type inbox_post_type;
 
 #endif

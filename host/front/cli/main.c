@@ -8,8 +8,8 @@
 #include "front/cli/parse.h"
 #include "front/cli/streams.h"
 
-#include "base/json_member.h"
 #include "base/log_queue.h"
+#include "base/result.h"
 #include "driver/db/url.h"
 
 #include <signal.h>
@@ -52,11 +52,11 @@ static void print_error(const struct cli *cli, struct diag *diag)
                                                : "moontide: ");
     write_message(&line, diag->message);
     if (cli->json) {
-        bool first = true;
+        struct result r = {.out = &line, .first = true};
 
         buffer_append_string(&line, "{\"error\":{");
-        json_member_string(&line, &first, "status", status_word(diag->status));
-        json_member_string(&line, &first, "message", diag->message);
+        result_string(&r, "status", status_word(diag->status));
+        result_string(&r, "message", diag->message);
         buffer_append_string(&line, "}}\n");
     }
     fwrite(line.data, 1, line.len, cli->err);

@@ -1,7 +1,5 @@
 #include "front/http/access.h"
 
-#include "base/json.h"
-#include "base/json_member.h"
 #include "front/http/cors.h"
 #include "front/http/ticket.h"
 
@@ -189,34 +187,39 @@ void admin_access_check(struct admin_request *request)
         check_scope(request);
 }
 
-static void describe_caller(struct admin_request *request)
+static void caller_members(struct result *r, const void *value)
 {
-    const struct admin_token *token = &request->token;
-    struct buffer *out = &request->response, word = BUFFER_EMPTY;
+    const struct admin_token *token = value;
+    struct arena arena = ARENA_EMPTY;
+    struct text *scopes = arena_alloc(
+        &arena, (sizeof(unsigned) * 8 + token->ngrants) * sizeof(*scopes));
+    struct buffer word = BUFFER_EMPTY;
+    size_t count = 0;
 
-    buffer_append_char(out, '{');
-    json_member_string(out, &(bool){true}, "caller", token->name);
-    buffer_append_string(out, ",\"scopes\":[");
     for (unsigned scope = 1; scope < ADMIN_ANY_SCOPE; scope *= 2)
         if ((token->scopes & scope) != 0)
-            buffer_printf(out, "\"%s\",", settings_admin_scope_word(scope));
+            scopes[count++] = text_of(settings_admin_scope_word(scope));
     for (size_t i = 0; i < token->ngrants; i++) {
         buffer_clear(&word);
         buffer_printf(&word,
                       "%s:", settings_admin_scope_word(token->grants[i].scope));
         buffer_append_text(&word, token->grants[i].name);
-        json_write_string(out, buffer_text(&word));
-        buffer_append_char(out, ',');
+        scopes[count++] = arena_copy(&arena, buffer_text(&word));
     }
-    /* Removes the last comma; every token has at least one scope. */
-    out->len--;
-    buffer_append_string(out, "]}");
+    result_string(r, "caller", token->name);
+    result_texts(r, "scopes", scopes, count);
     buffer_free(&word);
-    request->code = 200;
+    arena_free(&arena);
+}
+
+static void describe_caller(struct admin_request *request)
+{
+    admin_answer(request, &request->token);
 }
 
 static const struct op session = {
     .name = "session",
+    .result = RESULT_OF(struct admin_token, caller_members),
     .doc = "Show the name and scopes of the caller's token",
     .params = op_no_params};
 

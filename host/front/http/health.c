@@ -3,10 +3,25 @@
 #include "engine/rows/owner.h"
 #include "store/topic/high_water_mark.h"
 
+/* An abandoned consumer is only a warning. A failed probe would take the routes
+ * of every remaining host out of service. */
+static void health_members(struct result *r, const void *value)
+{
+    const bool *abandoned = value;
+
+    result_constant(r, "status", "ok");
+    result_string(
+        r, "warning?",
+        *abandoned
+            ? "a consumer has stopped (see `moontide status`): " OWNER_ABANDONED
+            : NULL);
+}
+
+static const struct result_type health = RESULT("Health", bool, health_members);
+
 static void answer_ok(struct admin_request *request)
 {
-    buffer_append_string(&request->response, "{\"status\":\"ok\"}");
-    request->code = 200;
+    admin_answer(request, &(bool){false});
 }
 
 static enum status note_abandoned(void *arg, struct db_rows *row,
@@ -15,17 +30,6 @@ static enum status note_abandoned(void *arg, struct db_rows *row,
     (void)row, (void)diag;
     *(bool *)arg = true;
     return STATUS_OK;
-}
-
-/* An abandoned consumer does not fail the probe, which would take the routes of
- * every remaining host out of service. */
-static void answer_abandoned(struct admin_request *request)
-{
-    buffer_append_string(
-        &request->response,
-        "{\"status\":\"ok\",\"warning\":\"a consumer has stopped "
-        "(see `moontide status`): " OWNER_ABANDONED "\"}");
-    request->code = 200;
 }
 
 /* The pool has verified the schema and loaded the scripts by now. */
@@ -47,7 +51,7 @@ static void check_ready(const struct op_context *context,
     for (size_t i = 0; i < count; i++) {
         requests[i]->failure = status;
         if (abandoned)
-            answer_abandoned(requests[i]);
+            admin_answer(requests[i], &(bool){true});
         else if (status == STATUS_OK)
             answer_ok(requests[i]);
         else
@@ -56,10 +60,12 @@ static void check_ready(const struct op_context *context,
 }
 
 static const struct op live = {.name = "livez",
+                               .result = &health,
                                .doc = "Check that the server responds",
                                .params = op_no_params};
 static const struct op ready = {
     .name = "readyz",
+    .result = &health,
     .doc = "Check that the server can write to its database",
     .params = op_no_params};
 

@@ -1,13 +1,10 @@
 #include "front/http/history.h"
 
 #include "app/status/status.h"
-#include "base/json.h"
-#include "base/json_member.h"
 #include "base/memory.h"
 #include "engine/core/attempt_slot.h"
 #include "front/http/scope_warnings.h"
 
-#include <inttypes.h>
 #include <pthread.h>
 
 #define FIRST_US    (2 * CLOCK_SECOND) /* lets the workers start first */
@@ -58,58 +55,59 @@ static int64_t position_of(const struct status_report *report,
     return consumer->position;
 }
 
-static int64_t lag_of(const struct status_report *report,
-                      const struct status_consumer *consumer)
+static void topic_member(struct result *r, const void *value)
 {
-    (void)report;
-    return consumer->lag;
-}
+    const struct status_topic *topic = value;
 
-static int64_t failed_of(const struct status_report *report,
-                         const struct status_consumer *consumer)
-{
-    (void)report;
-    return status_failed_messages(consumer);
-}
-
-static void write_named(struct buffer *out, const char *name, int64_t value)
-{
-    if (out->data[out->len - 1] != '{')
-        buffer_append_char(out, ',');
-    json_write_string(out, text_of(name));
-    buffer_printf(out, ":%" PRId64, value);
+    result_integer(r, result_name(r, topic->name), topic->end);
 }
 
 /* Omits zeros, which keeps the samples of a healthy host small. */
-static void write_consumers(struct buffer *out, const char *key,
-                            const struct status_report *report,
-                            int64_t (*measure)(const struct status_report *,
-                                               const struct status_consumer *))
+static void amount_member(struct result *r, const struct status_consumer *c,
+                          int64_t amount)
 {
-    buffer_printf(out, ",\"%s\":{", key);
-    for (size_t i = 0; i < report->nconsumers; i++) {
-        int64_t value = measure(report, &report->consumers[i]);
-
-        if (value > 0)
-            write_named(out, report->consumers[i].name, value);
-    }
-    buffer_append_char(out, '}');
+    if (result_if(r, amount > 0))
+        result_integer(r, result_name(r, c->name), amount);
 }
 
-static void write_sample(struct buffer *out, const struct status_report *report)
+static void position_member(struct result *r, const void *c)
 {
-    bool first = true;
+    amount_member(r, c, r->named == NULL ? position_of(r->context, c) : 0);
+}
 
-    buffer_append_char(out, '{');
-    json_member_time(out, &first, "at", report->now_us);
-    buffer_append_string(out, ",\"topics\":{");
-    for (size_t i = 0; i < report->ntopics; i++)
-        write_named(out, report->topics[i].name, report->topics[i].end);
-    buffer_append_char(out, '}');
-    write_consumers(out, "positions", report, position_of);
-    write_consumers(out, "lag", report, lag_of);
-    write_consumers(out, "failed_messages", report, failed_of);
-    buffer_append_char(out, '}');
+static void lag_member(struct result *r, const void *c)
+{
+    amount_member(r, c, ((const struct status_consumer *)c)->lag);
+}
+
+static void failed_member(struct result *r, const void *c)
+{
+    amount_member(r, c, status_failed_messages(c));
+}
+
+static void sample_members(struct result *r, const void *value)
+{
+    const struct status_report *s = value;
+
+    r->context = s;
+    result_time(r, "at", s->now_us);
+    result_map(r, "topics", RESULT_OF(*s->topics, topic_member), s->topics,
+               s->ntopics);
+    result_map(r, "positions", RESULT_OF(*s->consumers, position_member),
+               s->consumers, s->nconsumers);
+    result_map(r, "lag", RESULT_OF(*s->consumers, lag_member), s->consumers,
+               s->nconsumers);
+    result_map(r, "failed_messages", RESULT_OF(*s->consumers, failed_member),
+               s->consumers, s->nconsumers);
+}
+
+static const struct result_type sample_type = RESULT(NULL, struct status_report,
+                                                     sample_members);
+
+static void history_members(struct result *r, const void *now)
+{
+    result_time(r, "now", *(const int64_t *)now);
+    op_items(r, "samples", &sample_type);
 }
 
 /* This thread logs the warnings, because only it loads each version of the
@@ -147,7 +145,7 @@ static bool take_sample(struct admin_history *history, struct sample *sample)
     if (status != STATUS_OK)
         return false;
     *sample = (struct sample){.at = report.now_us, .json = BUFFER_EMPTY};
-    write_sample(&sample->json, &report);
+    result_add(&sample->json, &sample_type, &report);
     status_report_free(&report);
     return true;
 }
@@ -262,7 +260,7 @@ static void answer(struct admin_request *request)
         .offset_us = request->settings->clock_offset_us};
     const char *given = op_text(&request->call, "after");
     struct admin_history *history = request->history;
-    struct buffer *out = &request->call.json;
+    struct buffer *out = &request->call.items;
     int64_t now = clock_now(&clock), after = 0;
     struct diag diag;
 
@@ -272,21 +270,18 @@ static void answer(struct admin_request *request)
         admin_finish(request, diag_wrap(&diag, "'after'"), &diag);
         return;
     }
-    buffer_append_char(out, '{');
-    json_member_time(out, &(bool){true}, "now", now);
-    buffer_append_string(out, ",\"samples\":[");
     pthread_mutex_lock(&history->mutex);
     for (size_t i = 0; i < history->count; i++) {
         const struct sample *sample = sample_at(history, i);
 
         if (sample->at <= after || sample->at < now - KEEP_US)
             continue;
-        if (out->data[out->len - 1] != '[')
+        if (out->len > 0)
             buffer_append_char(out, ',');
         buffer_append_text(out, buffer_text(&sample->json));
     }
     pthread_mutex_unlock(&history->mutex);
-    buffer_append_string(out, "]}");
+    op_write(&request->call, &now);
     admin_finish(request, STATUS_OK, NULL);
 }
 
@@ -297,6 +292,7 @@ static const struct op_param params[] = {
 
 static const struct op history_op = {
     .name = "history",
+    .result = RESULT_OF(int64_t, history_members),
     .doc = "List this host's samples of the status over the last hour",
     .params = params};
 

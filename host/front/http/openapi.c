@@ -2,7 +2,6 @@
 
 #include "base/json.h"
 #include "front/features.h"
-#include "front/http/shape.h"
 #include "front/http/ticket.h"
 #include "model/field_value.h"
 #include "script/vm/tool.h"
@@ -68,20 +67,14 @@ static void add_shape(void *arg, const char *name, const char *shape)
     buffer_append_string(&api->shapes, shape);
 }
 
-static void shape_member(struct result *r, const struct op *op)
+static void write_shape(struct api *api, struct buffer *out,
+                        const struct result_type *type)
 {
-    const struct admin_shape *listed = admin_result_shapes;
-
-    while (listed->name != NULL && strcmp(listed->name, op->name) != 0)
-        listed++;
-    if (op->result == NULL)
-        result_document(r, "result?", text_of(listed->shape));
-    else if (result_member(r, "result", "any", false))
-        result_write(&(struct result){.out = r->out,
-                                      .named = add_shape,
-                                      .arg = r->arg,
-                                      .plugins = features_all},
-                     op->result, NULL);
+    result_write(&(struct result){.out = out,
+                                  .named = add_shape,
+                                  .arg = api,
+                                  .plugins = features_all},
+                 type, NULL);
 }
 
 static void route_members(struct result *r, const void *value)
@@ -108,7 +101,8 @@ static void route_members(struct result *r, const void *value)
     result_string(r, "body?", route->body_schema);
     result_string(r, "produces?", route->produces);
     result_bool(r, "has_position", route->scope == ADMIN_WRITE);
-    shape_member(r, route->op);
+    if (result_member(r, "result?", "any", route->op->result == NULL))
+        write_shape(r->arg, r->out, route->op->result);
 }
 
 /* --- declarations --------------------------------------------------------- */
@@ -192,8 +186,7 @@ static void api_members(struct result *r, const void *value)
     for (size_t i = 0; i < api->routes->count; i++)
         if (api->routes->items[i].op != NULL)
             routes[count++] = api->routes->items[i];
-    for (const struct admin_shape *s = admin_named_shapes; s->name != NULL; s++)
-        add_shape(api, s->name, s->shape);
+    write_shape(api, &api->scratch, &admin_problem_type);
     result_string(r, "version", MOONTIDE_VERSION);
     result_string(r, "url", base[0] != '\0' ? base : "/");
     result_bool(r, "for_application", api->for_application);
@@ -270,8 +263,18 @@ static const struct op_param params[] = {
     {.name = NULL},
 };
 
+static void document_member(struct result *r, const void *value)
+{
+    (void)value, (void)result_member(r, "", "object", false);
+}
+
 static const struct op op = {
-    .name = "openapi", .doc = "Describe this API", .params = params};
+    .result = &(const struct result_type){.size = 1,
+                                          .members = document_member,
+                                          .bare = true},
+    .name = "openapi",
+    .doc = "Describe this API",
+    .params = params};
 
 const struct admin_route admin_openapi_routes[] = {
     {.method = "GET",

@@ -7,7 +7,6 @@
 #define HOST_FRONT_HTTP_OPENAPI_H
 
 #include "front/http/routes.h"
-#include "front/http/shape.h"
 
 extern const struct admin_route admin_openapi_routes[];
 

@@ -1,6 +1,5 @@
 #include "front/http/request.h"
 
-#include "base/json_member.h"
 #include "base/memory.h"
 #include "front/http/routes.h"
 
@@ -72,6 +71,36 @@ static bool hides_paths(const struct admin_request *request,
            request->route->narrow != 0;
 }
 
+struct problem {
+    const char *type, *detail;
+    int code;
+};
+
+static void problem_members(struct result *r, const void *value)
+{
+    const struct problem *problem = value;
+
+    if (result_member(r, "type", "ProblemType", false))
+        buffer_printf(r->out, "\"" ADMIN_PROBLEM_PREFIX "%s\"", problem->type);
+    result_string(r, "title",
+                  MHD_get_reason_phrase_for((unsigned)problem->code));
+    result_integer(r, "status", problem->code);
+    result_string(r, "detail", problem->detail);
+    if (r->named == NULL)
+        return;
+    /* admin_problem_extend adds these for a rejected command. */
+    result_string(r, "reason?", NULL);
+    result_json(r, "details?", TEXT_NONE);
+    result_constant(r, "outcome?", "rejected");
+    result_id(r, "command_id?", NULL);
+    result_bool(r, "repeated?", false);
+    result_integer(r, "loaded?", 0);
+    result_integer(r, "snapshot?|null", 0);
+}
+
+const struct result_type admin_problem_type = RESULT("Problem", struct problem,
+                                                     problem_members);
+
 static void write_problem(struct admin_request *request,
                           enum admin_problem problem, const char *format,
                           va_list args) PRINTF_LIKE(3, 0);
@@ -82,7 +111,6 @@ static void write_problem(struct admin_request *request,
 {
     struct buffer *out = &request->response;
     char detail[DIAG_MESSAGE_SIZE];
-    bool first = false;
 
     buffer_clear(out);
     buffer_vprintf(out, format, args);
@@ -96,13 +124,9 @@ static void write_problem(struct admin_request *request,
     request->code = admin_problem_code(problem);
     request->content_type = "application/problem+json";
     buffer_clear(out);
-    buffer_printf(out, "{\"type\":\"" ADMIN_PROBLEM_PREFIX "%s\"",
-                  admin_problem_word(problem));
-    json_member_string(out, &first, "title",
-                       MHD_get_reason_phrase_for((unsigned)request->code));
-    json_member_int64(out, &first, "status", request->code);
-    json_member_string(out, &first, "detail", detail);
-    buffer_append_char(out, '}');
+    result_add(
+        out, &admin_problem_type,
+        &(struct problem){admin_problem_word(problem), detail, request->code});
 }
 
 void admin_problem_as(struct admin_request *request, enum admin_problem problem,
@@ -151,6 +175,13 @@ static bool hold_response(struct admin_request *request, int64_t size)
     request->held += size;
     *request->unsent += size;
     return true;
+}
+
+void admin_answer(struct admin_request *request, const void *value)
+{
+    result_write(&(struct result){.out = &request->response},
+                 request->route->op->result, value);
+    request->code = 200;
 }
 
 void admin_finish(struct admin_request *request, enum status status,

@@ -131,6 +131,10 @@ void admin_problem(struct admin_request *request, int code, const char *format,
  * holds ADMIN_UNSENT_MAX bytes of such responses. */
 void admin_finish(struct admin_request *request, enum status status,
                   const struct diag *diag);
+/** Responds with a small value of the operation's `result` type. */
+void admin_answer(struct admin_request *request, const void *value);
+
+extern const struct result_type admin_problem_type;
 /** Answers with the problem for diag->status, or 404 if call.missing is set.
  * The pool runs a request that found a lock again, for up to ten seconds. */
 void admin_fail(struct admin_request *request, const struct diag *diag);

@@ -2,10 +2,8 @@
 
 #include "app/command/append_batch.h"
 #include "base/backoff.h"
-#include "base/json_member.h"
 #include "base/telemetry/traceparent.h"
 #include "front/http/access.h"
-#include "front/http/shape.h"
 #include "script/call/aggregate_check.h"
 
 #define EVENTS_MAX 10000
@@ -111,44 +109,66 @@ static enum status parse(struct group *group, struct part *part,
     return status;
 }
 
+struct stored {
+    const struct append_result *items;
+    size_t count;
+    int64_t written, lowest, highest;
+};
+
+/* The context is set for the event store. */
+static void event_members(struct result *r, const void *value)
+{
+    const struct append_result *event = value;
+
+    result_id(r, "id", &event->id);
+    result_integer_if(r, r->context != NULL ? "position" : "position|null",
+                      event->position > 0, event->position);
+    if (r->context != NULL)
+        result_integer(r, "sequence", event->sequence);
+    result_bool(r, "repeated", event->repeated);
+}
+
+static void emitted_members(struct result *r, const void *value)
+{
+    const struct stored *s = value;
+
+    result_list(r, "events", RESULT_OF(*s->items, event_members), s->items,
+                s->count);
+    result_integer(r, r->context != NULL ? "appended" : "emitted", s->written);
+    result_integer(r, "repeated", (int64_t)s->count - s->written);
+    result_integer_if(r, "first_position|null", s->lowest > 0, s->lowest);
+    result_integer_if(r, "last_position|null", s->lowest > 0, s->highest);
+}
+
+static void appended_members(struct result *r, const void *value)
+{
+    r->context = value;
+    emitted_members(r, value);
+}
+
 static void answer(const struct group *group, const struct part *part)
 {
-    struct buffer *out = &part->request->response;
-    bool store = group->kind == INPUT_APPEND, first = false;
-    int64_t written = 0, lowest = 0, highest = 0, position = 0;
+    struct stored s = {.items = &group->results[part->first],
+                       .count = part->count};
+    int64_t position = 0;
 
-    buffer_append_string(out, "{\"events\":[");
-    for (size_t i = 0; i < part->count; i++) {
-        const struct append_result *result = &group->results[part->first + i];
+    for (size_t i = 0; i < s.count; i++) {
+        const struct append_result *result = &s.items[i];
 
-        first = true;
-        buffer_append_string(out, i > 0 ? ",{" : "{");
-        json_member_id(out, &first, "id", &result->id);
-        json_member_int64_if(out, &first, "position", result->position > 0,
-                             result->position);
-        if (store)
-            json_member_int64(out, &first, "sequence", result->sequence);
-        json_member_bool(out, &first, "repeated", result->repeated);
-        buffer_append_char(out, '}');
         if (result->position > position)
             position = result->position;
-        written += !result->repeated;
+        s.written += !result->repeated;
         if (result->repeated || result->position == 0) /* 0: a typed event */
             continue;
-        highest = result->position;
-        if (lowest == 0)
-            lowest = highest;
+        s.highest = result->position;
+        if (s.lowest == 0)
+            s.lowest = s.highest;
     }
-    buffer_append_char(out, ']');
-    json_member_int64(out, &first, store ? "appended" : "emitted", written);
-    json_member_int64(out, &first, "repeated", (int64_t)part->count - written);
-    json_member_int64_if(out, &first, "first_position", lowest > 0, lowest);
-    json_member_int64_if(out, &first, "last_position", lowest > 0, highest);
-    buffer_append_char(out, '}');
     admin_set_position(part->request,
-                       store ? TOPIC_EVENT_STORE : TOPIC_EVENT_CAPTURE,
+                       group->kind == INPUT_APPEND ? TOPIC_EVENT_STORE
+                                                   : TOPIC_EVENT_CAPTURE,
                        position);
-    part->request->code = 200;
+    admin_answer(part->request, &s);
 }
 
 static size_t count_in_stream(const struct append_batch *batch,
@@ -259,10 +279,12 @@ static size_t write_group(struct application *app, enum input_kind kind,
 
 static const struct op append = {
     .name = "events.append",
+    .result = RESULT_OF(struct stored, appended_members),
     .doc = "Append events to the event store in one transaction",
     .params = op_no_params};
 static const struct op emit = {
     .name = "events.emit",
+    .result = RESULT_OF(struct stored, emitted_members),
     .doc = "Emit events to the capture topic in one transaction",
     .params = op_no_params};
 
@@ -282,10 +304,11 @@ static const struct op_param headers[] = {
     {.name = NULL},
 };
 
+#define SCHEMAS "#/components/schemas/"
 #define ONE_OR_MANY(schema)                                                    \
-    "{\"anyOf\":[{\"$ref\":\"" ADMIN_SCHEMAS schema                            \
+    "{\"anyOf\":[{\"$ref\":\"" SCHEMAS schema                                  \
     "\"},{\"type\":\"array\",\"minItems\":1,\"items\":{\"$ref\":"              \
-    "\"" ADMIN_SCHEMAS schema "\"}}]}"
+    "\"" SCHEMAS schema "\"}}]}"
 
 const struct admin_route admin_append_routes[] = {
     {.method = "POST",

@@ -88,7 +88,7 @@ static void answer(void *arg, size_t index,
             admin_fail(request, diag);
         return;
     }
-    command_json(outcome, &request->call.json);
+    op_write(&request->call, outcome);
     if (outcome->rejected) {
         admin_problem(request, 422, TEXT_FORMAT, TEXT_ARGS(outcome->reason));
         admin_problem_extend(request, buffer_text(&request->call.json));
@@ -146,6 +146,7 @@ static const struct op_param headers[] = {
 
 static const struct op op = {
     .name = "commands.run",
+    .result = &command_outcome_type,
     .doc = "Run a command; 422 if the aggregate rejects it",
     .params = params};
 
@@ -156,6 +157,7 @@ static const struct op_param decision_params[] = {
 
 static const struct op decision_op = {
     .name = "decisions.run",
+    .result = &command_outcome_type,
     .doc = "Run a decision; 422 if it rejects the arguments",
     .params = decision_params};
 

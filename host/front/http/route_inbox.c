@@ -56,6 +56,7 @@ static const struct op_param signature[] = {
 };
 
 static const struct op op = {.name = "inbox.receive",
+                             .result = &inbox_post_type,
                              .doc = "Receive a signed webhook",
                              .params = params};
 

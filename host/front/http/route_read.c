@@ -77,7 +77,7 @@ static void read_keys(const struct read_progress *progress,
 
 static void finish_wait(struct admin_request *request)
 {
-    op_read_waited(&request->call);
+    op_write(&request->call, request->call.data);
     admin_finish(request, STATUS_OK, NULL);
 }
 

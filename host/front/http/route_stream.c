@@ -1,7 +1,6 @@
 #include "front/http/route_stream.h"
 
 #include "app/ops/read/op_events.h"
-#include "base/json_member.h"
 #include "base/memory.h"
 #include "base/sizes.h"
 #include "front/http/access.h"
@@ -105,7 +104,8 @@ static int64_t deliver(struct stream *stream, struct shared_page *shared)
         if (shared->frames[i].data == NULL) {
             buffer_clear(&frame);
             buffer_printf(&frame, "id: %" PRId64 "\ndata: ", message->position);
-            op_events_json(&frame, message);
+            result_write(&(struct result){.out = &frame}, &op_events_event,
+                         message);
             buffer_append_string(&frame, "\n\n");
             shared->frames[i] = arena_copy(&shared->page.arena,
                                            buffer_text(&frame));
@@ -386,15 +386,28 @@ static const struct op_param headers[] = {
     {.name = NULL},
 };
 
+struct issued {
+    const char *url, *ticket;
+    int64_t expires_at;
+};
+
+static void ticket_members(struct result *r, const void *value)
+{
+    const struct issued *issued = value;
+
+    result_string(r, "url", issued->url);
+    result_string(r, "ticket", issued->ticket);
+    result_time(r, "expires_at", issued->expires_at);
+}
+
 static void issue_ticket(struct admin_request *request)
 {
     int64_t ttl = op_integer(&request->call, "ttl");
     int64_t expiry = (clock_now(NULL) + (ttl < TTL_MAX_US ? ttl : TTL_MAX_US)) /
                          CLOCK_SECOND +
                      1;
-    struct buffer *out = &request->response, url = BUFFER_EMPTY;
+    struct buffer url = BUFFER_EMPTY;
     char ticket[ADMIN_TICKET_SIZE];
-    bool first = true;
 
     if (ttl > TTL_MAX_US)
         admin_problem(request, 400, "'ttl' is at most 1h");
@@ -412,13 +425,9 @@ static void issue_ticket(struct admin_request *request)
         buffer_append_char(&url, '&');
     }
     buffer_printf(&url, ADMIN_TICKET_PARAM "=%s", ticket);
-    buffer_append_char(out, '{');
-    json_member_text(out, &first, "url", buffer_text(&url));
-    json_member_string(out, &first, "ticket", ticket);
-    json_member_time(out, &first, "expires_at", expiry * CLOCK_SECOND);
-    buffer_append_char(out, '}');
+    admin_answer(request,
+                 &(struct issued){url.data, ticket, expiry * CLOCK_SECOND});
     buffer_free(&url);
-    request->code = 200;
 }
 
 static enum status check_ticket(struct op_call *call, struct diag *diag)
@@ -437,6 +446,7 @@ static const struct op_param ticket_params[] = {
 
 static const struct op ticket_op = {
     .name = "events.ticket",
+    .result = RESULT_OF(struct issued, ticket_members),
     .doc = "Issue a short-lived URL that reads these events without a token",
     .params = ticket_params,
     .check = check_ticket};

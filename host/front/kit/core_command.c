@@ -63,7 +63,8 @@ static enum status run(struct test_host *host,
         return status;
     status = command_run(&host->app, aggregates, command, &outcome, diag);
     if (status == STATUS_OK)
-        command_json(&outcome, out);
+        result_write(&(struct result){.out = out}, &command_outcome_type,
+                     &outcome);
     aggregates_close(aggregates);
     return status;
 }

@@ -1,6 +1,5 @@
 #include "front/kit/core_inbox.h"
 
-#include "base/json_member.h"
 #include "feature/inbox/inboxes.h"
 #include "front/kit/core_module.h"
 #include "front/kit/test_host.h"
@@ -46,7 +45,7 @@ static int method_deliver(lua_State *L)
         .count = 1,
         .arena = &arena,
     };
-    bool first = true;
+    struct result r;
     struct diag diag;
     enum status status;
 
@@ -58,12 +57,10 @@ static int method_deliver(lua_State *L)
             text_at(L, i), text_at(L, i + 1)};
     status = inboxes_accept(app, &batch, &diag);
     if (status == STATUS_OK) {
-        buffer_append_char(out, '{');
-        json_member_string(out, &first, "outcome",
-                           inbox_outcome_word(batch.items->outcome));
-        if (batch.items->reason != NULL)
-            json_member_string(out, &first, "reason", batch.items->reason);
-        buffer_append_char(out, '}');
+        r = result_begin(out);
+        result_string(&r, "outcome", inbox_outcome_word(batch.items->outcome));
+        result_string(&r, "reason?", batch.items->reason);
+        result_end(&r);
     }
     arena_free(&arena);
     return core_module_answer(L, status, out, &diag);

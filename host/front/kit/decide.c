@@ -1,7 +1,6 @@
 #include "front/kit/decide.h"
 
-#include "base/json.h"
-#include "base/json_member.h"
+#include "base/result.h"
 #include "model/aggregate/aggregate.h"
 #include "store/topic/events/closed_streams.h"
 
@@ -143,46 +142,31 @@ static enum status decide(struct deciding *d, struct handler_decision *decision)
     return status;
 }
 
-static void write_event(struct buffer *out, const struct append_event *event)
+static void event_members(struct result *r, const void *value)
 {
-    bool first = true;
+    const struct append_event *event = value;
 
-    buffer_append_char(out, '{');
-    json_member_text(out, &first, "type", event->type);
-    json_member_int64(out, &first, "revision", event->revision);
-    json_member_raw(out, &first, "payload", event->payload);
-    json_member_raw(out, &first, "metadata", event->metadata);
-    if (event->aggregate_type.data != NULL) {
-        json_member_text(out, &first, "aggregate_type", event->aggregate_type);
-    }
-    if (event->aggregate_id.data != NULL) {
-        json_member_text(out, &first, "aggregate_id", event->aggregate_id);
-    }
-    buffer_append_char(out, '}');
+    result_text(r, "type", event->type);
+    result_integer(r, "revision", event->revision);
+    result_json(r, "payload", event->payload);
+    result_json(r, "metadata", event->metadata);
+    result_text(r, "aggregate_type?", event->aggregate_type);
+    result_text(r, "aggregate_id?", event->aggregate_id);
 }
 
 static enum status write_decision(struct deciding *d,
                                   const struct handler_decision *decision,
                                   struct buffer *out)
 {
-    bool first = true;
+    struct result r = result_begin(out);
 
-    buffer_append_char(out, '{');
-    json_member_string(out, &first, "outcome",
-                       decision->rejected ? "rejected" : "accepted");
-    if (decision->rejected) {
-        json_member_text(out, &first, "reason", decision->reason);
-    }
-    if (decision->details.data != NULL) {
-        json_member_raw(out, &first, "details", decision->details);
-    }
-    json_write_key(out, &first, "events");
-    buffer_append_char(out, '[');
-    for (size_t i = 0; i < decision->count; i++) {
-        buffer_append_string(out, i > 0 ? "," : "");
-        write_event(out, &decision->events[i]);
-    }
-    buffer_append_string(out, "],");
+    result_string(&r, "outcome", decision->rejected ? "rejected" : "accepted");
+    if (decision->rejected)
+        result_text(&r, "reason", decision->reason);
+    result_json(&r, "details?", decision->details);
+    result_list(&r, "events", RESULT_OF(struct append_event, event_members),
+                decision->events, decision->count);
+    buffer_append_char(out, ',');
     if (encode(d, out) != STATUS_OK)
         return STATUS_FAILED;
     buffer_append_char(out, '}');

@@ -1,7 +1,6 @@
 #include "run/supervisor/reload_request.h"
 
 #include "app/ipc/control.h"
-#include "base/json_member.h"
 #include "base/memory.h"
 
 struct reload_waiting {
@@ -35,18 +34,8 @@ void reload_request_answer(struct reload_request *request,
                            const struct reload_answer *answer)
 {
     struct buffer line = BUFFER_EMPTY;
-    bool first = true;
 
-    buffer_append_char(&line, '{');
-    json_member_string(&line, &first, "status", status_word(answer->status));
-    json_member_string(&line, &first, "version", answer->version);
-    json_member_bool(&line, &first, "changed", answer->changed);
-    json_member_string(&line, &first, "changes", answer->changes);
-    json_member_string(&line, &first, "message", answer->message);
-    buffer_append_string(&line, ",\"plan\":");
-    buffer_append_text(&line, answer->plan.len > 0 ? answer->plan
-                                                   : TEXT_LITERAL("[]"));
-    buffer_append_char(&line, '}');
+    result_add(&line, &op_scripts_answer, answer);
     answer_all(request, &line);
     buffer_free(&line);
 }

@@ -6,6 +6,7 @@
 #ifndef HOST_RUN_SUPERVISOR_RELOAD_REQUEST_H
 #define HOST_RUN_SUPERVISOR_RELOAD_REQUEST_H
 
+#include "app/ops/operate/op_scripts.h"
 #include "base/status.h"
 #include "base/text.h"
 
@@ -20,16 +21,6 @@ struct reload_request {
     bool accept;
     bool reported;                  /* log the result even if nothing changed */
     struct reload_waiting *waiting; /* clients; owned until answered */
-};
-
-/** The result of a reload. Strings are borrowed. */
-struct reload_answer {
-    enum status status;
-    const char *version; /* the version that runs now */
-    bool changed;
-    const char *changes;
-    const char *message; /* reason for a refusal, a warning, or empty */
-    struct text plan;    /* a JSON array, or empty */
 };
 
 /** Adds a client that waits for the result. It always gets an answer. */

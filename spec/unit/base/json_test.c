@@ -1,5 +1,6 @@
 #include "base/json.h"
 #include "base/json_member.h"
+#include "base/result.h"
 
 #include <inttypes.h>
 #include <setjmp.h>
@@ -410,16 +411,17 @@ static void a_member_without_a_value_is_null(void **state)
 {
     struct uuid id = {{0}};
     struct buffer out = BUFFER_EMPTY;
+    struct result r = {.out = &out};
     bool first = true;
 
     (void)state;
     json_member_text(&out, &first, "a", TEXT_NONE);
     json_member_text(&out, &first, "b", TEXT_LITERAL(""));
     json_member_string(&out, &first, "c", NULL);
-    json_member_int64_if(&out, &first, "d", false, 7);
-    json_member_int64_if(&out, &first, "e", true, INT64_MIN);
+    result_integer_if(&r, "d|null", false, 7);
+    json_member_int64(&out, &first, "e", INT64_MIN);
     json_member_time(&out, &first, "f", 0);
-    json_member_time_or_null(&out, &first, "g", 0);
+    result_time(&r, "g|null", 0);
     json_member_id(&out, &first, "h", NULL);
     json_member_id(&out, &first, "i", &id);
     json_member_raw(&out, &first, "j", TEXT_NONE);

@@ -2,7 +2,6 @@
 
 #include "app/ops/letters/dead_letter_state.h"
 #include "app/ops/letters/op_dead_letters.h"
-#include "base/json_member.h"
 #include "engine/operate/operate_dead_letters.h"
 
 #include <inttypes.h>
@@ -130,6 +129,14 @@ static enum status write_spec(struct op_call *call, const struct letter *l,
     return status;
 }
 
+static void export_members(struct result *r, const void *value)
+{
+    const struct dead_letter_export *export = value;
+
+    result_text(r, "spec", export->spec);
+    result_texts(r, "notes", export->notes.items, export->notes.count);
+}
+
 static enum status run_export(struct op_call *call, struct diag *diag)
 {
     const struct dead_letter_filter filter = {
@@ -142,7 +149,6 @@ static enum status run_export(struct op_call *call, struct diag *diag)
     struct buffer out = BUFFER_EMPTY;
     struct letters found;
     size_t configured;
-    bool first = true;
     enum status status = operate_list(&call->env, op_text(call, "consumer"),
                                       &filter, 1, DEAD_LETTER_WHOLE,
                                       &call->arena, &found, diag);
@@ -173,10 +179,6 @@ static enum status run_export(struct op_call *call, struct diag *diag)
     if (failure_is_crash(text_of(found.items->reason)))
         op_note(&result->notes, "this message ended its worker, and may also "
                                 "end or hang the test process");
-    buffer_append_char(&call->json, '{');
-    json_member_text(&call->json, &first, "spec", result->spec);
-    op_notes_write(&result->notes, &call->json);
-    buffer_append_char(&call->json, '}');
     return STATUS_OK;
 }
 
@@ -187,6 +189,7 @@ const struct op op_dead_letter_export[] = {
      .params = params,
      .needs = OP_SCRIPTS | OP_LOCAL,
      .check = check_export,
-     .run = run_export},
+     .run = run_export,
+     .result = RESULT_OF(struct dead_letter_export, export_members)},
     {.name = NULL},
 };

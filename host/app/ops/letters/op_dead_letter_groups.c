@@ -1,9 +1,7 @@
 #include "app/ops/letters/op_dead_letter_groups.h"
 
-#include "base/json_member.h"
 #include "engine/operate/operate_dead_letters.h"
 
-#include <inttypes.h>
 #include <stdlib.h>
 
 #define LETTERS_MAX 10000
@@ -30,9 +28,36 @@ static int compare(const void *left, const void *right)
     return order != 0 ? order : text_compare(cause_of(a), cause_of(b));
 }
 
+struct group {
+    struct letter latest;
+    int64_t count;
+};
+
+static void group_members(struct result *r, const void *value)
+{
+    const struct group *group = value;
+
+    result_string(r, "consumer", group->latest.consumer);
+    result_text(r, "cause", cause_of(&group->latest));
+    result_integer(r, "count", group->count);
+    result_string(r, "reason|null", group->latest.reason);
+    result_time(r, "recorded_at", group->latest.recorded_at);
+}
+
+static const struct result_type group_type = RESULT(NULL, struct group,
+                                                    group_members);
+
+static void groups_members(struct result *r, const void *value)
+{
+    const struct letters *letters = value;
+
+    op_items(r, "groups", &group_type);
+    result_integer(r, "grouped", (int64_t)letters->count);
+    result_integer(r, "total", letters->total);
+}
+
 static enum status run_groups(struct op_call *call, struct diag *diag)
 {
-    struct buffer *out = &call->json;
     struct letters letters;
     enum status status = operate_list(&call->env, op_text(call, "consumer"),
                                       &(struct dead_letter_filter){.id = NULL},
@@ -43,25 +68,17 @@ static enum status run_groups(struct op_call *call, struct diag *diag)
         return status;
     if (letters.count > 0)
         qsort(letters.items, letters.count, sizeof(*letters.items), compare);
-    buffer_append_string(out, "{\"groups\":[");
     for (size_t start = 0, end = 0; start < letters.count; start = end) {
         const struct letter *latest = &letters.items[start];
-        bool first = true;
 
         for (; end < letters.count && compare(latest, &letters.items[end]) == 0;
              end++)
             if (letters.items[end].recorded_at > latest->recorded_at)
                 latest = &letters.items[end];
-        buffer_append_string(out, start > 0 ? ",{" : "{");
-        json_member_string(out, &first, "consumer", latest->consumer);
-        json_member_text(out, &first, "cause", cause_of(latest));
-        json_member_int64(out, &first, "count", (int64_t)(end - start));
-        json_member_string(out, &first, "reason", latest->reason);
-        json_member_time(out, &first, "recorded_at", latest->recorded_at);
-        buffer_append_char(out, '}');
+        result_add(&call->items, &group_type,
+                   &(struct group){*latest, (int64_t)(end - start)});
     }
-    buffer_printf(out, "],\"grouped\":%zu,\"total\":%" PRId64 "}",
-                  letters.count, letters.total);
+    op_write(call, &letters);
     return STATUS_OK;
 }
 
@@ -75,6 +92,7 @@ const struct op op_dead_letter_groups[] = {
      .doc = "Count the first 10,000 failed messages by consumer and cause",
      .params = params,
      .needs = OP_DECLARATIONS,
-     .run = run_groups},
+     .run = run_groups,
+     .result = RESULT_OF(struct letters, groups_members)},
     {.name = NULL},
 };

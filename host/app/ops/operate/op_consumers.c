@@ -2,7 +2,6 @@
 
 #include "app/deploy/plan_consumer.h"
 #include "app/ops/operate/op_seek.h"
-#include "app/ops/operate/operate_json.h"
 #include "app/rebuild/side_by_side.h"
 #include "app/status/status_json.h"
 #include "app/status/status_rate.h"
@@ -118,6 +117,35 @@ static enum status run_status(struct op_call *call, struct diag *diag)
     return STATUS_OK;
 }
 
+static void change_members(struct result *r, const void *value)
+{
+    const struct operate_result *c = value;
+
+    result_string(r, "consumer", c->name);
+    result_string(r, "type", c->type);
+    result_bool(r, "changed", c->changed);
+    result_string(r, "state_before", consumer_state_word(c->before));
+    if (result_if(r, c->reason_before != HALT_NONE))
+        result_string(r, "halt_reason_before?",
+                      halt_reason_word(c->reason_before));
+    result_string(r, "state?", c->gone ? NULL : consumer_state_word(c->after));
+    if (result_if(r, !c->gone && c->reason_after != HALT_NONE))
+        result_string(r, "halt_reason?", halt_reason_word(c->reason_after));
+    result_bool(r, "gone", c->gone);
+    result_integer(r, "retried", c->retried);
+    result_integer(r, "undelivered_removed", c->undelivered);
+    result_integer(r, "skips", c->skipped);
+    result_integer(r, "checkpoints_removed", c->checkpoints);
+    result_string(r, "unread_topic?", c->unread);
+    if (result_if(r, c->declaration_accepted))
+        result_bool(r, "declaration_accepted?", true);
+    result_integer_if(r, "incomplete_through?", c->incomplete_through > 0,
+                      c->incomplete_through);
+}
+
+static const struct result_type change_type = RESULT(
+    "ConsumerChange", struct operate_result, change_members);
+
 static enum status finish(struct op_call *call, enum status status)
 {
     const struct operate_result *result = call->data;
@@ -126,7 +154,6 @@ static enum status finish(struct op_call *call, enum status status)
     if (status != STATUS_OK)
         return status;
     call->adopted = result->arena;
-    operate_json_result(&call->json, result);
     return STATUS_OK;
 }
 
@@ -270,10 +297,41 @@ static enum status check_rebuild(struct op_call *call, struct diag *diag)
     return STATUS_OK;
 }
 
+static void rebuild_members(struct result *r, const void *value)
+{
+    const struct op_rebuilt *rebuilt = value;
+    const struct rebuild_report *report = &rebuilt->report;
+    const struct rebuild_result *result = &report->result;
+    const bool by_key = !report->side_by_side && rebuilt->order.keys != NULL;
+
+    result_string(r, "consumer", rebuilt->order.consumer);
+    result_text(r, "key?",
+                by_key && rebuilt->order.keys->recreates
+                    ? rebuilt->order.keys->keys[0]
+                    : TEXT_NONE);
+    result_bool(r, "changed",
+                by_key ? report->rebuilt.keys > 0 : result->changed);
+    result_string(r, "phase?", report->side_by_side ? report->phase : NULL);
+    result_integer_if(r, "messages?", by_key, report->rebuilt.messages);
+    result_integer_if(r, "keys?", by_key, report->rebuilt.keys);
+    result_integer_if(r, "absent?", by_key, report->rebuilt.absent);
+    result_integer_if(r, "skipped?", by_key, report->rebuilt.skipped);
+    if (by_key || report->side_by_side)
+        return;
+    result_string(r, "state_before?", consumer_state_word(result->was));
+    result_string(
+        r, "state?",
+        consumer_state_word(result->changed ? CONSUMER_RUNNING : result->was));
+    result_integer(r, "epoch?", result->epoch);
+    result_integer_if(r, "replay_through?",
+                      result->replay_through != CHECKPOINT_NONE,
+                      result->replay_through);
+    result_string(r, "table?", report->table);
+}
+
 static enum status run_rebuild(struct op_call *call, struct diag *diag)
 {
     struct op_rebuilt *result = op_data(call, sizeof(*result));
-    enum status status;
 
     result->order = (struct rebuild_order){
         .consumer = op_text(call, "consumer"),
@@ -286,11 +344,8 @@ static enum status run_rebuild(struct op_call *call, struct diag *diag)
         .finish = op_flag(call, "finish"),
         .keep_us = op_integer(call, "keep"),
     };
-    status = rebuild_run(call->context.app, &result->order, &result->report,
-                         diag);
-    if (status == STATUS_OK)
-        operate_json_rebuild(&call->json, &result->order, &result->report);
-    return status;
+    return rebuild_run(call->context.app, &result->order, &result->report,
+                       diag);
 }
 
 const struct op op_consumers[] = {
@@ -312,14 +367,16 @@ const struct op op_consumers[] = {
      .path = "/v1/consumers/{consumer}/pause",
      .params = consumer_params,
      .needs = OP_WRITES | OP_DECLARATIONS,
-     .run = run_pause},
+     .run = run_pause,
+     .result = &change_type},
     {.name = "consumers.resume",
      .doc = "Resume a paused or halted consumer",
      .path = "/v1/consumers/{consumer}/resume",
      .params = resume_params,
      .needs = OP_WRITES | OP_DECLARATIONS | OP_STOPPABLE,
      .check = check_resume,
-     .run = run_resume},
+     .run = run_resume,
+     .result = &change_type},
     {.name = "consumers.seek",
      .doc = "Move a paused or halted consumer to another position",
      .path = "/v1/consumers/{consumer}/seek",
@@ -333,12 +390,14 @@ const struct op op_consumers[] = {
      .params = rebuild_params,
      .needs = OP_WRITES | OP_SCRIPTS | OP_BULK,
      .check = check_rebuild,
-     .run = run_rebuild},
+     .run = run_rebuild,
+     .result = RESULT_OF(struct op_rebuilt, rebuild_members)},
     {.name = "consumers.unsubscribe",
      .doc = "Remove a consumer's progress",
      .path = "/v1/consumers/{consumer}/unsubscribe",
      .params = unsubscribe_params,
      .needs = OP_WRITES | OP_DECLARATIONS,
-     .run = run_unsubscribe},
+     .run = run_unsubscribe,
+     .result = &change_type},
     {.name = NULL},
 };

@@ -3,7 +3,6 @@
 #include "app/deploy/plan.h"
 #include "app/ipc/control.h"
 #include "base/json.h"
-#include "base/json_member.h"
 
 /* One host's answer. */
 struct said {
@@ -116,6 +115,32 @@ static enum status hear(void *arg, struct text line, struct diag *diag)
     return status;
 }
 
+static void answer_members(struct result *r, const void *value)
+{
+    const struct reload_answer *answer = value;
+
+    result_string(r, "status", status_word(answer->status));
+    result_string(r, "version|null", answer->version);
+    result_bool(r, "changed", answer->changed);
+    result_string(r, "changes|null", answer->changes);
+    result_string(r, "message|null", answer->message);
+    result_added(r, "plan", &plan_finding_type,
+                 answer->plan.len > 2 ? (struct text){answer->plan.data + 1,
+                                                      answer->plan.len - 2}
+                                      : TEXT_NONE);
+}
+
+const struct result_type op_scripts_answer = RESULT(NULL, struct reload_answer,
+                                                    answer_members);
+
+static void answers_member(struct result *r, const void *value)
+{
+    result_added(r, "", &op_scripts_answer, *(const struct text *)value);
+}
+
+static const struct result_type answers_type = {
+    .size = sizeof(struct text), .members = answers_member, .bare = true};
+
 static enum status run_reload(struct op_call *call, struct diag *diag)
 {
     struct op_reloaded *result = op_data(call, sizeof(*result));
@@ -128,30 +153,42 @@ static enum status run_reload(struct op_call *call, struct diag *diag)
 
     result->hosts = hearing.count;
     result->lines = arena_copy(&call->arena, buffer_text(&hearing.lines));
-    buffer_printf(&call->json, "[%s]", buffer_text(&hearing.json).data);
+    op_write(call, &(struct text){hearing.json.data, hearing.json.len});
     buffer_free(&hearing.json);
     buffer_free(&hearing.lines);
     return status;
 }
 
+static void file_members(struct result *r, const void *value)
+{
+    const struct source_digest *file = value;
+
+    result_string(r, "name", file->file);
+    result_string(r, "digest", file->digest);
+}
+
+struct version {
+    const char *digest;
+    const struct source_digest *files;
+    size_t count;
+};
+
+static void version_members(struct result *r, const void *value)
+{
+    const struct version *v = value;
+
+    result_string(r, "version", v->digest);
+    result_list(r, "files", RESULT_OF(*v->files, file_members), v->files,
+                v->count);
+}
+
 static enum status run_list(struct op_call *call, struct diag *diag)
 {
-    const struct script *script = call->context.app->script;
-    size_t count;
-    const struct source_digest *files = script_files(script, &count);
+    struct version *version = op_data(call, sizeof(*version));
 
     (void)diag;
-    buffer_printf(&call->json, "{\"version\":\"%s\",\"files\":[",
-                  script_version(script));
-    for (size_t i = 0; i < count; i++) {
-        bool first = true;
-
-        buffer_append_string(&call->json, i > 0 ? ",{" : "{");
-        json_member_string(&call->json, &first, "name", files[i].file);
-        json_member_string(&call->json, &first, "digest", files[i].digest);
-        buffer_append_char(&call->json, '}');
-    }
-    buffer_append_string(&call->json, "]}");
+    version->digest = script_version(call->context.app->script);
+    version->files = script_files(call->context.app->script, &version->count);
     return STATUS_OK;
 }
 
@@ -167,11 +204,13 @@ const struct op op_scripts[] = {
      .doc = "Show the version and the files of the live scripts",
      .params = op_no_params,
      .needs = OP_SCRIPTS,
-     .run = run_list},
+     .run = run_list,
+     .result = RESULT_OF(struct version, version_members)},
     {.name = "scripts.reload",
      .doc = "Reload the scripts in the hosts on this machine",
      .params = reload_params,
      .needs = OP_WRITES,
-     .run = run_reload},
+     .run = run_reload,
+     .result = &answers_type},
     {.name = NULL},
 };

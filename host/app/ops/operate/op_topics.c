@@ -1,6 +1,5 @@
 #include "app/ops/operate/op_topics.h"
 
-#include "base/json_member.h"
 #include "base/system.h"
 
 #include <inttypes.h>
@@ -14,14 +13,44 @@ static const struct op_param off_params[] = {
     {.name = NULL},
 };
 
-static void begin_topic(struct buffer *out, bool *first, const char *projection)
+static void topic_member(struct result *r, struct text projection)
 {
     struct buffer name = BUFFER_EMPTY;
 
-    buffer_printf(&name, TOPIC_READ_MODEL "%s", projection);
-    buffer_append_char(out, '{');
-    json_member_text(out, first, "topic", buffer_text(&name));
+    buffer_append_string(&name, TOPIC_READ_MODEL);
+    buffer_append_text(&name, projection);
+    result_text(r, "topic", buffer_text(&name));
     buffer_free(&name);
+}
+
+static void row_members(struct result *r, const void *value)
+{
+    const struct read_model_topic_row *row = value;
+
+    topic_member(r, row->projection);
+    result_time(r, "on_since|null", row->on_at);
+    result_bool(r, "filled", row->filled);
+    result_time(r, "off_since|null", row->off_at);
+}
+
+static void list_member(struct result *r, const void *value)
+{
+    const struct op_topic_list *list = value;
+
+    result_list(r, "", RESULT_OF(*list->rows, row_members), list->rows,
+                list->count);
+}
+
+static const struct result_type list_type = {
+    .size = sizeof(struct op_topic_list), .members = list_member, .bare = true};
+
+static void off_members(struct result *r, const void *value)
+{
+    const struct op_topic_off *off = value;
+
+    topic_member(r, text_of(off->projection));
+    result_bool(r, "changed", off->changed);
+    result_integer(r, "deleted", off->deleted);
 }
 
 struct listing {
@@ -35,14 +64,7 @@ static void take_row(void *arg, const struct read_model_topic_row *row)
     struct op_topic_list *list = listing->list;
     struct op_call *call = listing->call;
     struct text projection = arena_copy(&call->arena, row->projection);
-    bool first = true;
 
-    buffer_append_string(&call->json, list->count > 0 ? "," : "");
-    begin_topic(&call->json, &first, projection.data);
-    json_member_time_or_null(&call->json, &first, "on_since", row->on_at);
-    json_member_bool(&call->json, &first, "filled", row->filled);
-    json_member_time_or_null(&call->json, &first, "off_since", row->off_at);
-    buffer_append_char(&call->json, '}');
     list->rows = arena_grow(&call->arena, list->rows, list->count,
                             sizeof(*row));
     list->rows[list->count] = *row;
@@ -52,13 +74,9 @@ static void take_row(void *arg, const struct read_model_topic_row *row)
 static enum status run_list(struct op_call *call, struct diag *diag)
 {
     struct listing listing = {call, op_data(call, sizeof(*listing.list))};
-    enum status status;
 
-    buffer_append_char(&call->json, '[');
-    status = read_model_off_list(call->env.db, call->env.catalog, take_row,
-                                 &listing, diag);
-    buffer_append_char(&call->json, ']');
-    return status;
+    return read_model_off_list(call->env.db, call->env.catalog, take_row,
+                               &listing, diag);
 }
 
 struct search {
@@ -195,7 +213,7 @@ static enum status run_off(struct op_call *call, struct diag *diag)
 {
     struct op_topic_off *off = op_data(call, sizeof(*off));
     const char *name = read_model_topic_projection(op_text(call, "topic"));
-    bool declared, first = true;
+    bool declared;
     enum status status;
 
     if (name == NULL)
@@ -218,10 +236,6 @@ static enum status run_off(struct op_call *call, struct diag *diag)
         return status;
     off->projection = name;
     off->changed |= off->deleted > 0;
-    begin_topic(&call->json, &first, name);
-    json_member_bool(&call->json, &first, "changed", off->changed);
-    json_member_int64(&call->json, &first, "deleted", off->deleted);
-    buffer_append_char(&call->json, '}');
     return STATUS_OK;
 }
 
@@ -229,12 +243,14 @@ const struct op op_topics[] = {
     {.name = "topics.list",
      .doc = "List read-model topics",
      .params = op_no_params,
-     .run = run_list},
+     .run = run_list,
+     .result = &list_type},
     {.name = "topics.off",
      .doc = "Switch a read-model topic off and delete its messages",
      .path = "/v1/topics/{topic}/off",
      .params = off_params,
      .needs = OP_WRITES | OP_DECLARATIONS | OP_STOPPABLE,
-     .run = run_off},
+     .run = run_off,
+     .result = RESULT_OF(struct op_topic_off, off_members)},
     {.name = NULL},
 };

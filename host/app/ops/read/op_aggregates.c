@@ -2,7 +2,6 @@
 
 #include "app/archived_reads.h"
 #include "app/command/command_run.h"
-#include "base/json_member.h"
 
 static const struct op_param params[] = {
     OP_PARAM_REQUIRED("aggregate", "the name of the aggregate"),
@@ -60,15 +59,30 @@ static enum status load(struct op_call *call, const struct declaration *d,
     return status;
 }
 
+static void state_members(struct result *r, const void *value)
+{
+    const struct aggregate_state *state = value;
+    const struct op_call *call = r->context;
+
+    result_string(r, "aggregate",
+                  call != NULL ? op_text(call, "aggregate") : NULL);
+    result_string(r, "id", call != NULL ? op_text(call, "id") : NULL);
+    result_json(r, "state", state->json);
+    result_integer(r, "version", state->version);
+    result_integer(r, "loaded", state->loaded);
+    result_integer_if(r, "snapshot|null", state->snapshot >= 0,
+                      state->snapshot);
+    if (result_if(r, state->closed))
+        result_bool(r, "closed?", true);
+}
+
 static enum status run(struct op_call *call, struct diag *diag)
 {
     struct aggregate_state *state = op_data(call, sizeof(*state));
-    struct buffer *out = &call->json;
     const struct declaration *d = NULL;
     size_t count = 0;
     const struct declaration *list = script_aggregates(
         call->context.app->script, &count);
-    bool first = true;
     enum status status = aggregate_find(
         list, count, text_of(op_text(call, "aggregate")), &d, diag);
 
@@ -83,17 +97,6 @@ static enum status run(struct op_call *call, struct diag *diag)
         return diag_set(diag, STATUS_FAILED,
                         "aggregate '%s' has no events with the id '%s'",
                         d->name, op_text(call, "id"));
-    buffer_append_char(out, '{');
-    json_member_string(out, &first, "aggregate", d->name);
-    json_member_string(out, &first, "id", op_text(call, "id"));
-    json_member_raw(out, &first, "state", state->json);
-    json_member_int64(out, &first, "version", state->version);
-    json_member_int64(out, &first, "loaded", state->loaded);
-    json_member_int64_if(out, &first, "snapshot", state->snapshot >= 0,
-                         state->snapshot);
-    if (state->closed)
-        json_member_bool(out, &first, "closed", true);
-    buffer_append_char(out, '}');
     return STATUS_OK;
 }
 
@@ -103,6 +106,7 @@ const struct op op_aggregates[] = {
      .params = params,
      .needs = OP_SCRIPTS,
      .check = check,
-     .run = run},
+     .run = run,
+     .result = RESULT_OF(struct aggregate_state, state_members)},
     {.name = NULL},
 };

@@ -1,199 +1,188 @@
 #include "app/ops/read/op_declarations.h"
 
 #include "app/ops/read/read_progress.h"
-#include "base/json.h"
-#include "base/json_member.h"
 #include "base/telemetry/metrics.h"
 #include "model/saga/saga_steps.h"
 #include "script/vm/source_bundle.h"
 
-#include <inttypes.h>
+/* One declaration of any kind. */
+struct listed {
+    const char *name, *kind, *file;
+    int line;
+    const struct declaration *d; /* if it has handlers */
+    bool consumes, decides;
+    const struct publisher *publisher;
+    const char *address, *target;
+};
 
-/* Opens the next object of an array. */
-static void open_item(struct buffer *out, const char *name)
+static void field_members(struct result *r, const void *value)
 {
-    buffer_append_string(out, out->data[out->len - 1] == '[' ? "{\"name\":"
-                                                             : ",{\"name\":");
-    json_write_string(out, text_of(name));
+    const struct declaration_field *field = value;
+
+    result_string(r, "name", field->name);
+    result_string(r, "type", declaration_field_word(field->type));
 }
 
-static void open_declaration(struct buffer *out, const char *kind,
-                             const char *name, const char *file, int line)
+static void step_members(struct result *r, const void *value)
 {
-    bool first = false;
+    const struct saga_step_rule *step = value;
 
-    open_item(out, name);
-    json_member_string(out, &first, "kind", kind);
-    json_member_string(out, &first, "file", file);
-    json_member_int64(out, &first, "line", line);
+    result_text(r, "name", step->name);
+    result_text(r, "aggregate?", step->forward.aggregate);
+    if (result_if(r, step->forward.aggregate.data == NULL))
+        result_text(r, "publisher?", step->forward.to);
+    result_text(r, "command", step->forward.command);
+    result_bool(r, "pivot", step->pivot);
+    if (!result_if(r, step->compensated))
+        return;
+    result_text(r, "compensation?", step->back.command);
+    result_text(r, "compensation_aggregate?", step->back.aggregate);
+    if (result_if(r, step->back.aggregate.data == NULL))
+        result_text(r, "compensation_publisher?", step->back.to);
 }
 
-static void write_texts(struct buffer *out, const char *key,
-                        const struct text *texts, size_t count)
+static void declaration_members(struct result *r, const void *value)
 {
-    buffer_printf(out, ",\"%s\":[", key);
-    for (size_t i = 0; i < count; i++) {
-        buffer_append_string(out, i > 0 ? "," : "");
-        json_write_string(out, texts[i]);
-    }
-    buffer_append_char(out, ']');
+    static const struct declaration none;
+    const struct listed *item = value;
+    const struct declaration *d = item->d != NULL ? item->d : &none;
+    /* Only the scheme is shown, because a URL may contain a secret. */
+    const struct text scheme = {
+        item->address, item->address != NULL ? strcspn(item->address, ":") : 0};
+
+    result_string(r, "name", item->name);
+    result_string(r, "kind", item->kind);
+    result_string(r, "file", item->file);
+    result_integer(r, "line", item->line);
+    result_string(r, "source?", item->consumes ? d->source : NULL);
+    if (result_if(r, item->consumes && d->nsources > 1))
+        result_words(r, "sources?", d->sources, d->nsources);
+    if (result_if(r, item->consumes && d->topic))
+        result_bool(r, "topic?", true);
+    result_string(r, "publisher?",
+                  item->publisher != NULL ? item->publisher->name : NULL);
+    if (result_if(r, item->d != NULL))
+        result_texts(r, "types?", d->types, d->ntypes);
+    if (result_if(r, item->decides))
+        result_texts(r, "commands?", d->commands, d->ncommands);
+    result_text(r, "transport?", scheme);
+    result_string(r, "target?", item->target);
+    if (!result_if(r, item->consumes))
+        return;
+    result_list(r, "fields?", RESULT_OF(*d->fields, field_members), d->fields,
+                d->nfields);
+    result_list(r, "steps?", RESULT_OF(*d->steps, step_members), d->steps,
+                d->nsteps);
 }
 
-static void write_consumer(struct op_call *call, const struct declaration *d)
+static const struct result_type declaration_type = RESULT(
+    "Declaration", struct listed, declaration_members);
+
+static void add(struct op_call *call, const struct listed *item)
 {
-    struct buffer *out = &call->json;
-    bool first = false;
-
-    open_declaration(out, declaration_kind_word(d->kind), d->name, d->file,
-                     d->line);
-    json_member_string(out, &first, "source", d->source);
-    declaration_write_sources(d, out);
-    if (d->topic)
-        json_member_bool(out, &first, "topic", true);
-    if (d->publisher != NULL)
-        json_member_string(out, &first, "publisher", d->publisher->name);
-    write_texts(out, "types", d->types, d->ntypes);
-    buffer_append_string(out, ",\"fields\":[");
-    for (size_t i = 0; i < d->nfields; i++) {
-        open_item(out, d->fields[i].name);
-        json_member_string(out, &first, "type",
-                           declaration_field_word(d->fields[i].type));
-        buffer_append_char(out, '}');
-    }
-    buffer_append_string(out, "],\"steps\":[");
-    for (size_t i = 0; i < d->nsteps; i++) {
-        const struct saga_step_rule *step = &d->steps[i];
-
-        open_item(out, arena_string(&call->arena, step->name));
-        if (step->forward.aggregate.data != NULL)
-            json_member_text(out, &first, "aggregate", step->forward.aggregate);
-        else
-            json_member_text(out, &first, "publisher", step->forward.to);
-        json_member_text(out, &first, "command", step->forward.command);
-        json_member_bool(out, &first, "pivot", step->pivot);
-        if (step->compensated) {
-            json_member_text(out, &first, "compensation", step->back.command);
-            if (step->back.aggregate.data != NULL)
-                json_member_text(out, &first, "compensation_aggregate",
-                                 step->back.aggregate);
-            else
-                json_member_text(out, &first, "compensation_publisher",
-                                 step->back.to);
-        }
-        buffer_append_char(out, '}');
-    }
-    buffer_append_string(out, "]}");
+    result_add(&call->items, &declaration_type, item);
 }
 
-static void write_typed_listeners(struct buffer *out,
-                                  const struct event_types *types)
+static void add_handlers(struct op_call *call, const struct script *script)
 {
-    for (size_t i = 0; i < types->nlisteners; i++) {
-        const struct declaration *d = &types->listeners[i];
+    const struct event_types *types = script_event_types(script);
+    size_t count;
+    const struct declaration *d = script_aggregates(script, &count);
 
-        open_declaration(out,
-                         d->delivery.mode == DELIVERY_SYNC
-                             ? "sync_listener"
-                             : "deferred_listener",
-                         d->name, d->file, d->line);
-        write_texts(out, "types", d->types, d->ntypes);
-        buffer_append_char(out, '}');
-    }
+    for (; count-- > 0; d++)
+        add(call,
+            &(struct listed){d->name, d->by_tags ? "decision" : "aggregate",
+                             d->file, d->line, d, .decides = true,
+                             .target = TOPIC_EVENT_STORE});
+    for (d = script_declarations(script, &count); count-- > 0; d++)
+        add(call, &(struct listed){d->name, declaration_kind_word(d->kind),
+                                   d->file, d->line, d, .consumes = true,
+                                   .publisher = d->publisher});
+    for (d = types->listeners, count = types->nlisteners; count-- > 0; d++)
+        add(call, &(struct listed){d->name,
+                                   d->delivery.mode == DELIVERY_SYNC
+                                       ? "sync_listener"
+                                       : "deferred_listener",
+                                   d->file, d->line, .d = d});
 }
 
-/* Writes only the scheme of the address, because a URL may contain a secret. */
-static void write_transport(struct buffer *out, const char *address)
-{
-    bool first = false;
-
-    json_member_text(out, &first, "transport",
-                     (struct text){address, strcspn(address, ":")});
-}
-
-static void write_endpoints(struct buffer *out, const struct script *script)
+static void add_endpoints(struct op_call *call, const struct script *script)
 {
     const struct publishers *publishers = script_publishers(script);
     const struct inbox_declarations *inboxes = script_inboxes(script);
-    bool first = false;
 
     for (size_t i = 0; i < publishers->count; i++) {
         const struct publisher *p = &publishers->items[i];
 
-        open_declaration(out, "publisher", p->name, p->file, p->line);
-        write_transport(out, p->to != NULL ? p->to : "function");
-        buffer_append_char(out, '}');
+        add(call,
+            &(struct listed){p->name, "publisher", p->file, p->line,
+                             .address = p->to != NULL ? p->to : "function"});
     }
     for (size_t i = 0; i < publishers->noutboxes; i++) {
         const struct foreign_outbox *o = &publishers->outboxes[i];
 
-        open_declaration(out, "outbox", o->name, o->file, o->line);
-        json_member_string(out, &first, "publisher", o->publisher->name);
-        buffer_append_char(out, '}');
+        add(call, &(struct listed){o->name, "outbox", o->file, o->line,
+                                   .publisher = o->publisher});
     }
     for (size_t i = 0; i < script_sources(script)->count; i++) {
         const struct source_declaration *s = &script_sources(script)->items[i];
+        const char *layout = s->text[SOURCE_LAYOUT];
 
-        open_declaration(out, "source", s->text[SOURCE_NAME],
-                         s->text[SOURCE_FILE], s->line);
-        json_member_string(
-            out, &first, "transport",
-            s->text[SOURCE_LAYOUT] != NULL ? s->text[SOURCE_LAYOUT] : "table");
-        buffer_append_char(out, '}');
+        add(call, &(struct listed){
+                      s->text[SOURCE_NAME], "source", s->text[SOURCE_FILE],
+                      s->line, .address = layout != NULL ? layout : "table"});
     }
     for (size_t i = 0; i < inboxes->count; i++) {
         const struct inbox_declaration *in = &inboxes->items[i];
 
-        open_declaration(out, "inbox", in->name, in->file, in->line);
-        write_transport(out, in->from);
-        json_member_string(out, &first, "target",
-                           in->aggregate != NULL ? TOPIC_EVENT_STORE
-                                                 : TOPIC_EVENT_CAPTURE);
-        buffer_append_char(out, '}');
+        add(call, &(struct listed){in->name, "inbox", in->file, in->line,
+                                   .address = in->from,
+                                   .target = in->aggregate != NULL
+                                                 ? TOPIC_EVENT_STORE
+                                                 : TOPIC_EVENT_CAPTURE});
     }
 }
 
-/* Lists the event types that have a subject, and the member that holds it. */
-static void write_personal(struct buffer *out, const struct event_types *types)
+/* An event type that has a subject, and the member that holds it. */
+static void personal_members(struct result *r, const void *value)
 {
-    for (size_t i = 0; i < types->count; i++) {
-        const struct event_personal *personal = types->items[i].personal;
-        bool first = true;
+    const struct event_type *type = value;
+    const struct event_personal *personal = type->personal;
 
-        if (personal == NULL || personal->subject.data == NULL)
-            continue;
-        buffer_append_string(out, out->data[out->len - 1] == '[' ? "{" : ",{");
-        json_member_string(out, &first, "type", types->items[i].name);
-        json_member_text(out, &first, "tag", personal->subject);
-        json_member_text(out, &first, "member", personal->member);
-        buffer_append_char(out, '}');
-    }
+    result_string(r, "type", type->name);
+    result_text(r, "tag", personal != NULL ? personal->subject : TEXT_NONE);
+    result_text(r, "member|null",
+                personal != NULL ? personal->member : TEXT_NONE);
+}
+
+static void list_members(struct result *r, const void *value)
+{
+    const struct event_types *types = value;
+    const struct result_type personal = RESULT(NULL, struct event_type,
+                                               personal_members);
+    struct buffer items = BUFFER_EMPTY;
+
+    for (size_t i = 0; i < types->count; i++)
+        if (types->items[i].personal != NULL &&
+            types->items[i].personal->subject.data != NULL)
+            result_add(&items, &personal, &types->items[i]);
+    op_items(r, "declarations", &declaration_type);
+    result_added(r, "personal", &personal, buffer_text(&items));
+    buffer_free(&items);
 }
 
 static enum status run_list(struct op_call *call, struct diag *diag)
 {
-    const struct script *script = call->context.app->script;
-    struct buffer *out = &call->json;
-    size_t count;
-    const struct declaration *d = script_aggregates(script, &count);
-
     (void)diag;
-    buffer_append_string(out, "{\"declarations\":[");
-    for (size_t i = 0; i < count; i++) {
-        open_declaration(out, d[i].by_tags ? "decision" : "aggregate",
-                         d[i].name, d[i].file, d[i].line);
-        write_texts(out, "types", d[i].types, d[i].ntypes);
-        write_texts(out, "commands", d[i].commands, d[i].ncommands);
-        buffer_append_string(out, ",\"target\":\"" TOPIC_EVENT_STORE "\"}");
-    }
-    d = script_declarations(script, &count);
-    for (size_t i = 0; i < count; i++)
-        write_consumer(call, &d[i]);
-    write_typed_listeners(out, script_event_types(script));
-    write_endpoints(out, script);
-    buffer_append_string(out, "],\"personal\":[");
-    write_personal(out, script_event_types(script));
-    buffer_append_string(out, "]}");
+    add_handlers(call, call->context.app->script);
+    add_endpoints(call, call->context.app->script);
+    call->data = script_event_types(call->context.app->script);
     return STATUS_OK;
+}
+
+static void source_member(struct result *r, const void *value)
+{
+    result_text(r, "source", *(const struct text *)value);
 }
 
 /* Returns a script's source from the loaded scripts, so that a requested name
@@ -220,9 +209,7 @@ static enum status run_source(struct op_call *call, struct diag *diag)
                 ascii[i] = '?';
         source.data = ascii;
     }
-    buffer_append_char(&call->json, '{');
-    json_member_text(&call->json, &(bool){true}, "source", source);
-    buffer_append_char(&call->json, '}');
+    op_write(call, &source);
     source_set_free(set);
     if (call->missing)
         return diag_set(diag, STATUS_FAILED,
@@ -231,10 +218,23 @@ static enum status run_source(struct op_call *call, struct diag *diag)
     return STATUS_OK;
 }
 
+struct positions {
+    int64_t *items;
+    size_t count;
+};
+
+static void checkpoints_member(struct result *r, const void *value)
+{
+    const struct positions *all = value;
+
+    result_integers(r, "checkpoints", all->items, all->count);
+}
+
 static enum status run_checkpoints(struct op_call *call, struct diag *diag)
 {
     struct application *app = call->context.app;
     const char *name = op_text(call, "consumer");
+    struct positions *all = op_data(call, sizeof(*all));
     struct read_progress progress;
     size_t count, i = 0;
     const struct declaration *list = script_declarations(app->script, &count);
@@ -249,37 +249,51 @@ static enum status run_checkpoints(struct op_call *call, struct diag *diag)
     status = read_progress_load(&progress, app, &list[i], &call->arena, diag);
     if (status != STATUS_OK)
         return status;
-    buffer_append_string(&call->json, "{\"checkpoints\":[");
-    for (int p = 0; p < app->settings->partitions; p++)
-        buffer_printf(&call->json, "%s%" PRId64, p > 0 ? "," : "",
-                      progress.partitions[p].checkpoint);
-    buffer_append_string(&call->json, "]}");
+    all->count = (size_t)app->settings->partitions;
+    all->items = arena_alloc(&call->arena, all->count * sizeof(int64_t));
+    for (size_t p = 0; p < all->count; p++)
+        all->items[p] = progress.partitions[p].checkpoint;
     return STATUS_OK;
 }
 
-/* `target` is KIND:NAME. */
-static void write_connection(void *arg, const char *source, const char *target,
-                             int64_t count)
-{
-    struct buffer *out = arg;
-    size_t len = strcspn(target, ":");
-    bool first = true;
+struct connection {
+    const char *source, *target; /* `target` is KIND:NAME */
+    int64_t count;
+};
 
-    buffer_append_string(out, out->data[out->len - 1] == '[' ? "{" : ",{");
-    json_member_string(out, &first, "consumer", source);
-    json_member_text(out, &first, "kind", (struct text){target, len});
-    json_member_string(out, &first, "target", target + len + 1);
-    json_member_int64(out, &first, "count", count);
-    buffer_append_char(out, '}');
+static void connection_members(struct result *r, const void *value)
+{
+    const struct connection *c = value;
+    const char *target = c->target != NULL ? c->target : ":";
+    const size_t len = strcspn(target, ":");
+
+    result_string(r, "consumer", c->source);
+    result_text(r, "kind", (struct text){target, len});
+    result_string(r, "target", target + len + 1);
+    result_integer(r, "count", c->count);
+}
+
+static const struct result_type connection_type = RESULT(
+    NULL, struct connection, connection_members);
+
+static void add_connection(void *items, const char *source, const char *target,
+                           int64_t count)
+{
+    result_add(items, &connection_type,
+               &(struct connection){source, target, count});
+}
+
+static void connections_member(struct result *r, const void *value)
+{
+    (void)value;
+    op_items(r, "connections", &connection_type);
 }
 
 static enum status run_connections(struct op_call *call, struct diag *diag)
 {
     (void)diag;
-    buffer_append_string(&call->json, "{\"connections\":[");
     metrics_each(call->context.app->telemetry.metrics, METRIC_HANDLER_EFFECTS,
-                 write_connection, &call->json);
-    buffer_append_string(&call->json, "]}");
+                 add_connection, &call->items);
     return STATUS_OK;
 }
 
@@ -298,21 +312,25 @@ const struct op op_declarations[] = {
      .doc = "List the declarations of the live scripts",
      .params = op_no_params,
      .needs = OP_SCRIPTS,
-     .run = run_list},
+     .run = run_list,
+     .result = RESULT_OF(struct event_types, list_members)},
     {.name = "connections.list",
      .doc = "Count the effects of handlers by target since the host started",
      .params = op_no_params,
-     .run = run_connections},
+     .run = run_connections,
+     .result = RESULT_OF(char, connections_member)},
     {.name = "scripts.source",
      .doc = "Show the text of a live script",
      .params = source_params,
      .needs = OP_SCRIPTS,
-     .run = run_source},
+     .run = run_source,
+     .result = RESULT_OF(struct text, source_member)},
     {.name = "consumers.checkpoints",
      .doc = "List the saved checkpoints of a consumer, by partition",
      .path = "/v1/consumers/{consumer}/checkpoints",
      .params = consumer_params,
      .needs = OP_SCRIPTS,
-     .run = run_checkpoints},
+     .run = run_checkpoints,
+     .result = RESULT_OF(struct positions, checkpoints_member)},
     {.name = NULL},
 };

@@ -5,8 +5,6 @@
 #include "base/json.h"
 #include "base/sizes.h"
 
-#include <inttypes.h>
-
 /* Time limit of one search. Correlation ids, texts and times have no index, so
  * a long search returns early with a cursor. */
 #define SEARCH_US (CLOCK_SECOND / 2)
@@ -81,9 +79,7 @@ static void take(struct op_call *call, struct op_event_reader *reader,
 
         if (!matches(&search, m) || (id != NULL && !correlates(m, id)))
             continue;
-        if (reader->limit < op_integer(call, "limit"))
-            buffer_append_string(&call->json, ",\n");
-        op_events_json(&call->json, m);
+        result_add(&call->items, &op_events_event, m);
         if (--reader->limit == 0 && i > 0)
             reader->upto = page->messages[i - 1].position;
     }
@@ -104,7 +100,6 @@ static enum status run_search(struct op_call *call, struct diag *diag)
         status = op_events_refresh(&reader, app, diag);
     if (reader.upto >= op_integer(call, "before"))
         reader.upto = op_integer(call, "before") - 1;
-    buffer_append_string(&call->json, "{\"events\":[");
     while (status == STATUS_OK && reader.upto > 0 && reader.limit > 0) {
         const struct event_range range = {
             .after = reader.upto > width ? reader.upto - width : 0,
@@ -122,14 +117,14 @@ static enum status run_search(struct op_call *call, struct diag *diag)
             continue;
         }
         take(call, &reader, &page, range.after);
-        if (clock_monotonic() > deadline || call->json.len >= reader.page_bytes)
+        if (clock_monotonic() > deadline ||
+            call->items.len >= reader.page_bytes)
             break;
         if (page.count < SIZE(SEARCH_PAGE_MESSAGES) / 2 &&
             width < INT64_MAX / 2)
             width *= 2;
     }
-    buffer_printf(&call->json, "],\"next\":%" PRId64 ",\"more\":%s}",
-                  reader.upto + 1, reader.upto > 0 ? "true" : "false");
+    op_write(call, &(struct op_event_cursor){reader.upto + 1, reader.upto > 0});
     event_page_free(&page);
     return status;
 }
@@ -146,6 +141,7 @@ const struct op op_event_search[] = {
      .doc = "Search a topic, newest messages first",
      .params = params,
      .check = check_search,
-     .run = run_search},
+     .run = run_search,
+     .result = &op_events_result},
     {.name = NULL},
 };

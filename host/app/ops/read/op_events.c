@@ -3,14 +3,10 @@
 #include "app/ops/read/op_read_models.h"
 #include "app/ops/read/op_tags.h"
 #include "app/table_sources.h"
-#include "base/json.h"
-#include "base/json_member.h"
 #include "base/sizes.h"
 #include "store/topic/high_water_mark.h"
 #include "store/topic/models/read_model_switch.h"
 #include "store/topic/topic_mark.h"
-
-#include <inttypes.h>
 
 const char *const op_events_starts[] = {"beginning", "end", NULL};
 
@@ -30,50 +26,54 @@ static const struct op_param params[] = {
     {.name = NULL},
 };
 
-/* Copies the JSON as is, but turns line breaks into spaces to keep one line. */
-void op_events_document(struct buffer *out, bool *first, const char *key,
-                        struct text json)
+void op_events_one_line(struct buffer *out, size_t start)
 {
-    size_t start;
-
-    json_write_key(out, first, key);
-    if (json.data == NULL) {
-        buffer_append_string(out, "null");
-        return;
-    }
-    start = out->len;
-    buffer_append_text(out, json);
-    for (size_t i = start; i < out->len; i++) {
+    for (size_t i = start; i < out->len; i++)
         if (out->data[i] == '\n' || out->data[i] == '\r')
             out->data[i] = ' ';
-    }
 }
 
-void op_events_json(struct buffer *out, const struct message *message)
+static void event_members(struct result *r, const void *value)
 {
-    bool first = true;
+    const struct message *m = value;
+    size_t start;
 
-    buffer_append_char(out, '{');
-    json_member_int64(out, &first, "position", message->position);
-    json_member_id(out, &first, "id", &message->id);
-    json_member_text(out, &first, "type", message->type);
-    json_member_int64(out, &first, "revision", message->revision);
-    json_member_text(out, &first, "key", message->key);
-    json_member_int64(out, &first, "partition", message->partition);
-    if (message->aggregate_id.data != NULL ||
-        message->aggregate_type.data != NULL) {
-        json_member_text(out, &first, "aggregate_type",
-                         message->aggregate_type);
-        json_member_text(out, &first, "aggregate_id", message->aggregate_id);
-        json_member_int64(out, &first, "sequence", message->sequence);
+    result_integer(r, "position", m->position);
+    result_id(r, "id", &m->id);
+    result_text(r, "type", m->type);
+    result_integer(r, "revision", m->revision);
+    result_text(r, "key|null", m->key);
+    result_integer(r, "partition", m->partition);
+    if (result_if(r, m->aggregate_id.data != NULL ||
+                         m->aggregate_type.data != NULL)) {
+        result_text(r, "aggregate_type?|null", m->aggregate_type);
+        result_text(r, "aggregate_id?|null", m->aggregate_id);
+        result_integer(r, "sequence?", m->sequence);
     }
-    op_events_document(out, &first, "payload", message->payload);
-    op_events_document(out, &first, "metadata", message->metadata);
-    json_member_time(out, &first, "occurred_at", message->occurred_at);
-    if (message->flaw.data != NULL)
-        json_member_text(out, &first, "error", message->flaw);
-    buffer_append_char(out, '}');
+    start = r->out->len;
+    result_json(r, "payload", m->payload);
+    result_json(r, "metadata", m->metadata);
+    op_events_one_line(r->out, start);
+    result_time(r, "occurred_at", m->occurred_at);
+    result_text(r, "error?", m->flaw);
 }
+
+const struct result_type op_events_event = {.name = "Event",
+                                            .size = sizeof(struct message),
+                                            .members = event_members,
+                                            .own_line = true};
+
+static void page_members(struct result *r, const void *value)
+{
+    const struct op_event_cursor *cursor = value;
+
+    op_items(r, "events", &op_events_event);
+    result_integer(r, "next", cursor->next);
+    result_bool(r, "more", cursor->more);
+}
+
+const struct result_type op_events_result = RESULT(
+    "EventPage", struct op_event_cursor, page_members);
 
 static bool is_among(struct text text, const struct text *texts, size_t count)
 {
@@ -257,21 +257,16 @@ enum status op_events_page(struct op_call *call, struct application *app,
                            struct op_event_reader reader, struct diag *diag)
 {
     struct event_page page = {.arena = ARENA_EMPTY};
-    size_t count = 0;
     enum status status = op_events_refresh(&reader, app, diag);
 
-    buffer_clear(&call->json);
-    buffer_append_string(&call->json, "{\"events\":[");
     while (status == STATUS_OK && reader.after < reader.upto &&
-           reader.limit > 0 && call->json.len < SIZE(EVENTS_PAGE_BYTES)) {
+           reader.limit > 0 && call->items.len < SIZE(EVENTS_PAGE_BYTES)) {
         status = op_events_next(&reader, app, &page, diag);
-        for (size_t i = 0; status == STATUS_OK && i < page.count; i++) {
-            buffer_append_string(&call->json, count++ > 0 ? ",\n" : "");
-            op_events_json(&call->json, &page.messages[i]);
-        }
+        for (size_t i = 0; status == STATUS_OK && i < page.count; i++)
+            result_add(&call->items, &op_events_event, &page.messages[i]);
     }
-    buffer_printf(&call->json, "],\"next\":%" PRId64 ",\"more\":%s}",
-                  reader.after, reader.after < reader.upto ? "true" : "false");
+    op_write(call, &(struct op_event_cursor){reader.after,
+                                             reader.after < reader.upto});
     event_page_free(&page);
     /* If the topic was renamed during the read, the `next` position would skip
      * unread messages. */
@@ -293,6 +288,7 @@ const struct op op_events[] = {
      .doc = "List the messages of a topic",
      .params = params,
      .check = op_events_check,
-     .run = run_list},
+     .run = run_list,
+     .result = &op_events_result},
     {.name = NULL},
 };

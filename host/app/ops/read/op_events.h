@@ -67,10 +67,18 @@ enum status op_events_page(struct op_call *call, struct application *app,
                            struct op_event_reader reader,
                            struct diag *diag) MUST_CHECK;
 
-/** Appends a message as a JSON object on one line. */
-void op_events_json(struct buffer *out, const struct message *message);
-/** Like json_member_raw, with line breaks replaced by spaces. */
-void op_events_document(struct buffer *out, bool *first, const char *key,
-                        struct text json);
+/** A struct message, on one line. */
+extern const struct result_type op_events_event;
+
+/** The value of op_events_result. The events are in call->items. */
+struct op_event_cursor {
+    int64_t next;
+    bool more;
+};
+
+extern const struct result_type op_events_result;
+
+/** Replaces the line breaks of the JSON from `start` with spaces. */
+void op_events_one_line(struct buffer *out, size_t start);
 
 #endif

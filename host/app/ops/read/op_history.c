@@ -3,8 +3,6 @@
 #include "app/ops/read/op_events.h"
 #include "app/ops/read/op_read_models.h"
 #include "app/ops/replay/state_diff.h"
-#include "base/json.h"
-#include "base/json_member.h"
 #include "base/sizes.h"
 
 #include <errno.h>
@@ -108,32 +106,30 @@ static void add_change(void *arg, struct text path, struct text before,
         arena_copy(arena, after)};
 }
 
-static void write_entry(struct buffer *out, const struct history_entry *entry,
-                        const struct message *message)
+static void change_members(struct result *r, const void *value)
 {
-    bool first = false;
+    const struct history_change *change = value;
 
-    buffer_append_string(out, "{\"event\":");
-    op_events_json(out, message);
-    json_member_string(out, &first, "outcome", entry->outcome);
-    json_member_bool(out, &first, "pending", entry->pending);
-    json_member_string(out, &first, "status", entry->status);
-    json_member_string(out, &first, "reason", entry->reason);
-    buffer_append_string(out, ",\"changes\":[");
-    for (size_t i = 0; i < entry->nchanges; i++) {
-        const struct history_change *change = &entry->changes[i];
-
-        first = true;
-        buffer_append_string(out, i > 0 ? ",{" : "{");
-        json_member_text(out, &first, "path", change->path);
-        if (change->before.data != NULL)
-            json_member_raw(out, &first, "before", change->before);
-        if (change->after.data != NULL)
-            json_member_raw(out, &first, "after", change->after);
-        buffer_append_char(out, '}');
-    }
-    buffer_append_string(out, "]}");
+    result_text(r, "path", change->path);
+    result_json(r, "before?", change->before);
+    result_json(r, "after?", change->after);
 }
+
+static void entry_members(struct result *r, const void *value)
+{
+    const struct history_entry *entry = value;
+
+    result_object(r, "event", &op_events_event, entry->message);
+    result_string(r, "outcome", entry->outcome);
+    result_bool(r, "pending", entry->pending);
+    result_string(r, "status|null", entry->status);
+    result_string(r, "reason|null", entry->reason);
+    result_list(r, "changes", RESULT_OF(*entry->changes, change_members),
+                entry->changes, entry->nchanges);
+}
+
+static const struct result_type entry_type = RESULT(NULL, struct history_entry,
+                                                    entry_members);
 
 /* A missing read model is compared as an empty one, so that its creation and
  * deletion list each member. */
@@ -150,6 +146,7 @@ static bool take_step(void *arg, const struct history_step *step)
     data->entries = arena_grow(&call->arena, data->entries, data->count,
                                sizeof(*data->entries));
     data->entries[data->count++] = (struct history_entry){
+        .message = step->message,
         .position = step->message->position,
         .time_us = step->message->occurred_at,
         .type = arena_copy(&call->arena, step->message->type),
@@ -159,10 +156,9 @@ static bool take_step(void *arg, const struct history_step *step)
         .pending = step->pending,
     };
     state_diff(or_empty(step->before), or_empty(step->after), add_change, data);
-    buffer_append_string(&call->json, data->count > 1 ? "," : "");
-    write_entry(&call->json, &data->entries[data->count - 1], step->message);
+    result_add(&call->items, &entry_type, &data->entries[data->count - 1]);
     return (int64_t)data->count < op_integer(call, "limit") &&
-           call->json.len < SIZE(HISTORY_PAGE_BYTES);
+           call->items.len < SIZE(HISTORY_PAGE_BYTES);
 }
 
 static enum status replay(struct op_call *call, struct op_history *data,
@@ -191,15 +187,26 @@ static enum status replay(struct op_call *call, struct op_history *data,
     return key_history_read(h, diag);
 }
 
-static void write_result(struct buffer *out, bool first,
-                         const struct key_history *h)
+static void at_members(struct result *r, const void *value)
 {
-    json_member_text(out, &first, "key", h->key);
-    json_member_raw(out, &first, "state", h->state);
-    json_member_int64(out, &first, "position", h->position);
-    json_member_string(out, &first, "topic", h->declaration->source);
-    op_notes_write(&h->notes, out);
-    buffer_append_char(out, '}');
+    const struct key_history *h = &((const struct op_history *)value)->history;
+
+    result_text(r, "key", h->key);
+    result_json(r, "state", h->state);
+    result_integer(r, "position", h->position);
+    result_string(r, "topic",
+                  h->declaration != NULL ? h->declaration->source : NULL);
+    result_texts(r, "notes", h->notes.items, h->notes.count);
+}
+
+static void list_members(struct result *r, const void *value)
+{
+    const struct op_history *data = value;
+
+    op_items(r, "entries", &entry_type);
+    result_bool(r, "earlier", data->history.earlier);
+    result_bool(r, "more", data->history.more);
+    at_members(r, data);
 }
 
 static enum status run_at(struct op_call *call, struct diag *diag)
@@ -213,11 +220,8 @@ static enum status run_at(struct op_call *call, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     call->missing = h->state.data == NULL;
-    if (!call->missing) {
-        buffer_append_char(&call->json, '{');
-        write_result(&call->json, true, h);
+    if (!call->missing)
         return STATUS_OK;
-    }
     diag_set(diag, STATUS_FAILED,
              "projection '%s' had no read model with the key '%.*s' at %.100s",
              h->declaration->name, TEXT_ARGS(h->key), op_text(call, "at"));
@@ -231,22 +235,12 @@ static enum status run_list(struct op_call *call, struct diag *diag)
 {
     struct op_history *data = op_data(call, sizeof(*data));
     struct key_history *h = &data->history;
-    bool first = false;
-    enum status status;
 
     h->after = op_integer(call, "after");
     h->last = op_flag(call, "last") ? op_integer(call, "limit") : 0;
     h->take = take_step;
     h->arg = data;
-    buffer_append_string(&call->json, "{\"entries\":[");
-    status = replay(call, data, diag);
-    if (status != STATUS_OK)
-        return status;
-    buffer_append_char(&call->json, ']');
-    json_member_bool(&call->json, &first, "earlier", h->earlier);
-    json_member_bool(&call->json, &first, "more", h->more);
-    write_result(&call->json, false, h);
-    return STATUS_OK;
+    return replay(call, data, diag);
 }
 
 const struct op op_history[] = {
@@ -256,13 +250,15 @@ const struct op op_history[] = {
          .params = at_params,
          .needs = OP_SCRIPTS | OP_STOPPABLE,
          .check = check,
-         .run = run_at},
+         .run = run_at,
+         .result = RESULT_OF(struct op_history, at_members)},
     [OP_HISTORY_LIST] =
         {.name = "read-models.history",
          .doc = "List the events of a read model with their changes",
          .params = list_params,
          .needs = OP_SCRIPTS | OP_STOPPABLE,
          .check = check,
-         .run = run_list},
+         .run = run_list,
+         .result = RESULT_OF(struct op_history, list_members)},
     {.name = NULL},
 };

@@ -17,6 +17,7 @@ struct history_change {
 
 /** A struct history_step that lives in the call's arena. */
 struct history_entry {
+    const struct message *message; /* only while the entry is written */
     int64_t position, time_us;
     struct text type;
     const char *outcome, *status, *reason;

@@ -3,7 +3,6 @@
 #include "app/ops/read/live_fields.h"
 #include "app/ops/read/read_where.h"
 #include "base/json.h"
-#include "base/json_member.h"
 #include "base/sizes.h"
 
 #include <errno.h>
@@ -246,16 +245,14 @@ static enum status check_kind(const struct op_call *call,
                     d->name, declaration_kind_word(d->kind));
 }
 
-void op_read_waited(struct op_call *call)
+static void waited_members(struct result *r, const void *value)
 {
-    const struct op_read *read = call->data;
-    bool first = true;
+    const struct op_read *read = value;
 
-    buffer_append_char(&call->json, '{');
-    json_member_string(&call->json, &first, "projection",
-                       op_text(call, "projection"));
-    json_member_int64(&call->json, &first, "position", read->wait.position);
-    buffer_append_char(&call->json, '}');
+    result_string(r, "projection",
+                  r->context != NULL ? op_text(r->context, "projection")
+                                     : NULL);
+    result_integer(r, "position", read->wait.position);
 }
 
 enum status op_read_ready(const struct op_call *call,
@@ -295,16 +292,31 @@ enum status op_read_ready(const struct op_call *call,
                     d->name, wait->position, d->name);
 }
 
-void op_read_json(struct buffer *out, const struct read_progress *progress,
-                  struct text key, struct text state)
-{
-    bool first = true;
+struct read_model {
+    struct text key, state;
+    int64_t position;
+};
 
-    buffer_append_char(out, '{');
-    json_member_text(out, &first, "key", key);
-    json_member_raw(out, &first, "state", state);
-    json_member_int64(out, &first, "position", read_progress_of(progress, key));
-    buffer_append_char(out, '}');
+static void model_members(struct result *r, const void *value)
+{
+    const struct read_model *model = value;
+
+    result_text(r, "key", model->key);
+    result_json(r, "state", model->state);
+    result_integer(r, "position", model->position);
+}
+
+static const struct result_type model_type = {.name = "ReadModel",
+                                              .size = sizeof(struct read_model),
+                                              .members = model_members,
+                                              .own_line = true};
+
+void op_read_add(struct buffer *items, const struct read_progress *progress,
+                 struct text key, struct text state)
+{
+    result_add(
+        items, &model_type,
+        &(struct read_model){key, state, read_progress_of(progress, key)});
 }
 
 struct page {
@@ -314,20 +326,32 @@ struct page {
     struct buffer cursor; /* set when the page is full */
     bool more;
     int64_t total;
+    const char *next; /* the cursor as text, if more rows follow */
 };
+
+static void page_members(struct result *r, const void *value)
+{
+    const struct page *page = value;
+
+    op_items(r, "read_models", &model_type);
+    result_string(r, "cursor|null", page->next);
+    result_integer_if(r, "total?",
+                      page->call != NULL && op_flag(page->call, "count"),
+                      page->total);
+}
 
 static enum status take_row(void *arg, struct text key, struct text state,
                             struct diag *diag)
 {
     struct page *page = arg;
     const struct op_read *read = page->call->data;
-    struct buffer *out = &page->call->json;
+    struct buffer *out = &page->call->items;
 
     page->more = page->cursor.len > 0;
     if (page->more)
         return STATUS_OK;
-    buffer_append_string(out, page->count++ > 0 ? ",\n" : "");
-    op_read_json(out, page->progress, key, state);
+    page->count++;
+    op_read_add(out, page->progress, key, state);
     if (page->count < read->request.limit && out->len < SIZE(READ_PAGE_BYTES))
         return STATUS_OK;
     if (json_check(state, NULL, NULL) != STATUS_OK)
@@ -360,15 +384,11 @@ enum status op_read_page(struct op_call *call,
     const struct op_read *read = call->data;
     struct read_model_request request = read->request;
     struct page page = {.call = call, .progress = progress};
-    char *cursor = NULL;
-    bool first = false;
     enum status status;
 
     request.declaration = progress->declaration;
     request.paged = true;
     request.limit += request.limit < INT64_MAX;
-    buffer_clear(&call->json);
-    buffer_append_string(&call->json, "{\"read_models\":[");
     status = read_page(&page, request, diag);
     if (status == STATUS_PERMANENT &&
         page.count == 0) /* the tables may just have switched */
@@ -376,15 +396,11 @@ enum status op_read_page(struct op_call *call,
     if (page.more) {
         size_t size = sodium_base64_encoded_len(page.cursor.len, BASE64);
 
-        cursor = sodium_bin2base64(arena_alloc(&call->arena, size), size,
-                                   (unsigned char *)page.cursor.data,
-                                   page.cursor.len, BASE64);
+        page.next = sodium_bin2base64(arena_alloc(&call->arena, size), size,
+                                      (unsigned char *)page.cursor.data,
+                                      page.cursor.len, BASE64);
     }
-    buffer_append_char(&call->json, ']');
-    json_member_string(&call->json, &first, "cursor", cursor);
-    if (op_flag(call, "count"))
-        json_member_int64(&call->json, &first, "total", page.total);
-    buffer_append_char(&call->json, '}');
+    op_write(call, &page);
     buffer_free(&page.cursor);
     return status;
 }
@@ -401,7 +417,7 @@ enum status op_read_one(struct op_call *call,
             diag, STATUS_FAILED,
             "projection '%s' has no read model with the key '%.255s'",
             progress->declaration->name, key);
-    op_read_json(&call->json, progress, text_of(key), state);
+    op_read_add(&call->json, progress, text_of(key), state);
     return STATUS_OK;
 }
 
@@ -421,10 +437,8 @@ static enum status run(struct op_call *call, struct diag *diag)
         status = op_read_ready(call, &progress, INT64_MAX, &ready, diag);
     if (status != STATUS_OK)
         return status;
-    if (call->op == &op_read_models[OP_READ_WAIT]) {
-        op_read_waited(call);
+    if (call->op == &op_read_models[OP_READ_WAIT])
         return STATUS_OK;
-    }
     if (call->op == &op_read_models[OP_READ_LIST])
         return op_read_page(call, &progress, diag);
     status = read_model_lookup(app->db, d, &key, 1, &call->arena, &state, diag);
@@ -434,18 +448,22 @@ static enum status run(struct op_call *call, struct diag *diag)
 
 const struct op op_read_models[] = {
     [OP_READ_LIST] = {.name = "read-models.list",
+                      .result = RESULT_OF(struct page, page_members),
                       .doc = "List the read models of a projection",
                       .params = params,
                       .needs = OP_SCRIPTS,
                       .check = check_list,
                       .run = run},
     [OP_READ_SHOW] = {.name = "read-models.show",
+                      .result = &model_type,
                       .doc = "Read one read model",
                       .params = SHOW_PARAMS,
                       .needs = OP_SCRIPTS,
                       .check = check_show,
                       .run = run},
     [OP_READ_WAIT] = {.name = "projections.wait",
+                      .result = RESULT_AS("Waited", struct op_read,
+                                          waited_members),
                       .doc = "Wait until a projection has applied a position",
                       .params = wait_params,
                       .needs = OP_SCRIPTS,

@@ -33,8 +33,6 @@ const char *op_read_current_name(const struct script *script, const char *name);
 enum status op_read_ready(const struct op_call *call,
                           struct read_progress *progress, int64_t waited_us,
                           bool *ready, struct diag *diag) MUST_CHECK;
-/** Writes the result of projections.wait. */
-void op_read_waited(struct op_call *call);
 /** Writes the result of read-models.list. */
 enum status op_read_page(struct op_call *call,
                          const struct read_progress *progress,
@@ -43,7 +41,8 @@ enum status op_read_page(struct op_call *call,
 enum status op_read_one(struct op_call *call,
                         const struct read_progress *progress, struct text state,
                         struct diag *diag) MUST_CHECK;
-void op_read_json(struct buffer *out, const struct read_progress *progress,
-                  struct text key, struct text state);
+/** Adds a read model to a list; see result_add. */
+void op_read_add(struct buffer *items, const struct read_progress *progress,
+                 struct text key, struct text state);
 
 #endif

@@ -2,7 +2,6 @@
 
 #include "app/tagging.h"
 #include "app/tries.h"
-#include "base/json_member.h"
 #include "model/tags/tag_values.h"
 #include "store/schema/schema.h"
 
@@ -17,20 +16,30 @@ const char *op_tags_state(const struct tag_rule *rule)
     return rule->first_pending > 0 ? "pending" : "ready";
 }
 
-static void write_rule(struct buffer *out, const struct tag_rule *rule)
+static void rule_members(struct result *r, const void *value)
 {
-    bool first = true;
+    const struct tag_rule *rule = value;
 
-    buffer_append_char(out, '{');
-    json_member_text(out, &first, "tag", rule->name);
-    json_member_text(out, &first, "type", rule->type);
-    json_member_string(out, &first, "state", op_tags_state(rule));
-    json_member_int64(out, &first, "indexed_to", rule->indexed_to);
-    json_member_int64(out, &first, "backfill_to", rule->backfill_to);
-    json_member_int64_if(out, &first, "first_pending", rule->first_pending > 0,
-                         rule->first_pending);
-    buffer_append_char(out, '}');
+    result_text(r, "tag", rule->name);
+    result_text(r, "type", rule->type);
+    result_string(r, "state", op_tags_state(rule));
+    result_integer(r, "indexed_to", rule->indexed_to);
+    result_integer(r, "backfill_to", rule->backfill_to);
+    result_integer_if(r, "first_pending|null", rule->first_pending > 0,
+                      rule->first_pending);
 }
+
+static void list_members(struct result *r, const void *value)
+{
+    const struct op_tag_list *list = value;
+
+    result_list(r, "rules", RESULT_OF(struct tag_rule, rule_members),
+                list->rules.items, list->rules.count);
+    result_integer(r, "changed", (int64_t)list->changed);
+}
+
+static const struct result_type list_type = RESULT(
+    "TagRules", struct op_tag_list, list_members);
 
 static enum status has_rules(struct application *app, bool *has,
                              struct diag *diag)
@@ -51,12 +60,6 @@ static enum status answer(struct op_call *call, size_t changed,
     if (status == STATUS_OK && has)
         status = tag_rules_read(&index, &call->arena, &list->rules, diag);
     list->changed = changed;
-    buffer_append_string(&call->json, "{\"rules\":[");
-    for (size_t i = 0; i < list->rules.count; i++) {
-        buffer_append_string(&call->json, i > 0 ? "," : "");
-        write_rule(&call->json, &list->rules.items[i]);
-    }
-    buffer_printf(&call->json, "],\"changed\":%zu}", changed);
     return status;
 }
 
@@ -205,16 +208,19 @@ const struct op op_tags[] = {
      .doc = "List the tags of each event type and the state of their index",
      .params = op_no_params,
      .needs = OP_SCRIPTS,
-     .run = run_list},
+     .run = run_list,
+     .result = &list_type},
     {.name = "tags.index",
      .doc = "Store the declared tags and finish their index",
      .params = index_params,
      .needs = OP_WRITES | OP_SCRIPTS | OP_STOPPABLE,
-     .run = run_index},
+     .run = run_index,
+     .result = &list_type},
     {.name = "tags.prune",
      .doc = "Stop indexing the tags that the scripts do not declare",
      .params = op_no_params,
      .needs = OP_WRITES | OP_SCRIPTS,
-     .run = run_prune},
+     .run = run_prune,
+     .result = &list_type},
     {.name = NULL},
 };

@@ -1,7 +1,5 @@
 #include "app/ops/replay/op_diff.h"
 
-#include "base/json.h"
-#include "base/json_member.h"
 #include "script/call/sql_text.h"
 
 #include <assert.h>
@@ -235,105 +233,84 @@ static void conclude(struct diff_report *d, const char *copied)
                            "scripts need a rebuild");
 }
 
-static void begin_list(struct buffer *out, const char *name)
+static void field_members(struct result *r, const void *value)
 {
-    buffer_printf(out, ",\"%s\":[", name);
+    const struct diff_field *field = value;
+
+    result_text(r, "path", field->path);
+    result_integer(r, "count", field->count);
 }
 
-static void begin_item(struct buffer *out, size_t index, bool *first)
+static void line_members(struct result *r, const void *value)
 {
-    buffer_append_string(out, index > 0 ? ",{" : "{");
-    *first = true;
+    const struct diff_line *line = value;
+    const struct diff_table *table = r->context;
+
+    (table->keyed ? result_text : result_json)(r, "key", line->key);
+    result_string(r, "change", line->change);
+    result_text(r, "path", line->path);
+    result_json(r, "stored?", line->stored);
+    result_json(r, "computed?", line->computed);
 }
 
-static void write_table(struct buffer *out, const struct diff_table *t)
+static void table_members(struct result *r, const void *value)
 {
-    bool first;
+    const struct diff_table *t = value;
 
-    begin_item(out, t->number, &first);
-    json_member_string(out, &first, "table", t->shape.name);
-    json_member_int64(out, &first, "changed", t->changed);
-    json_member_int64(out, &first, "added", t->added);
-    json_member_int64(out, &first, "removed", t->removed);
-    json_member_int64(out, &first, "unchanged", t->unchanged);
-    json_member_int64(out, &first, "listed", t->listed);
-    begin_list(out, "fields");
-    for (size_t i = 0; i < t->nfields; i++) {
-        begin_item(out, i, &first);
-        json_member_text(out, &first, "path", t->fields[i].path);
-        json_member_int64(out, &first, "count", t->fields[i].count);
-        buffer_append_char(out, '}');
-    }
-    buffer_append_char(out, ']');
-    begin_list(out, "differences");
-    for (size_t i = 0; i < t->nlines; i++) {
-        const struct diff_line *line = &t->lines[i];
-
-        begin_item(out, i, &first);
-        (t->keyed ? json_member_text : json_member_raw)(out, &first, "key",
-                                                        line->key);
-        json_member_string(out, &first, "change", line->change);
-        json_member_text(out, &first, "path", line->path);
-        if (line->stored.data != NULL)
-            json_member_raw(out, &first, "stored", line->stored);
-        if (line->computed.data != NULL)
-            json_member_raw(out, &first, "computed", line->computed);
-        buffer_append_char(out, '}');
-    }
-    buffer_append_string(out, "]}");
+    r->context = t;
+    result_string(r, "table", t->shape.name);
+    result_integer(r, "changed", t->changed);
+    result_integer(r, "added", t->added);
+    result_integer(r, "removed", t->removed);
+    result_integer(r, "unchanged", t->unchanged);
+    result_integer(r, "listed", t->listed);
+    result_list(r, "fields", RESULT_OF(*t->fields, field_members), t->fields,
+                t->nfields);
+    result_list(r, "differences", RESULT_OF(*t->lines, line_members), t->lines,
+                t->nlines);
 }
 
-static void write_keys(struct buffer *out, const struct diff_table *t)
+static void source_members(struct result *r, const void *value)
 {
-    begin_list(out, "keys");
-    for (size_t i = 0; i < t->nkeys; i++) {
-        buffer_append_string(out, i > 0 ? "," : "");
-        json_write_string(out, t->keys[i]);
-    }
-    buffer_append_char(out, ']');
+    const struct replay_source *source = value;
+
+    result_string(r, "topic", source->topic);
+    result_integer(r, "position", source->lowest);
+    result_integer(r, "end", source->end);
+    result_integer(r, "deleted_through", source->deleted_through);
+}
+
+static void failure_members(struct result *r, const void *value)
+{
+    const struct diff_failure *failure = value;
+
+    result_integer(r, "count", failure->count);
+    result_string(r, "topic", failure->topic);
+    result_integer(r, "position", failure->position);
+    result_text(r, "key", failure->key);
+    result_string(r, "reason", failure->reason);
 }
 
 static void write_report(struct buffer *out, const struct diff_report *d)
 {
-    const struct replay *r = &d->replay;
-    bool first;
+    const struct replay *replay = &d->replay;
+    struct result r = result_begin(out);
 
-    begin_item(out, 0, &first);
-    json_member_string(out, &first, "projection", r->declaration->name);
-    json_member_bool(out, &first, "differs", r->call->differs);
-    json_member_int64(out, &first, "messages", r->replayed);
-    json_member_int64(out, &first, "failed", d->failed);
-    json_member_int64(out, &first, "held", r->held);
-    begin_list(out, "sources");
-    for (size_t i = 0; i < r->nsources; i++) {
-        begin_item(out, i, &first);
-        json_member_string(out, &first, "topic", r->sources[i].topic);
-        json_member_int64(out, &first, "position", r->sources[i].lowest);
-        json_member_int64(out, &first, "end", r->sources[i].end);
-        json_member_int64(out, &first, "deleted_through",
-                          r->sources[i].deleted_through);
-        buffer_append_char(out, '}');
-    }
-    buffer_append_char(out, ']');
-    begin_list(out, "tables");
-    for (size_t i = 0; i < d->ntables; i++)
-        write_table(out, &d->tables[i]);
-    buffer_append_char(out, ']');
-    if (op_flag(r->call, "keys"))
-        write_keys(out, d->tables);
-    begin_list(out, "failures");
-    for (size_t i = 0; i < d->nfailures; i++) {
-        begin_item(out, i, &first);
-        json_member_int64(out, &first, "count", d->failures[i].count);
-        json_member_string(out, &first, "topic", d->failures[i].topic);
-        json_member_int64(out, &first, "position", d->failures[i].position);
-        json_member_text(out, &first, "key", d->failures[i].key);
-        json_member_string(out, &first, "reason", d->failures[i].reason);
-        buffer_append_char(out, '}');
-    }
-    buffer_append_char(out, ']');
-    op_notes_write(&d->notes, out);
-    buffer_append_char(out, '}');
+    result_string(&r, "projection", replay->declaration->name);
+    result_bool(&r, "differs", replay->call->differs);
+    result_integer(&r, "messages", replay->replayed);
+    result_integer(&r, "failed", d->failed);
+    result_integer(&r, "held", replay->held);
+    result_list(&r, "sources", RESULT_OF(*replay->sources, source_members),
+                replay->sources, replay->nsources);
+    result_list(&r, "tables", RESULT_OF(*d->tables, table_members), d->tables,
+                d->ntables);
+    if (op_flag(replay->call, "keys"))
+        result_texts(&r, "keys", d->tables->keys, d->tables->nkeys);
+    result_list(&r, "failures", RESULT_OF(*d->failures, failure_members),
+                d->failures, d->nfailures);
+    result_texts(&r, "notes", d->notes.items, d->notes.count);
+    result_end(&r);
 }
 
 static enum status run_diff(struct op_call *call, struct diag *diag)

@@ -5,7 +5,7 @@
 #include "front/cli/progress.h"
 #include "front/cli/stop.h"
 
-#include "base/json_member.h"
+#include "base/result.h"
 #include "script/record_map.h"
 #include "store/topic/message.h"
 
@@ -161,16 +161,16 @@ static enum status append_all(struct run *run,
 static void print_json(const struct run *run, struct buffer *out)
 {
     const struct totals *totals = &run->totals;
-    bool first = true;
+    struct result r = result_begin(out);
 
-    buffer_append_char(out, '{');
-    json_member_int64(out, &first, words[run->kind].done, totals->written);
-    json_member_int64(out, &first, "repeated", totals->repeated);
-    json_member_int64_if(out, &first, "first_position",
-                         totals->first_position > 0, totals->first_position);
-    json_member_int64_if(out, &first, "last_position",
-                         totals->last_position > 0, totals->last_position);
-    buffer_append_string(out, "}\n");
+    result_integer(&r, words[run->kind].done, totals->written);
+    result_integer(&r, "repeated", totals->repeated);
+    result_integer_if(&r, "first_position|null", totals->first_position > 0,
+                      totals->first_position);
+    result_integer_if(&r, "last_position|null", totals->last_position > 0,
+                      totals->last_position);
+    result_end(&r);
+    buffer_append_char(out, '\n');
 }
 
 static void print_text(const struct run *run, struct buffer *out)

@@ -59,7 +59,7 @@ static enum status print(struct cli *cli,
     struct buffer out = BUFFER_EMPTY;
 
     if (cli->json) {
-        command_json(outcome, &out);
+        result_add(&out, &command_outcome_type, outcome);
         buffer_append_char(&out, '\n');
     } else if (!outcome->rejected && !cli->quiet) {
         print_accepted(outcome, &out);

@@ -67,10 +67,11 @@ static void print_export(struct event_print *print,
     /* write 0 too, because a missing revision means the type's newest */
     json_member_int64(out, &first, "revision", message->revision);
     json_member_time(out, &first, "occurred_at", message->occurred_at);
-    op_events_document(out, &first, "payload", message->payload);
+    json_member_raw(out, &first, "payload", message->payload);
     if (message->metadata.data != NULL)
-        op_events_document(out, &first, "metadata", message->metadata);
+        json_member_raw(out, &first, "metadata", message->metadata);
     buffer_append_char(out, '}');
+    op_events_one_line(out, 0);
 }
 
 static size_t wider(struct event_print *print, size_t width, struct text text)
@@ -191,7 +192,8 @@ void event_print_page(struct event_print *print, const struct event_page *page)
         if (print->exported)
             print_export(print, &page->messages[i]);
         else
-            op_events_json(&print->line, &page->messages[i]);
+            result_write(&(struct result){.out = &print->line},
+                         &op_events_event, &page->messages[i]);
         end_line(print, false);
     }
 }

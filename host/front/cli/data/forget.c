@@ -1,4 +1,3 @@
-#include "base/json_member.h"
 #include "feature/erasure/events/json_splice.h"
 #include "feature/erasure/op_forget.h"
 #include "front/cli/operator.h"
@@ -74,7 +73,7 @@ static void print_report(struct cli *cli, const struct erasure_report *report)
     struct buffer out = BUFFER_EMPTY;
 
     if (cli->json) {
-        erasure_report_write(report, &out);
+        result_add(&out, &erasure_report_type, report);
     } else {
         append_entries(&out, report->dry_run ? "would erase" : "erased",
                        &report->erased);
@@ -213,15 +212,14 @@ static void print_request(struct cli *cli, const char *subject,
                           const struct erasure_request *request)
 {
     struct buffer out = BUFFER_EMPTY;
-    bool first = true;
+    struct result r = result_begin(&out);
 
-    buffer_append_char(&out, '{');
-    json_member_string(&out, &first, "subject", subject);
-    json_member_string(&out, &first, "state",
-                       erasure_state_word(request->state));
-    json_member_time(&out, &first, "requested_at", request->requested_at);
-    json_member_time_or_null(&out, &first, "erased_at", request->erased_at);
-    fprintf(cli->out, "%s}\n", out.data);
+    result_string(&r, "subject", subject);
+    result_string(&r, "state", erasure_state_word(request->state));
+    result_time(&r, "requested_at", request->requested_at);
+    result_time(&r, "erased_at|null", request->erased_at);
+    result_end(&r);
+    fprintf(cli->out, "%s\n", out.data);
     buffer_free(&out);
 }
 

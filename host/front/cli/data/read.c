@@ -24,8 +24,8 @@ static void write_json(struct reader *reader, struct text key,
 {
     struct buffer out = BUFFER_EMPTY;
 
-    buffer_append_string(&out, reader->count > 1 ? ",\n" : "[");
-    op_read_json(&out, &reader->progress, key, state);
+    fputs(reader->count > 1 ? ",\n" : "[", reader->cli->out);
+    op_read_add(&out, &reader->progress, key, state);
     fwrite(out.data, 1, out.len, reader->cli->out);
     buffer_free(&out);
 }

@@ -3,8 +3,7 @@
 #include "app/application.h"
 #include "app/ops/replay/materialize.h"
 #include "app/ops/replay/state_diff.h"
-#include "base/json.h"
-#include "base/json_member.h"
+#include "base/result.h"
 #include "front/cli/data/read_table.h"
 #include "front/cli/progress.h"
 
@@ -17,48 +16,40 @@ static void show_progress(void *arg, int64_t done, int64_t total)
 
 /* --- JSON ---------------------------------------------------------------- */
 
-struct differences {
-    struct buffer *out;
-    bool first;
-};
-
-static void write_difference(void *arg, struct text path, struct text stored,
+static void write_difference(void *items, struct text path, struct text stored,
                              struct text computed)
 {
-    struct differences *list = arg;
-    bool first = true;
+    struct result r;
 
-    buffer_append_string(list->out, list->first ? "{" : ",{");
-    list->first = false;
-    json_member_text(list->out, &first, "path", path);
-    json_member_raw(list->out, &first, "stored", stored);
-    json_member_raw(list->out, &first, "computed", computed);
-    buffer_append_char(list->out, '}');
+    buffer_append_string(items, ((struct buffer *)items)->len > 0 ? "," : "");
+    r = result_begin(items);
+    result_text(&r, "path", path);
+    result_json(&r, "stored", stored);
+    result_json(&r, "computed", computed);
+    result_end(&r);
 }
 
 static void print_json(struct cli *cli, struct text key,
                        const struct materialized *result)
 {
-    struct buffer out = BUFFER_EMPTY;
-    struct differences list = {.out = &out, .first = true};
-    bool first = true;
+    struct buffer out = BUFFER_EMPTY, list = BUFFER_EMPTY;
+    struct result r = result_begin(&out);
 
-    buffer_append_string(&out, "[{");
-    json_member_text(&out, &first, "key", key);
-    json_member_raw(&out, &first, "state", result->state);
-    json_member_int64(&out, &first, "position", result->position);
-    json_member_int64(&out, &first, "messages", result->messages);
-    json_member_raw(&out, &first, "stored", result->stored.state);
-    json_member_int64(&out, &first, "stored_position", result->stored_position);
-    json_member_bool(&out, &first, "compared", result->incomparable == NULL);
-    json_member_string(&out, &first, "reason", result->incomparable);
-    json_write_key(&out, &first, "differences");
-    buffer_append_char(&out, '[');
+    result_text(&r, "key", key);
+    result_json(&r, "state", result->state);
+    result_integer(&r, "position", result->position);
+    result_integer(&r, "messages", result->messages);
+    result_json(&r, "stored", result->stored.state);
+    result_integer(&r, "stored_position", result->stored_position);
+    result_bool(&r, "compared", result->incomparable == NULL);
+    result_string(&r, "reason", result->incomparable);
     if (result->incomparable == NULL)
         state_diff_row(&result->stored, &result->expected, write_difference,
                        &list);
-    buffer_append_string(&out, "]}]\n");
-    fwrite(out.data, 1, out.len, cli->out);
+    result_added(&r, "differences", NULL, buffer_text(&list));
+    result_end(&r);
+    fprintf(cli->out, "[%s]\n", out.data);
+    buffer_free(&list);
     buffer_free(&out);
 }
 

@@ -27,6 +27,7 @@ enum status cli_plan(struct cli *cli, struct diag *diag)
     struct application app;
     struct plan plan;
     struct op_call call;
+    struct result r;
     bool deployable;
     enum status status = cli_open(cli, APPLICATION_SCRIPTS, &app, diag);
 
@@ -43,10 +44,10 @@ enum status cli_plan(struct cli *cli, struct diag *diag)
         status = plan_make_first(&plan, diag);
     op_begin(&call, &report);
     deployable = plan_is_deployable(&plan);
-    buffer_append_string(&call.json, "{\"changes\":");
-    plan_write(&plan, SIZE_MAX, &call.json);
-    buffer_printf(&call.json, ",\"deployable\":%s}",
-                  deployable ? "true" : "false");
+    r = result_begin(&call.json);
+    result_list(&r, "changes", &plan_finding_type, plan.findings, plan.count);
+    result_bool(&r, "deployable", deployable);
+    result_end(&r);
     if (status == STATUS_OK && cli->json)
         fprintf(cli->out, "%s\n", call.json.data);
     else if (status == STATUS_OK)

@@ -2,7 +2,7 @@
 
 #include "app/application.h"
 #include "base/json.h"
-#include "base/json_member.h"
+#include "base/result.h"
 #include "driver/db/url.h"
 #include "feature/erasure/erasure_indexes.h"
 #include "store/schema/schema.h"
@@ -35,7 +35,7 @@ static enum status print_schema(struct cli *cli, const char *dialect,
     struct application app;
     struct buffer ddl = BUFFER_EMPTY;
     struct buffer out = BUFFER_EMPTY;
-    bool first = true;
+    struct result r;
     enum status status = schema_print(
         dialect, settings != NULL ? &settings->names : NULL, &ddl, diag);
 
@@ -45,10 +45,11 @@ static enum status print_schema(struct cli *cli, const char *dialect,
         application_close(&app);
     }
     if (status == STATUS_OK && cli->json) {
-        buffer_append_char(&out, '{');
-        json_member_string(&out, &first, "dialect", dialect);
-        json_member_text(&out, &first, "ddl", buffer_text(&ddl));
-        buffer_append_string(&out, "}\n");
+        r = result_begin(&out);
+        result_string(&r, "dialect", dialect);
+        result_text(&r, "ddl", buffer_text(&ddl));
+        result_end(&r);
+        buffer_append_char(&out, '\n');
         fwrite(out.data, 1, out.len, cli->out);
     } else if (status == STATUS_OK) {
         fwrite(buffer_text(&ddl).data, 1, ddl.len, cli->out);
