@@ -232,7 +232,6 @@ enum status db_execute(struct db *db, const struct db_sql *sql,
     status = db_core_prepare(db, diag);
     if (status != STATUS_OK)
         return status;
-    queue_skip(&db->queue);
     status = db->driver->execute(db->session, sql, params, nparams, affected,
                                  diag);
     db_core_blame(sql->origin, status, diag);
@@ -282,21 +281,6 @@ enum status db_flush(struct db *db, int64_t *failed_tag, struct diag *diag)
     return status;
 }
 
-size_t db_queue_point(const struct db *db)
-{
-    return queue_point(&db->queue);
-}
-
-void db_queue_drop(struct db *db, size_t point)
-{
-    queue_drop(&db->queue, point);
-}
-
-bool db_queue_holds(const struct db *db, size_t point)
-{
-    return queue_holds(&db->queue, point);
-}
-
 /* --- other operations ----------------------------------------------------- */
 
 /* Separates the callback's failure from the database's. Only the latter fails
@@ -336,7 +320,7 @@ static enum status lookup_behind(struct db *db, const struct db_table *table,
 
     if (status != STATUS_OK && failed < count)
         db_core_failed(db, &items[failed], status, diag);
-    queue_sent(&db->queue);
+    queue_clear(&db->queue);
     return status;
 }
 
@@ -370,7 +354,6 @@ enum status db_script(struct db *db, struct text script, enum db_origin origin,
     status = db_core_prepare(db, diag);
     if (status != STATUS_OK)
         return status;
-    queue_skip(&db->queue);
     traits_expire(db);
     status = db->driver->script(db->session, script, origin, diag);
     db_core_blame(origin, status, diag);

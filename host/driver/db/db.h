@@ -376,15 +376,6 @@ enum status db_queue_bulk(struct db *db, enum db_bulk what,
 enum status db_flush(struct db *db, int64_t *failed_tag,
                      struct diag *diag) MUST_CHECK;
 
-/** Returns the current end of the queue, for db_queue_drop. */
-size_t db_queue_point(const struct db *db);
-/** Drops the statements queued after `point`. They must not have been sent. */
-void db_queue_drop(struct db *db, size_t point);
-/** Whether db_queue_drop can still undo everything after `point`. Once a later
- * statement has reached the database, only a savepoint can undo it. A script's
- * query is treated as such a statement, because it may write. */
-bool db_queue_holds(const struct db *db, size_t point);
-
 /** Called once for each key that has a row. `index` is the key's index in
  * `keys`. The row has the table's non-key columns, in order. */
 typedef enum status (*db_lookup_fn)(void *arg, size_t index,

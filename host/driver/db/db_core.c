@@ -95,7 +95,7 @@ enum status db_core_send(struct db *db, enum db_end end, struct diag *diag)
     status = db->driver->run(db->session, items, count, end, &failed, diag);
     if (status != STATUS_OK && failed < count)
         db_core_failed(db, &items[failed], status, diag);
-    queue_sent(&db->queue);
+    queue_clear(&db->queue);
     return db_core_settle(db, status, diag);
 }
 

@@ -24,8 +24,6 @@ enum status db_query(struct db *db, const struct db_sql *sql,
     status = db_core_prepare(db, diag);
     if (status != STATUS_OK)
         return status;
-    if (sql->origin == DB_SCRIPT) /* a query may write: INSERT ... RETURNING */
-        queue_skip(&db->queue);
     status = db->driver->query(db->session, sql, params, nparams, rows, diag);
     db->query_origin = sql->origin;
     db_core_blame(sql->origin, status, diag);

@@ -2,8 +2,6 @@
 
 #include "base/memory.h"
 
-#include <assert.h>
-
 static struct db_queued *new_item(struct queue *queue)
 {
     struct db_queued *item;
@@ -76,23 +74,10 @@ void queue_bulk(struct queue *queue, enum db_bulk what,
     item->tag = tag;
 }
 
-void queue_sent(struct queue *queue)
-{
-    queue->sent += queue->count;
-    queue->count = 0;
-    arena_reset(&queue->arena);
-}
-
-void queue_skip(struct queue *queue)
-{
-    assert(queue->count == 0);
-    queue->sent++;
-}
-
 void queue_clear(struct queue *queue)
 {
-    queue_sent(queue);
-    queue->sent++;
+    queue->count = 0;
+    arena_reset(&queue->arena);
 }
 
 void queue_free(struct queue *queue)
@@ -100,21 +85,4 @@ void queue_free(struct queue *queue)
     mem_free(queue->items);
     arena_free(&queue->arena);
     *queue = (struct queue){0};
-}
-
-size_t queue_point(const struct queue *queue)
-{
-    return queue->sent + queue->count;
-}
-
-bool queue_holds(const struct queue *queue, size_t point)
-{
-    return point >= queue->sent && point <= queue->sent + queue->count;
-}
-
-void queue_drop(struct queue *queue, size_t point)
-{
-    assert(queue_holds(queue, point));
-    if (queue_holds(queue, point))
-        queue->count = point - queue->sent;
 }

@@ -15,7 +15,6 @@ struct queue {
     struct db_queued *items;
     size_t count;
     size_t capacity;
-    size_t sent; /* statements sent, skipped or discarded so far */
     struct arena arena;
 };
 
@@ -26,17 +25,8 @@ void queue_bulk(struct queue *queue, enum db_bulk what,
                 const struct db_table *table, const struct db_value *values,
                 size_t nrows, int64_t tag);
 
-/** Records that all items were sent, so they can no longer be dropped. */
-void queue_sent(struct queue *queue);
-/** Counts a statement that ran without being queued. */
-void queue_skip(struct queue *queue);
-/** Discards all items. queue_holds becomes false for earlier points. */
+/** Forgets all items, after they were sent or to discard them. */
 void queue_clear(struct queue *queue);
 void queue_free(struct queue *queue);
-
-size_t queue_point(const struct queue *queue);
-bool queue_holds(const struct queue *queue, size_t point);
-/** Drops the items after `point`. queue_holds must be true for it. */
-void queue_drop(struct queue *queue, size_t point);
 
 #endif

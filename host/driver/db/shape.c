@@ -13,7 +13,6 @@ enum status db_create_table(struct db *db, const struct db_shape *shape,
     status = db_core_prepare(db, diag);
     if (status != STATUS_OK)
         return status;
-    queue_skip(&db->queue);
     status = db->driver->create_table(db->session, shape, diag);
     return db_core_settle(db, status, diag);
 }
@@ -28,7 +27,6 @@ enum status db_alter_table(struct db *db,
     status = db_core_prepare(db, diag);
     if (status != STATUS_OK)
         return status;
-    queue_skip(&db->queue);
     traits_expire(db);
     status = db->driver->alter_table(db->session, alteration, diag);
     return db_core_settle(db, status, diag);

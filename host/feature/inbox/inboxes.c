@@ -7,10 +7,6 @@
 #include "feature/inbox/inbox_reader.h"
 #include "feature/inbox/inbox_source.h"
 
-#define INBOX_TABLES                                                           \
-    (TABLE_BIT(TABLE_INBOX) | TABLE_BIT(TABLE_INBOX_STATE) |                   \
-     TABLE_BIT(TABLE_INBOX_LETTERS) | TABLE_BIT(TABLE_INBOX_PARTS))
-
 static enum status call_map(void *self, const char *inbox,
                             const struct inbox_input *input, struct buffer *out,
                             char trace[FAILURE_TRACE_SIZE], struct diag *diag)

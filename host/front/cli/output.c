@@ -240,36 +240,6 @@ void output_field(FILE *out, int width, const char *name, struct text value)
     buffer_free(&safe);
 }
 
-void output_field_id(FILE *out, int width, const char *name,
-                     const struct uuid *id)
-{
-    char text[UUID_TEXT_LEN + 1];
-
-    uuid_format(id, text);
-    output_field(out, width, name, text_of(text));
-}
-
-void output_field_time(FILE *out, int width, const char *name, int64_t time_us)
-{
-    char text[CLOCK_TEXT_SIZE];
-
-    clock_format(time_us, text);
-    output_field(out, width, name, text_of(text));
-}
-
-void output_field_trace(FILE *out, int width, const char *trace)
-{
-    const char *name = "stack trace";
-
-    while (trace != NULL && *trace != '\0') {
-        size_t len = strcspn(trace, "\n");
-
-        output_field(out, width, name, (struct text){trace, len});
-        trace += len + (trace[len] != '\0');
-        name = "";
-    }
-}
-
 void output_grouped(struct buffer *out, int64_t value)
 {
     char digits[24];

@@ -49,16 +49,9 @@ void output_safe(struct buffer *out, struct text text);
  * "(absent)" if json.data is NULL. */
 void output_value(struct buffer *out, struct text json);
 
-#define OUTPUT_FIELD_WIDTH 14 /* fits names of up to 13 characters */
-
 /** Prints one field of a record: its name in `width` columns and its escaped
  * value. Prints nothing if value.data is NULL. */
 void output_field(FILE *out, int width, const char *name, struct text value);
-void output_field_id(FILE *out, int width, const char *name,
-                     const struct uuid *id);
-void output_field_time(FILE *out, int width, const char *name, int64_t time_us);
-/** Prints one frame per line, or nothing for NULL. */
-void output_field_trace(FILE *out, int width, const char *trace);
 
 /** Columns that `text` takes on a terminal (characters; wide ones count two,
  * combining ones none). */

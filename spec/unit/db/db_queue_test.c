@@ -151,54 +151,6 @@ static void a_queue_needs_a_transaction(void **state)
                      STATUS_PERMANENT);
 }
 
-static void what_was_dropped_never_runs(void **state)
-{
-    struct fixture *f = *state;
-    size_t point;
-
-    make_table(f);
-    begin(f);
-    insert_later(f, 1, 1);
-    point = db_queue_point(f->db);
-    insert_later(f, 2, 2);
-    insert_later(f, 3, 2);
-    assert_true(db_queue_holds(f->db, point));
-    db_queue_drop(f->db, point);
-    insert_later(f, 4, 3);
-    commit(f);
-    assert_int_equal(number(f, "SELECT sum(a) FROM t"), 5);
-}
-
-static void a_point_does_not_hold_what_went_out(void **state)
-{
-    struct fixture *f = *state;
-    struct db_sql query = script_sql("SELECT 1");
-    struct db_rows *rows;
-    size_t point;
-
-    make_table(f);
-    begin(f);
-    point = db_queue_point(f->db);
-    insert_later(f, 1, 1);
-    ok(f, db_flush(f->db, NULL, &f->diag));
-    assert_false(db_queue_holds(f->db, point));
-
-    point = db_queue_point(f->db);
-    assert_true(db_queue_holds(f->db, point));
-    run(f, "INSERT INTO t (a) VALUES (2)");
-    assert_false(db_queue_holds(f->db, point));
-
-    point = db_queue_point(f->db);
-    ok(f, db_query(f->db, &query, NULL, 0, &rows, &f->diag));
-    db_rows_close(rows);
-    assert_false(db_queue_holds(f->db, point));
-
-    point = db_queue_point(f->db);
-    insert_later(f, 3, 1);
-    db_rollback(f->db);
-    assert_false(db_queue_holds(f->db, point));
-}
-
 /* --- bulk ---------------------------------------------------------------- */
 
 static const struct db_column account_columns[] = {
@@ -647,8 +599,6 @@ int main(void)
         on_every_driver(a_query_sends_the_queue_first),
         on_every_driver(rows_of_an_earlier_statement_do_not_count),
         on_every_driver(a_queue_needs_a_transaction),
-        on_every_driver(what_was_dropped_never_runs),
-        on_every_driver(a_point_does_not_hold_what_went_out),
         on_every_driver(what_the_callback_says_does_not_doom_the_transaction),
         on_every_driver(what_is_queued_goes_in_front_of_a_lookup),
         on_every_driver(
