@@ -7,7 +7,7 @@
 
 #define READ_WRITE (RIGHT_SELECT | RIGHT_INSERT | RIGHT_UPDATE | RIGHT_DELETE)
 
-static enum status prepare(struct application *app, uint64_t tables,
+static enum status prepare(struct application *app, table_bits tables,
                            bool create, struct diag *diag)
 {
     const struct schema_options schema = {
@@ -26,7 +26,7 @@ static enum status prepare(struct application *app, uint64_t tables,
     return keys_require(app->db, schema.names, tables, NULL, diag);
 }
 
-enum status optional_tables_check(struct application *app, uint64_t tables,
+enum status optional_tables_check(struct application *app, table_bits tables,
                                   struct diag *diag)
 {
     return tables != 0 ? prepare(app, tables, false, diag) : STATUS_OK;
@@ -40,7 +40,7 @@ enum status optional_tables_survey(struct application *app, struct diag *diag)
     return backoff_helps(status) ? status : STATUS_OK;
 }
 
-enum status optional_tables_require(struct application *app, uint64_t tables,
+enum status optional_tables_require(struct application *app, table_bits tables,
                                     struct diag *diag)
 {
     const struct settings *settings = app->settings;
@@ -61,7 +61,7 @@ enum status optional_tables_require(struct application *app, uint64_t tables,
     return rights_check(app->db, wanted, count, diag);
 }
 
-enum status optional_tables_try(struct application *app, uint64_t tables,
+enum status optional_tables_try(struct application *app, table_bits tables,
                                 bool *usable, struct diag *diag)
 {
     enum status status = optional_tables_require(app, tables, diag);

@@ -12,16 +12,16 @@
  * transaction. CONFIG: a table is missing and schema.create is off. REFUSED: a
  * column or privilege is missing.
  */
-enum status optional_tables_require(struct application *app, uint64_t tables,
+enum status optional_tables_require(struct application *app, table_bits tables,
                                     struct diag *diag) MUST_CHECK;
 
 /** Like optional_tables_require, for tables that the application can do
  * without. Sets *usable, and fails only if the database is unavailable. */
-enum status optional_tables_try(struct application *app, uint64_t tables,
+enum status optional_tables_try(struct application *app, table_bits tables,
                                 bool *usable, struct diag *diag) MUST_CHECK;
 
 /** Checks the columns and keys of `tables`. CONFIG: one is missing. */
-enum status optional_tables_check(struct application *app, uint64_t tables,
+enum status optional_tables_check(struct application *app, table_bits tables,
                                   struct diag *diag) MUST_CHECK;
 
 /** Inspects all optional tables at once, and sets app->tables_surveyed if they

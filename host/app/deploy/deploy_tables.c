@@ -80,10 +80,10 @@ static enum status locate(const struct declaration *d, enum status status,
 }
 
 /* The tables that the scripts require, or that their files name. */
-static uint64_t host_tables(const struct table_setup *setup)
+static table_bits host_tables(const struct table_setup *setup)
 {
     const struct names *names = &setup->app->settings->names;
-    uint64_t tables = needed_rights_tables(setup->app, setup->script);
+    table_bits tables = needed_rights_tables(setup->app, setup->script);
 
     for (size_t i = 0; i < setup->count; i++) {
         const struct text sql = setup->items[i].declaration->tables_sql;

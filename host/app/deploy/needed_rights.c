@@ -253,9 +253,9 @@ unsigned needed_rights_to_archive(enum table_id id)
     return listed(id, ARCHIVING, true);
 }
 
-static uint64_t required_tables(unsigned features)
+static table_bits required_tables(unsigned features)
 {
-    uint64_t tables = 0;
+    table_bits tables = 0;
 
     for (enum table_id id = TABLE_FIRST_OPTIONAL; id < TABLE_COUNT; id++)
         if (rights_of(id, features, true) != 0)
@@ -263,16 +263,16 @@ static uint64_t required_tables(unsigned features)
     return tables;
 }
 
-uint64_t needed_rights_tables(const struct application *app,
-                              const struct script *script)
+table_bits needed_rights_tables(const struct application *app,
+                                const struct script *script)
 {
     return required_tables(features_of(app, script));
 }
 
-uint64_t needed_rights_keys(const struct declaration *list, size_t count)
+table_bits needed_rights_keys(const struct declaration *list, size_t count)
 {
     const unsigned features = consumer_features(list, count);
-    uint64_t tables = TABLES_CORE & ~KEYS_OF_APPENDS;
+    table_bits tables = TABLES_CORE & ~KEYS_OF_APPENDS;
 
     /* Skip the tables that only unused kinds of consumer write. */
     for (enum table_id id = 0; id < TABLE_FIRST_OPTIONAL; id++)

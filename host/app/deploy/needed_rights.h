@@ -13,8 +13,8 @@ struct needed_rights {
     struct buffer required;
     /* GRANT statements without which only a feature fails or is off */
     struct buffer optional;
-    uint64_t tables; /* TABLE_BIT of each optional table that must exist */
-    uint64_t absent; /* those of `tables` that are missing or hidden */
+    table_bits tables; /* TABLE_BIT of each optional table that must exist */
+    table_bits absent; /* those of `tables` that are missing or hidden */
 };
 
 /** Finds the privileges that `user` lacks; see rights_grants. It only reads. */
@@ -29,11 +29,11 @@ unsigned needed_rights_to_erase(const struct script *script, enum table_id id);
 unsigned needed_rights_to_archive(enum table_id id);
 
 /** The TABLE_BITs of the optional tables that the scripts require. */
-uint64_t needed_rights_tables(const struct application *app,
-                              const struct script *script);
+table_bits needed_rights_tables(const struct application *app,
+                                const struct script *script);
 
 /** The TABLE_BITs of the core tables whose unique keys a host with these
  * declarations cannot start without. */
-uint64_t needed_rights_keys(const struct declaration *list, size_t count);
+table_bits needed_rights_keys(const struct declaration *list, size_t count);
 
 #endif

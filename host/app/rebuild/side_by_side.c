@@ -315,7 +315,7 @@ static enum status clean_up(struct request *r, struct diag *diag)
 static enum status read_record(struct request *r, struct diag *diag)
 {
     struct shadow *s = &r->shadow;
-    uint64_t table = TABLE_BIT(TABLE_REBUILDS);
+    table_bits table = TABLE_BIT(TABLE_REBUILDS);
     enum status status = STATUS_OK;
 
     if (!r->lacks_records)

@@ -17,7 +17,7 @@ struct work {
     struct table_setup *setup;
     struct db *db;
     struct arena arena;
-    uint64_t host_tables;   /* the missing ones */
+    table_bits host_tables; /* the missing ones */
     struct db_shape *typed; /* the tables of new typed events */
     size_t ntyped;
     bool creates, tries;

@@ -22,9 +22,9 @@ struct table_setup {
     const struct script *script;
     const struct table_setup_item *items;
     size_t count;
-    uint64_t host_tables; /* TABLE_BIT of the optional ones to create */
-    bool typed;           /* creates the tables of new typed events */
-    bool renames;         /* applies app/rebuild/projection_rename.h */
+    table_bits host_tables; /* TABLE_BIT of the optional ones to create */
+    bool typed;             /* creates the tables of new typed events */
+    bool renames;           /* applies app/rebuild/projection_rename.h */
     const struct declaration *failed; /* set with an error, if it has one */
 };
 

@@ -10,9 +10,9 @@ enum status status_keys_add(struct application *app,
                             struct status_report *report, struct diag *diag)
 {
     const struct names *names = &app->settings->names;
-    const uint64_t needed = KEYS_OF_APPENDS |
-                            needed_rights_keys(request->declarations,
-                                               request->ndeclarations);
+    const table_bits needed = KEYS_OF_APPENDS |
+                              needed_rights_keys(request->declarations,
+                                                 request->ndeclarations);
     struct keys keys = KEYS_EMPTY;
     struct buffer sentence = BUFFER_EMPTY;
     enum status status = db_begin_read(app->db, diag);

@@ -166,7 +166,7 @@ enum status keys_check(const struct keys *keys, const char *table,
 }
 
 enum status keys_require(struct db *db, const struct names *names,
-                         uint64_t tables, const struct log *log,
+                         table_bits tables, const struct log *log,
                          struct diag *diag)
 {
     struct keys keys = KEYS_EMPTY;

@@ -36,7 +36,7 @@ enum status keys_check(const struct keys *keys, const char *table,
  * including the own tables of aggregates and sagas. With a `log`, warns about
  * the other core tables. */
 enum status keys_require(struct db *db, const struct names *names,
-                         uint64_t tables, const struct log *log,
+                         table_bits tables, const struct log *log,
                          struct diag *diag) MUST_CHECK;
 
 /** Hosts can read these tables without unique keys, so the keys are checked

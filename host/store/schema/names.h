@@ -120,11 +120,12 @@ enum table_id {
 #define TABLE_FIRST_OPTIONAL (TABLE_SCHEMA_VERSION + 1)
 
 /* Sets of tables. */
-#define TABLE_BIT(id) (UINT64_C(1) << (id))
+__extension__ typedef unsigned __int128 table_bits;
+#define TABLE_BIT(id) ((table_bits)1 << (id))
 #define TABLES_CORE   (TABLE_BIT(TABLE_FIRST_OPTIONAL) - 1)
 #define TABLES_ALL    (TABLE_BIT(TABLE_COUNT) - 1)
 
-_Static_assert(TABLE_COUNT < 64, "a set of tables is a 64-bit mask");
+_Static_assert(TABLE_COUNT < 128, "each table needs a bit of table_bits");
 
 #define TABLE_NAME_MAX 63
 

@@ -14,13 +14,13 @@
 /* The state of the schema, as one transaction saw it. */
 struct finding {
     struct columns columns;
-    int64_t version; /* SCHEMA_VERSION when there is no row yet */
-    size_t tables;   /* wanted tables that exist */
-    size_t missing;  /* wanted tables that are missing */
-    size_t first;    /* index of the first missing table */
-    uint64_t wanted; /* TABLE_BIT of the tables that must exist */
-    uint64_t absent; /* TABLE_BIT of the missing ones */
-    bool seeded;     /* no seed row is missing */
+    int64_t version;   /* SCHEMA_VERSION when there is no row yet */
+    size_t tables;     /* wanted tables that exist */
+    size_t missing;    /* wanted tables that are missing */
+    size_t first;      /* index of the first missing table */
+    table_bits wanted; /* TABLE_BIT of the tables that must exist */
+    table_bits absent; /* TABLE_BIT of the missing ones */
+    bool seeded;       /* no seed row is missing */
 };
 
 static bool has_table(const struct finding *finding, const char *name)
@@ -325,9 +325,9 @@ static enum status apply_one(void *arg, struct text filled, const char *table,
 
 /* The core scripts count as one. They are skipped if only an optional table is
  * missing, because even with IF NOT EXISTS they lock tables that hosts use. */
-static uint64_t tables_of(struct text script)
+static table_bits tables_of(struct text script)
 {
-    uint64_t creates = 0;
+    table_bits creates = 0;
 
     for (int id = TABLE_FIRST_OPTIONAL; id < TABLE_COUNT; id++)
         if (fill_creates(script, (enum table_id)id))
@@ -336,14 +336,14 @@ static uint64_t tables_of(struct text script)
 }
 
 enum status schema_create(struct db *db, const struct names *names,
-                          uint64_t *tables, struct diag *diag)
+                          table_bits *tables, struct diag *diag)
 {
     size_t count = 0;
     const struct catalog_script *scripts = catalog_scripts(db_dialect(db),
                                                            &count);
 
     for (size_t i = 0; i < count; i++) {
-        const uint64_t creates = tables_of(scripts[i].text);
+        const table_bits creates = tables_of(scripts[i].text);
         enum status status;
 
         if ((*tables & creates) == 0)
@@ -389,8 +389,8 @@ static enum status mend(struct db *db, const struct schema_options *options,
     if (older)
         status = upgrade_run(db, names, finding->version, report, diag);
     if (status == STATUS_OK && (older || finding->missing > 0)) {
-        uint64_t tables = older || finding->tables == 0 ? TABLES_ALL
-                                                        : finding->absent;
+        table_bits tables = older || finding->tables == 0 ? TABLES_ALL
+                                                          : finding->absent;
 
         status = schema_create(db, names, &tables, diag);
         if (status == STATUS_OK && report != NULL)

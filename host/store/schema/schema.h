@@ -17,9 +17,9 @@
 
 struct schema_options {
     const struct names *names;
-    int partitions;    /* the configured partition count */
-    bool create;       /* schema.create */
-    uint64_t optional; /* TABLE_BIT of each optional table that must exist */
+    int partitions;      /* the configured partition count */
+    bool create;         /* schema.create */
+    table_bits optional; /* TABLE_BIT of each optional table that must exist */
     const struct log *log; /* for warnings about column types, or NULL */
 };
 
@@ -53,7 +53,7 @@ enum status schema_lock(struct db *db, struct diag *diag) MUST_CHECK;
 /** Inside db_begin_schema: applies the scripts of *tables (TABLE_BIT of each),
  * and adds the other tables of those scripts to the set. */
 enum status schema_create(struct db *db, const struct names *names,
-                          uint64_t *tables, struct diag *diag) MUST_CHECK;
+                          table_bits *tables, struct diag *diag) MUST_CHECK;
 
 /** Creates all missing tables, including the optional ones. Appends one line
  * per change to `report`. */
