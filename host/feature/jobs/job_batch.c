@@ -2,12 +2,10 @@
 
 #include "base/telemetry/span.h"
 #include "driver/db/db_cluster.h"
+#include "feature/jobs/job_error.h"
 #include "feature/jobs/job_failing.h"
-#include "feature/jobs/job_lock.h"
 #include "feature/jobs/job_rivals.h"
 #include "model/typed/job_detail.h"
-
-#include <stdlib.h>
 
 /* A transaction starts no further job after running this long. */
 #define HANDLERS_US (CLOCK_SECOND / 20)
@@ -21,8 +19,6 @@
 #define SHORT_WAITS_US (2 * CLOCK_SECOND)
 #define LOSSES_ALONE   3
 #define LOSSES_MAX     13
-
-#define CONFIRMED "; requests that had succeeded: "
 
 /* What the transactions of one step share. */
 struct step {
@@ -42,42 +38,21 @@ struct pass {
     bool explained; /* `failure` says why the transaction failed */
 };
 
-/* Returns the number of requests that succeeded in the job's earlier attempts,
- * as recorded in its last error. */
-static int confirmed_before(const struct job *job)
-{
-    const char *note = job->error != NULL && job->gave_up == NULL
-                           ? strstr(job->error, CONFIRMED)
-                           : NULL;
-
-    return note != NULL ? (int)strtol(note + strlen(CONFIRMED), NULL, 10) : 0;
-}
-
 static void fail(const struct pass *p, struct task *task)
 {
-    int confirmed = journal_confirmed(&task->journal);
-    struct buffer error = BUFFER_EMPTY;
-
-    if (confirmed < confirmed_before(&task->job))
-        confirmed = confirmed_before(&task->job);
-    buffer_append_string(&error, p->failure.reason);
-    if (confirmed > 0)
-        buffer_printf(&error, CONFIRMED "%d", confirmed);
     p->step->decided = true;
     task->state = TASK_FAILED;
     task->permanent = p->failure.permanent;
     task->snooze_us = p->failure.snooze_us;
-    task->job.error = arena_string(p->batch->env->arena, buffer_text(&error));
-    task->job.trace = arena_string(p->batch->env->arena,
-                                   text_of(p->failure.trace));
-    buffer_free(&error);
+    job_error_fail(&task->job, &p->failure, journal_confirmed(&task->journal),
+                   p->batch->env->arena);
 }
 
 /* Completes a task. If it did not repeat all requests of an earlier attempt,
  * this only logs a warning, because a retry may skip a call on purpose. */
 static void complete(const struct pass *p, struct task *task)
 {
-    int before = confirmed_before(&task->job);
+    int before = job_error_confirmed(&task->job);
 
     task->state = TASK_GONE;
     journal_complete(&task->journal);
@@ -139,7 +114,7 @@ static enum status acknowledge(const struct pass *p, struct diag *diag)
         struct job *job = job_add(&jobs, &p->tasks[i]->job, env->arena);
 
         job_set(job, JOB_DONE, now);
-        if (job_lock_waits(job) > 0)
+        if (job_error_waits(job) > 0)
             job->error = NULL;
         if (job->gave_up != NULL)
             job_failing_end(job, now);
@@ -336,8 +311,8 @@ static enum status run_halves(const struct pass *p, struct diag *diag)
 static void postpone(const struct pass *p, struct task *task, bool counts)
 {
     const char *cause = strchr(p->failure.reason, ' ') + 1;
-    int64_t delay = job_lock_postpone(&task->job, cause, counts,
-                                      p->batch->env->arena);
+    int64_t delay = job_error_postpone(&task->job, cause, counts,
+                                       p->batch->env->arena);
 
     p->step->decided = true;
     task->state = TASK_LOCKED;

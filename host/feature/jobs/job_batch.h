@@ -9,7 +9,7 @@
  *
  * A batch holds the locks of many jobs in no particular order, so it must not
  * wait for another transaction. It is halved instead, and the job that needs
- * the lock is postponed (job_lock.h).
+ * the lock is postponed (job_error.h).
  *
  * A job that has given up takes the same path, but runs on_failed and is
  * acknowledged as failed (job_failing.h).

@@ -6,9 +6,9 @@
 #include "engine/rows/failure_trace.h"
 #include "feature/jobs/job_batch.h"
 #include "feature/jobs/job_claim.h"
+#include "feature/jobs/job_error.h"
 #include "feature/jobs/job_failing.h"
 #include "feature/jobs/job_grace.h"
-#include "feature/jobs/job_lock.h"
 #include "feature/jobs/job_throttle.h"
 #include "sql_statements.h"
 
@@ -105,7 +105,7 @@ static void compact(struct job_lane *lane)
 
 static void report_lock(struct job_lane *lane, const struct job *job)
 {
-    if (job_lock_waits(job) > QUIET_WAITS)
+    if (job_error_waits(job) > QUIET_WAITS)
         log_write(
             lane->options.log, LOG_WARN,
             &(struct log_about){.consumer = job->listener, .alike = "lock"},
