@@ -1,23 +1,19 @@
 #include "front/features.h"
 
 #include "app/ops/letters/op_dead_letter_export.h"
-#include "app/ops/letters/op_dead_letter_groups.h"
-#include "app/ops/letters/op_dead_letters.h"
-#include "app/ops/operate/op_close.h"
 #include "app/ops/operate/op_consumers.h"
 #include "app/ops/operate/op_deadlines.h"
-#include "app/ops/operate/op_sagas.h"
 #include "app/ops/operate/op_scripts.h"
 #include "app/ops/operate/op_topics.h"
 #include "app/ops/read/op_aggregates.h"
-#include "app/ops/read/op_declarations.h"
-#include "app/ops/read/op_event_search.h"
 #include "app/ops/read/op_events.h"
 #include "app/ops/read/op_history.h"
 #include "app/ops/read/op_read_models.h"
 #include "app/ops/read/op_tags.h"
 #include "app/ops/replay/op_diff.h"
 
+extern const struct op op_dead_letter_groups[], op_dead_letters[], op_close[],
+    op_sagas[], op_declarations[], op_event_search[];
 extern const struct feature outbox_feature, inbox_feature, jobs_feature,
     archive_feature, erasure_feature;
 

@@ -1,7 +1,9 @@
 /* The hooks of this feature; see app/feature.h. */
 #include "app/feature.h"
-#include "feature/archive/op_archive.h"
+#include "app/ops/ops.h"
 #include "feature/archive/status_streams.h"
+
+extern const struct op op_archive[];
 
 const struct feature archive_feature = {
     .ops = (const struct op *const[]){op_archive, NULL},

@@ -1,5 +1,6 @@
-#include "feature/archive/op_archive.h"
-
+/* Archive operation -- `moontide archive`. It reads and writes files of this
+ * machine, so it has no HTTP route. */
+#include "app/ops/ops.h"
 #include "feature/archive/archive.h"
 #include "store/topic/events/archived_streams.h"
 

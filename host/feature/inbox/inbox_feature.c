@@ -1,9 +1,11 @@
 /* The hooks of this feature; see app/feature.h. */
 #include "app/feature.h"
+#include "app/ops/ops.h"
 #include "feature/inbox/host_inbox.h"
 #include "feature/inbox/inboxes.h"
-#include "feature/inbox/op_inbox.h"
 #include "feature/inbox/status_inbox.h"
+
+extern const struct op op_inbox[];
 
 const struct feature inbox_feature = {
     .ops = (const struct op *const[]){op_inbox, NULL},

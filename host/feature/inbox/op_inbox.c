@@ -1,7 +1,7 @@
-#include "feature/inbox/op_inbox.h"
-
+/* Operations on inboxes and their dead letters. */
 #include "app/ops/op_subject.h"
 #include "app/ops/op_traces.h"
+#include "app/ops/ops.h"
 #include "app/optional_tables.h"
 #include "app/tries.h"
 #include "base/memory.h"

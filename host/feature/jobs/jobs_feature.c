@@ -2,14 +2,13 @@
 #include "app/deploy/deployment.h"
 #include "app/deploy/script_record.h"
 #include "app/feature.h"
+#include "app/ops/ops.h"
 #include "app/tries.h"
 #include "app/typed_events.h"
 #include "feature/jobs/host_jobs.h"
 #include "feature/jobs/job_past.h"
 #include "feature/jobs/job_roster.h"
 #include "feature/jobs/job_types.h"
-#include "feature/jobs/op_job_requests.h"
-#include "feature/jobs/op_jobs.h"
 #include "feature/jobs/op_schedules.h"
 #include "feature/jobs/plan_jobs.h"
 #include "feature/jobs/schedule_event.h"
@@ -86,6 +85,8 @@ static enum status add_job_rivals(struct application *app,
     arena_free(&arena);
     return status;
 }
+
+extern const struct op op_jobs[], op_job_requests[];
 
 const struct feature jobs_feature = {
     .ops = (const struct op *const[]){op_jobs, op_job_requests, op_schedules,

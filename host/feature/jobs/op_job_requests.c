@@ -1,6 +1,6 @@
-#include "feature/jobs/op_job_requests.h"
-
+/* Operations on the jobs that applications have requested in SQL. */
 #include "app/ops/op_subject.h"
+#include "app/ops/ops.h"
 #include "app/tries.h"
 #include "app/typed_events.h"
 #include "base/sizes.h"

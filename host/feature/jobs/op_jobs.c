@@ -1,7 +1,7 @@
-#include "feature/jobs/op_jobs.h"
-
+/* Operations on jobs. For jobs.counts, call->data is a struct job_counts. */
 #include "app/ops/op_subject.h"
 #include "app/ops/op_traces.h"
+#include "app/ops/ops.h"
 #include "app/optional_tables.h"
 #include "app/tries.h"
 #include "app/typed_events.h"

@@ -1,6 +1,6 @@
-#include "feature/outbox/op_outbox.h"
-
+/* Operations on the outbox and its publishers. */
 #include "app/ops/op_subject.h"
+#include "app/ops/ops.h"
 #include "app/optional_tables.h"
 #include "app/tries.h"
 #include "feature/outbox/outbox_retry.h"

@@ -1,11 +1,13 @@
 /* The hooks of this feature; see app/feature.h. */
 #include "app/feature.h"
+#include "app/ops/ops.h"
 #include "feature/outbox/host_outbox.h"
-#include "feature/outbox/op_outbox.h"
 #include "feature/outbox/plan_outboxes.h"
 #include "feature/outbox/publishing.h"
 #include "feature/outbox/route.h"
 #include "feature/outbox/status_outbox.h"
+
+extern const struct op op_outbox[];
 
 const struct feature outbox_feature = {
     .ops = (const struct op *const[]){op_outbox, NULL},

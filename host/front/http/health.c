@@ -1,6 +1,7 @@
-#include "front/http/health.h"
-
+/* Health -- /livez and /readyz. They need no token, so they reveal no details.
+ */
 #include "engine/rows/owner.h"
+#include "front/http/routes.h"
 #include "store/topic/high_water_mark.h"
 
 /* An abandoned consumer is only a warning. A failed probe would take the routes

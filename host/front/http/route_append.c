@@ -1,9 +1,9 @@
-#include "front/http/route_append.h"
-
+/* POST /v1/events and /v1/emit. Concurrent requests share a transaction. */
 #include "app/command/append_batch.h"
 #include "base/backoff.h"
 #include "base/telemetry/traceparent.h"
 #include "front/http/access.h"
+#include "front/http/routes.h"
 #include "script/call/aggregate_check.h"
 
 #define EVENTS_MAX 10000

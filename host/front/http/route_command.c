@@ -1,9 +1,9 @@
-#include "front/http/route_command.h"
-
+/* POST /v1/commands. Concurrent commands share a transaction. */
 #include "app/command/command_group.h"
 #include "base/memory.h"
 #include "base/telemetry/traceparent.h"
 #include "front/http/access.h"
+#include "front/http/routes.h"
 #include "store/input/event_record.h"
 
 static struct aggregate_command target_of(const struct op_call *call)

@@ -1,6 +1,7 @@
-#include "front/http/route_forget.h"
-
+/* Route forget -- POST /v1/subjects/forget. It cannot be undone, so it has a
+ * scope of its own and needs a confirmation. */
 #include "feature/erasure/op_forget.h"
+#include "front/http/routes.h"
 
 static void check_confirmation(struct admin_request *request)
 {

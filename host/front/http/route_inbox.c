@@ -1,6 +1,6 @@
-#include "front/http/route_inbox.h"
-
+/* POST /inbox/NAME. The inbox's signature takes the place of a token. */
 #include "feature/inbox/inboxes.h"
+#include "front/http/routes.h"
 
 static void run(const struct op_context *context,
                 struct admin_request **requests, size_t count)

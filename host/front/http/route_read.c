@@ -1,9 +1,10 @@
-#include "front/http/route_read.h"
-
+/* GET /v1/read-models. Concurrent reads of one projection share their queries.
+ */
 #include "app/ops/read/op_read_models.h"
 #include "base/map.h"
 #include "front/http/access.h"
 #include "front/http/renamed.h"
+#include "front/http/routes.h"
 
 #define TIMEOUT_MAX (60 * CLOCK_SECOND)
 

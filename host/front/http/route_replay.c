@@ -1,9 +1,10 @@
-#include "front/http/route_replay.h"
-
+/* The routes that compute a state from events: the past of a read model, and
+ * the state of an aggregate. */
 #include "app/ops/read/op_aggregates.h"
 #include "app/ops/read/op_history.h"
 #include "app/ops/read/op_read_models.h"
 #include "front/http/access.h"
+#include "front/http/routes.h"
 
 static void require_projection(struct admin_request *request)
 {

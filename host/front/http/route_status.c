@@ -1,10 +1,11 @@
-#include "front/http/route_status.h"
-
+/* Status routes -- the status report as JSON and as metrics. Like the command
+ * line they poll again to confirm a stall, but hold no thread in between. */
 #include "app/ops/operate/op_consumers.h"
 #include "app/status/status_json.h"
 #include "app/status/status_metrics.h"
 #include "app/status/status_rate.h"
 #include "base/telemetry/metrics.h"
+#include "front/http/routes.h"
 
 #define TICK_US (CLOCK_SECOND / 20)
 

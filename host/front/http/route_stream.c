@@ -1,10 +1,11 @@
-#include "front/http/route_stream.h"
-
+/* GET /v1/events, as a page or as server-sent events. Streams at the same
+ * position share one query and one copy of its result. */
 #include "app/ops/read/op_events.h"
 #include "base/memory.h"
 #include "base/sizes.h"
 #include "front/http/access.h"
 #include "front/http/renamed.h"
+#include "front/http/routes.h"
 #include "front/http/ticket.h"
 #include "store/topic/models/read_model_switch.h"
 

@@ -4,18 +4,14 @@
 #include "front/features.h"
 #include "front/http/access.h"
 #include "front/http/console.h"
-#include "front/http/health.h"
 #include "front/http/history.h"
 #include "front/http/openapi.h"
-#include "front/http/route_append.h"
-#include "front/http/route_command.h"
-#include "front/http/route_forget.h"
-#include "front/http/route_inbox.h"
-#include "front/http/route_read.h"
-#include "front/http/route_replay.h"
-#include "front/http/route_status.h"
-#include "front/http/route_stream.h"
 #include "front/http/ticket.h"
+
+extern const struct admin_route admin_health_routes[], admin_append_routes[],
+    admin_command_routes[], admin_forget_routes[], admin_inbox_routes[],
+    admin_read_routes[], admin_replay_routes[], admin_status_routes[],
+    admin_stream_routes[];
 
 /* clang-format off */
 static const struct admin_route *const lists[] = {

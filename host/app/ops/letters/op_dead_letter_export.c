@@ -1,7 +1,6 @@
 #include "app/ops/letters/op_dead_letter_export.h"
 
 #include "app/ops/letters/dead_letter_state.h"
-#include "app/ops/letters/op_dead_letters.h"
 #include "engine/operate/operate_dead_letters.h"
 
 #include <inttypes.h>

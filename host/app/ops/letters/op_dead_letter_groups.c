@@ -1,5 +1,5 @@
-#include "app/ops/letters/op_dead_letter_groups.h"
-
+/* The operation that counts failed messages by cause. */
+#include "app/ops/ops.h"
 #include "engine/operate/operate_dead_letters.h"
 
 #include <stdlib.h>

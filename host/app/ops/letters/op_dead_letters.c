@@ -1,6 +1,6 @@
-#include "app/ops/letters/op_dead_letters.h"
-
+/* Operations on undelivered messages. */
 #include "app/ops/op_subject.h"
+#include "app/ops/ops.h"
 #include "app/optional_tables.h"
 #include "engine/operate/operate_dead_letters.h"
 #include "engine/rows/failure_trace.h"

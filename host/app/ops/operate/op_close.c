@@ -1,6 +1,6 @@
-#include "app/ops/operate/op_close.h"
-
+/* Close operation -- appends stream.Closed to a stream. */
 #include "app/deploy/closing.h"
+#include "app/ops/ops.h"
 #include "app/tries.h"
 #include "base/refusal.h"
 #include "model/aggregate/aggregate.h"

@@ -1,7 +1,7 @@
-#include "app/ops/operate/op_sagas.h"
-
+/* Operations on sagas. */
 #include "app/ops/op_subject.h"
 #include "app/ops/operate/op_deadlines.h"
+#include "app/ops/ops.h"
 #include "app/optional_tables.h"
 #include "model/saga/saga_association_store.h"
 #include "model/saga/saga_delete.h"

@@ -1,5 +1,5 @@
-#include "app/ops/read/op_declarations.h"
-
+/* Operations that describe the live scripts and their declarations. */
+#include "app/ops/ops.h"
 #include "app/ops/read/read_progress.h"
 #include "base/telemetry/metrics.h"
 #include "model/saga/saga_steps.h"

@@ -1,6 +1,6 @@
-#include "app/ops/read/op_event_search.h"
-
+/* The operation that reads a topic backwards. */
 #include "app/ops/op_list.h"
+#include "app/ops/ops.h"
 #include "app/ops/read/op_events.h"
 #include "base/json.h"
 #include "base/sizes.h"
