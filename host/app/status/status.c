@@ -98,15 +98,11 @@ static void read_wal_growth(struct status_reading *reading)
 
 static void check_engine(const struct db *db, struct status_report *report)
 {
-    struct buffer sentence = BUFFER_EMPTY;
     struct diag diag;
 
     if (db_cluster_check_engine(db, &diag) == STATUS_OK)
         return;
-    buffer_append_string(&sentence, diag.message);
-    status_word_keep(&report->arena, &report->problems, &report->nproblems,
-                     &sentence);
-    buffer_free(&sentence);
+    status_word_say(report, true, "%s", diag.message);
 }
 
 static enum status take_blocker(void *arg, struct db_rows *row,
@@ -124,8 +120,7 @@ static enum status take_blocker(void *arg, struct db_rows *row,
                   "poll; end that transaction",
                   (long long)db_get_int64(row, 3),
                   TEXT_ARGS(db_get_text(row, 2)));
-    status_word_keep(&report->arena, &report->notes, &report->nnotes,
-                     &sentence);
+    status_word_keep(report, false, &sentence);
     buffer_free(&sentence);
     return STATUS_OK;
 }

@@ -14,7 +14,6 @@ enum status status_keys_add(struct application *app,
                               needed_rights_keys(request->declarations,
                                                  request->ndeclarations);
     struct keys keys = KEYS_EMPTY;
-    struct buffer sentence = BUFFER_EMPTY;
     enum status status = db_begin_read(app->db, diag);
 
     if (status == STATUS_OK)
@@ -30,18 +29,12 @@ enum status status_keys_add(struct application *app,
             status = table_swap_exists(app->db, name, &exists, diag);
         if (!exists)
             continue;
-        buffer_append_string(&sentence, missing.message);
-        if ((needed & TABLE_BIT(like)) != 0) {
-            status_word_keep(&report->arena, &report->problems,
-                             &report->nproblems, &sentence);
+        status_word_say(report, (needed & TABLE_BIT(like)) != 0, "%s",
+                        missing.message);
+        if ((needed & TABLE_BIT(like)) != 0)
             status_word_classify(report, "missing_key", NULL, 0, NULL);
-        } else {
-            status_word_keep(&report->arena, &report->notes, &report->nnotes,
-                             &sentence);
-        }
     }
     db_rollback(app->db);
-    buffer_free(&sentence);
     keys_free(&keys);
     return status;
 }

@@ -52,8 +52,7 @@ void status_note_find(struct status_report *report)
         for (size_t n = 0; n < sizeof(notes) / sizeof(notes[0]); n++) {
             notes[n](&report->consumers[i], &sentence);
             if (sentence.len > 0)
-                status_word_keep(&report->arena, &report->notes,
-                                 &report->nnotes, &sentence);
+                status_word_keep(report, false, &sentence);
         }
     }
     buffer_free(&sentence);

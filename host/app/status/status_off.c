@@ -8,22 +8,18 @@
 static void take_topic(void *arg, const struct read_model_topic_row *row)
 {
     struct status_report *report = arg;
-    struct buffer sentence = BUFFER_EMPTY;
     char since[CLOCK_TEXT_SIZE];
 
     if (row->off_at == 0)
         return;
     clock_format(row->off_at, since);
-    buffer_printf(
-        &sentence,
+    status_word_say(
+        report, false,
         "topic " TOPIC_READ_MODEL
         "%.*s was switched off at %.19s and still has messages: `moontide "
         "topics off " TOPIC_READ_MODEL
         "%.*s` deletes them, as does a host that switches it on again",
         TEXT_ARGS(row->projection), since, TEXT_ARGS(row->projection));
-    status_word_keep(&report->arena, &report->notes, &report->nnotes,
-                     &sentence);
-    buffer_free(&sentence);
 }
 
 enum status status_off_read(struct application *app,

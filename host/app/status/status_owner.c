@@ -68,17 +68,13 @@ static enum status take_abandoned(void *arg, struct db_rows *row,
     struct status_report *report = arg;
     const struct status_consumer *consumer = consumer_of(
         report, db_get_text(row, 0), db_get_text(row, 1));
-    struct buffer sentence = BUFFER_EMPTY;
 
     (void)diag;
     if (consumer == NULL)
         return STATUS_OK;
-    buffer_printf(&sentence, "%s '%s' has stopped: " OWNER_ABANDONED,
-                  consumer->type, consumer->name);
-    status_word_keep(&report->arena, &report->problems, &report->nproblems,
-                     &sentence);
+    status_word_say(report, true, "%s '%s' has stopped: " OWNER_ABANDONED,
+                    consumer->type, consumer->name);
     status_word_classify(report, "stalled", consumer->name, 0, OWNER_ABANDONED);
-    buffer_free(&sentence);
     return STATUS_OK;
 }
 

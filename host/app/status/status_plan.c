@@ -32,15 +32,12 @@ void status_plan_add(struct application *app, struct status_report *report)
                         .for_status = true,
                         .skips_sources = true,
                         .report = report};
-    struct buffer sentence = BUFFER_EMPTY;
     struct diag diag;
 
-    if (plan_make(&plan, &diag) != STATUS_OK) {
-        buffer_printf(&sentence, "the next deployment was not checked: %s",
-                      diag.message);
-        status_word_keep(&report->arena, &report->notes, &report->nnotes,
-                         &sentence);
-    }
+    if (plan_make(&plan, &diag) != STATUS_OK)
+        status_word_say(report, false,
+                        "the next deployment was not checked: %s",
+                        diag.message);
     for (size_t i = 0; i < plan.count; i++) {
         const struct finding *f = &plan.findings[i];
         const enum verdict start = plan_verdict(f->change, PLAN_START);
@@ -48,13 +45,10 @@ void status_plan_add(struct application *app, struct status_report *report)
         if (start == VERDICT_ALLOW || start == VERDICT_REBUILD ||
             is_reported(f, report))
             continue;
-        buffer_printf(&sentence, "the next start %s: %s",
-                      start == VERDICT_REFUSE ? "will be refused"
-                                              : "will report",
-                      f->message);
-        status_word_keep(&report->arena, &report->notes, &report->nnotes,
-                         &sentence);
+        status_word_say(report, false, "the next start %s: %s",
+                        start == VERDICT_REFUSE ? "will be refused"
+                                                : "will report",
+                        f->message);
     }
-    buffer_free(&sentence);
     plan_free(&plan);
 }

@@ -13,12 +13,6 @@
 
 #include <inttypes.h>
 
-static void add_problem(struct status_report *report, struct buffer *sentence)
-{
-    status_word_keep(&report->arena, &report->problems, &report->nproblems,
-                     sentence);
-}
-
 static bool is_halted_with(const struct status_consumer *consumer,
                            enum halt_reason reason)
 {
@@ -505,9 +499,8 @@ void status_problem_find(const struct status_request *request,
     struct buffer sentence = BUFFER_EMPTY;
 
     if (request->script_error != NULL) {
-        buffer_printf(&sentence, "the scripts cannot be loaded: %s",
-                      request->script_error);
-        add_problem(report, &sentence);
+        status_word_say(report, true, "the scripts cannot be loaded: %s",
+                        request->script_error);
         status_word_classify(report, "scripts_invalid", NULL, 0, NULL);
     }
     status_scripts_problems(report);
@@ -517,26 +510,22 @@ void status_problem_find(const struct status_request *request,
 
         if (topic->end >= topic->mark)
             continue;
-        buffer_printf(&sentence,
-                      "topic '%s' ends at %" PRId64 ", below its high-water "
-                      "mark %" PRId64 ": the database was restored from an "
-                      "older copy; restore a newer one",
-                      topic->name, topic->end, topic->mark);
-        add_problem(report, &sentence);
+        status_word_say(report, true,
+                        "topic '%s' ends at %" PRId64 ", below its high-water "
+                        "mark %" PRId64 ": the database was restored from an "
+                        "older copy; restore a newer one",
+                        topic->name, topic->end, topic->mark);
         status_word_classify(report, "topic_restored", topic->name, 0, NULL);
     }
     for (size_t i = 0; i < report->ntopics; i++) {
         if (report->topics[i].blocked == NULL)
             continue;
-        buffer_append_string(&sentence, report->topics[i].blocked);
-        add_problem(report, &sentence);
+        status_word_say(report, true, "%s", report->topics[i].blocked);
         status_word_classify(report, "topic_held", report->topics[i].name, 0,
                              NULL);
     }
-    if (report->wal_growth != NULL) {
-        buffer_append_string(&sentence, report->wal_growth);
-        add_problem(report, &sentence);
-    }
+    if (report->wal_growth != NULL)
+        status_word_say(report, true, "%s", report->wal_growth);
     for (int grade = 0; grade < GRADES; grade++) {
         for (size_t i = 0; i < report->nconsumers; i++) {
             const struct status_consumer *consumer = &report->consumers[i];
@@ -545,7 +534,7 @@ void status_problem_find(const struct status_request *request,
                 continue;
             consumer_problem(request, report, consumer, (enum grade)grade,
                              &sentence);
-            add_problem(report, &sentence);
+            status_word_keep(report, true, &sentence);
             classify(report, consumer, (enum grade)grade);
         }
     }

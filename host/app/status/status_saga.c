@@ -57,8 +57,7 @@ static enum status find_undeclared(struct application *app,
             &sentence,
             "saga '%s' is stalled on a host that has loaded %s:%d: %s", d->name,
             d->file, d->line, missing.data);
-        status_word_keep(&report->arena, &report->problems, &report->nproblems,
-                         &sentence);
+        status_word_keep(report, true, &sentence);
     }
     buffer_free(&missing);
     buffer_free(&sentence);
@@ -88,24 +87,19 @@ enum status status_saga_read(struct application *app,
 
 void status_saga_problems(struct status_report *report)
 {
-    struct buffer sentence = BUFFER_EMPTY;
-
     for (size_t i = 0; i < report->nsagas; i++) {
         const struct status_saga *saga = &report->sagas[i];
         bool stuck = strcmp(saga->state,
                             saga_step_state_word(SAGA_STEP_STUCK)) == 0;
 
-        buffer_printf(
-            &sentence,
+        status_word_say(
+            report, true,
             "saga '%s': %" PRId64
             " %s%s no reply (%s), for example in saga '%s': `moontide sagas "
             "show` has details, `retry` resends it, `confirm` marks it as done",
             saga->type, saga->count, stuck ? "compensation" : "command",
             saga->count == 1 ? " has" : "s have", saga->state, saga->example);
-        status_word_keep(&report->arena, &report->problems, &report->nproblems,
-                         &sentence);
         status_word_classify(report, stuck ? "sagas_stuck" : "sagas_overdue",
                              saga->type, saga->count, NULL);
     }
-    buffer_free(&sentence);
 }

@@ -72,22 +72,17 @@ enum status status_scripts_read(struct application *app,
 
 void status_scripts_problems(struct status_report *report)
 {
-    struct buffer sentence = BUFFER_EMPTY;
-
     for (size_t i = 0; i < report->nscripts; i++) {
         const struct status_script *host = &report->scripts[i];
 
         if (host->error == NULL)
             continue;
-        buffer_printf(&sentence,
-                      "the host on %s refused the saved scripts and is still "
-                      "running version %.*s: %s",
-                      host->host, SCRIPT_VERSION_SHOWN, host->version,
-                      host->error);
-        status_word_keep(&report->arena, &report->problems, &report->nproblems,
-                         &sentence);
+        status_word_say(report, true,
+                        "the host on %s refused the saved scripts and is still "
+                        "running version %.*s: %s",
+                        host->host, SCRIPT_VERSION_SHOWN, host->version,
+                        host->error);
         status_word_classify(report, "reload_refused", host->host, 0,
                              host->error);
     }
-    buffer_free(&sentence);
 }

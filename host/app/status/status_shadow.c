@@ -60,7 +60,7 @@ static void describe(const struct shadow *s, const struct declaration *d,
     };
     consumer->side_by_side = own;
     write_note(s, &text);
-    status_word_keep(&report->arena, &report->notes, &report->nnotes, &text);
+    status_word_keep(report, false, &text);
     if (d != NULL && side_by_side_defers(s, d))
         consumer->awaits_switch = true;
     if (!shadow_step_obstacle(s, &text) && d != NULL &&
@@ -73,8 +73,7 @@ static void describe(const struct shadow *s, const struct declaration *d,
                       "kept table, or --side-by-side to replay the history",
                       s->projection, s->projection);
     if (text.len > 0)
-        status_word_keep(&report->arena, &report->problems, &report->nproblems,
-                         &text);
+        status_word_keep(report, true, &text);
     buffer_free(&text);
 }
 

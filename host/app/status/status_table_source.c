@@ -125,25 +125,17 @@ void status_table_source_fail(struct status_report *report, const char *topic,
 
 void status_table_source_problems(struct status_report *report)
 {
-    struct buffer sentence = BUFFER_EMPTY;
-
     for (size_t i = 0; i < report->ntopics; i++) {
         const struct status_topic *topic = &report->topics[i];
 
         if (topic->error != NULL) {
-            buffer_append_string(&sentence, topic->error);
-            status_word_keep(&report->arena, &report->problems,
-                             &report->nproblems, &sentence);
+            status_word_say(report, true, "%s", topic->error);
             status_word_classify(report, "source_unreadable", topic->name, 0,
                                  topic->error);
         }
-        for (size_t k = 0; k < topic->nwarnings; k++) {
-            buffer_append_string(&sentence, topic->warnings[k]);
-            status_word_keep(&report->arena, &report->notes, &report->nnotes,
-                             &sentence);
-        }
+        for (size_t k = 0; k < topic->nwarnings; k++)
+            status_word_say(report, false, "%s", topic->warnings[k]);
     }
-    buffer_free(&sentence);
 }
 
 bool status_table_source_restored(const struct status_report *report,

@@ -27,11 +27,14 @@ bool status_word_is_in(const struct status_consumer *consumer,
     return strcmp(consumer->state, consumer_state_word(state)) == 0;
 }
 
-void status_word_keep(struct arena *arena, const char ***list, size_t *count,
+void status_word_keep(struct status_report *report, bool problem,
                       struct buffer *sentence)
 {
-    *list = arena_grow(arena, (void *)*list, *count, sizeof(**list));
-    (*list)[(*count)++] = arena_string(arena, buffer_text(sentence));
+    const char ***list = problem ? &report->problems : &report->notes;
+    size_t *count = problem ? &report->nproblems : &report->nnotes;
+
+    *list = arena_grow(&report->arena, (void *)*list, *count, sizeof(**list));
+    (*list)[(*count)++] = arena_string(&report->arena, buffer_text(sentence));
     buffer_clear(sentence);
 }
 
@@ -44,9 +47,7 @@ void status_word_say(struct status_report *report, bool problem,
     va_start(args, format);
     buffer_vprintf(&sentence, format, args);
     va_end(args);
-    status_word_keep(&report->arena,
-                     problem ? &report->problems : &report->notes,
-                     problem ? &report->nproblems : &report->nnotes, &sentence);
+    status_word_keep(report, problem, &sentence);
     buffer_free(&sentence);
 }
 

@@ -17,11 +17,9 @@ void status_word_count(struct buffer *out, int64_t count, const char *what);
 bool status_word_is_in(const struct status_consumer *consumer,
                        enum consumer_state state);
 
-/** Copies the sentence to a list in the arena, and clears the buffer. */
-void status_word_keep(struct arena *arena, const char ***list, size_t *count,
+/** These add a problem, or else a note. The first one clears the buffer. */
+void status_word_keep(struct status_report *report, bool problem,
                       struct buffer *sentence);
-
-/** Adds a problem, or else a note. */
 void status_word_say(struct status_report *report, bool problem,
                      const char *format, ...) PRINTF_LIKE(3, 4);
 

@@ -81,12 +81,6 @@ enum status status_intake_schedules(struct application *app,
     return status;
 }
 
-static void keep_problem(struct status_report *report, struct buffer *sentence)
-{
-    status_word_keep(&report->arena, &report->problems, &report->nproblems,
-                     sentence);
-}
-
 static void add_schedule_problem(struct status_report *report,
                                  const struct status_schedule *schedule,
                                  int64_t now, struct buffer *sentence)
@@ -116,7 +110,7 @@ static void add_schedule_problem(struct status_report *report,
     } else {
         return;
     }
-    keep_problem(report, sentence);
+    status_word_keep(report, true, sentence);
     status_word_classify(report, kind, row->name, 0, row->error);
 }
 
@@ -131,7 +125,7 @@ static void add_request_problems(struct status_report *report,
         status_word_count(sentence, dead, "job request");
         buffer_append_string(sentence, " could not be emitted; see `moontide "
                                        "job-requests`, then retry or delete");
-        keep_problem(report, sentence);
+        status_word_keep(report, true, sentence);
         status_word_classify(report, "job_requests_dead", NULL, dead, NULL);
     }
     if (counts->oldest_at != 0 && now - counts->oldest_at > OVERDUE_US) {
@@ -140,7 +134,7 @@ static void add_request_problems(struct status_report *report,
         buffer_append_string(sentence,
                              "; run a host that declares typed events and has "
                              "all privileges on the table of job requests");
-        keep_problem(report, sentence);
+        status_word_keep(report, true, sentence);
         status_word_classify(report, "job_requests_overdue", NULL,
                              counts->count[REQUEST_PENDING], NULL);
     }
@@ -165,7 +159,7 @@ void status_intake_add(const struct status_reading *reading,
         script != NULL && script_schedules(script)->count > 0) {
         buffer_printf(&sentence, "the schedules cannot be read: %s",
                       diag.message);
-        keep_problem(report, &sentence);
+        status_word_keep(report, true, &sentence);
     }
     for (size_t i = 0; i < intake->nschedules; i++)
         add_schedule_problem(report, &intake->schedules[i], intake->now,

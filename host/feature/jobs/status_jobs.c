@@ -40,8 +40,7 @@ static void note_wait(struct status_report *report, const struct typed_env *env,
         &sentence,
         ", because a service answered 429; `moontide "
         "jobs retry --listener NAME --status pending` ends the wait");
-    status_word_keep(&report->arena, &report->notes, &report->nnotes,
-                     &sentence);
+    status_word_keep(report, false, &sentence);
     buffer_free(&sentence);
 }
 
