@@ -11,7 +11,6 @@
 
 #include "app/table_sources.h"
 #include "base/log_limit.h"
-#include "base/memory.h"
 
 #include <unistd.h>
 

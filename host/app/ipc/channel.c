@@ -1,6 +1,5 @@
 #include "app/ipc/channel.h"
 
-#include "base/digest.h"
 #include "store/topic/high_water_mark.h"
 
 #include <assert.h>

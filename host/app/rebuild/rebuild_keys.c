@@ -13,7 +13,6 @@
 #include "sql_statements.h"
 #include "store/source/source.h"
 #include "store/topic/models/compaction.h"
-#include "store/topic/topic_mark.h"
 
 struct repair {
     struct application *app;

@@ -10,7 +10,6 @@
 #include "store/schema/schema.h"
 #include "store/schema/table_swap.h"
 #include "store/topic/models/read_model_switch.h"
-#include "store/topic/topic_mark.h"
 
 #define CONSUMER_NAME_MAX 255
 

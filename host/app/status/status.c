@@ -17,7 +17,6 @@
 #include "app/status/status_tags.h"
 #include "app/status/status_word.h"
 #include "driver/db/db_cluster.h"
-#include "engine/rows/registry.h"
 #include "sql_statements.h"
 #include "store/topic/high_water_mark.h"
 

@@ -9,7 +9,6 @@
 #include "feature/jobs/emit_attempts.h"
 #include "feature/jobs/schedule_event.h"
 #include "model/typed/job_store.h"
-#include "model/typed/typed_emit.h"
 #include "sql_statements.h"
 
 #define PRIOR_MAX 32 /* earlier digests that a row remembers */

@@ -4,7 +4,6 @@
 #include "front/cli/operator.h"
 
 #include <getopt.h>
-#include <stdlib.h>
 
 #define OPTIONS_MAX     32 /* global plus subcommand options */
 #define SUBCOMMANDS_MAX 64

@@ -7,7 +7,6 @@
 #include "front/http/renamed.h"
 #include "front/http/routes.h"
 #include "front/http/ticket.h"
-#include "store/topic/models/read_model_switch.h"
 
 #include <inttypes.h>
 #include <stdatomic.h>

@@ -1,7 +1,6 @@
 #include "front/kit/core_command.h"
 
 #include "app/command/command_run.h"
-#include "driver/db/url.h"
 #include "front/kit/core_module.h"
 #include "front/kit/decide.h"
 #include "front/kit/test_host.h"

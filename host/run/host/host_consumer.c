@@ -5,7 +5,6 @@
 #include "app/rebuild/rebuild_run.h"
 #include "base/memory.h"
 #include "engine/core/declared.h"
-#include "engine/core/sources.h"
 #include "engine/step/checkpoint_cache.h"
 #include "engine/step/rebuild.h"
 #include "engine/step/start.h"

@@ -1,9 +1,6 @@
 #include "run/supervisor/script_child.h"
 
 #include "run/worker/script_check.h"
-#include "run/worker/worker.h"
-
-#include "base/memory.h"
 
 #include <errno.h>
 #include <signal.h>

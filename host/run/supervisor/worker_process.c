@@ -1,7 +1,6 @@
 #include "run/supervisor/worker_process.h"
 
 #include "run/supervisor/supervisor_parts.h"
-#include "run/worker/worker.h"
 
 #include "base/memory.h"
 #include "engine/partition/instance.h"

@@ -349,19 +349,6 @@ enum status table_file_read(const char *path, struct buffer *source,
     return STATUS_CONFIG;
 }
 
-enum status table_file_load(const char *path, table_entry_fn fn, void *arg,
-                            struct diag *diag)
-{
-    struct buffer source = BUFFER_EMPTY;
-    enum status status = table_file_read(path, &source, diag);
-
-    if (status == STATUS_OK)
-        status = table_file_run(path, buffer_text(&source), NULL, fn, arg,
-                                diag);
-    buffer_free(&source);
-    return status;
-}
-
 enum status table_file_run(const char *path, struct text source,
                            const struct table_file_reader *reader,
                            table_entry_fn fn, void *arg, struct diag *diag)

@@ -39,14 +39,6 @@ typedef enum status (*table_entry_fn)(void *arg,
                                       const struct table_entry *entry,
                                       struct diag *diag);
 
-/**
- * Reports the entries sorted by key. CONFIG, with "file:line" if known, if the
- * file cannot be read or compiled, raises an error, returns no table, or
- * contains a value of an unsupported type.
- */
-enum status table_file_load(const char *path, table_entry_fn fn, void *arg,
-                            struct diag *diag) MUST_CHECK;
-
 /** Supplies the content for file "PATH". */
 struct table_file_reader {
     enum status (*read)(void *arg, const char *path, struct buffer *content,
@@ -54,17 +46,18 @@ struct table_file_reader {
     void *arg;
 };
 
-/** table_file_load in two steps: table_file_read reads the file, and
- * table_file_run evaluates its bytes. `path` is the origin of `source`. Without
- * a `reader`, `file` calls table_file_read. */
 enum status table_file_read(const char *path, struct buffer *source,
                             struct diag *diag) MUST_CHECK;
+/** Evaluates the bytes of `path`, and reports the entries sorted by key.
+ * CONFIG, with "file:line" if known, if they do not compile, raise an error,
+ * return no table, or contain a value of an unsupported type. Without a
+ * `reader`, `file` calls table_file_read. */
 enum status table_file_run(const char *path, struct text source,
                            const struct table_file_reader *reader,
                            table_entry_fn fn, void *arg,
                            struct diag *diag) MUST_CHECK;
 
-/** Like table_file_load, for a table on the stack of a Lua state (testing kit).
+/** Like table_file_run, for a table on the stack of a Lua state (testing kit).
  * It can raise only a memory error. */
 enum status table_file_visit(struct lua_State *L, int index, const char *name,
                              table_entry_fn fn, void *arg,

@@ -17,6 +17,19 @@ struct folder {
     char file[160];
 };
 
+static enum status load(const char *path, table_entry_fn fn, void *arg,
+                        struct diag *diag)
+{
+    struct buffer source = BUFFER_EMPTY;
+    enum status status = table_file_read(path, &source, diag);
+
+    if (status == STATUS_OK)
+        status = table_file_run(path, buffer_text(&source), NULL, fn, arg,
+                                diag);
+    buffer_free(&source);
+    return status;
+}
+
 static int make_folder(void **state)
 {
     struct folder *folder = calloc(1, sizeof(*folder));
@@ -89,7 +102,7 @@ static void expect(const struct folder *folder, const char *source,
     struct diag diag;
 
     write_file(folder->file, text_of(source));
-    if (table_file_load(folder->file, print_entry, &out, &diag) != STATUS_OK)
+    if (load(folder->file, print_entry, &out, &diag) != STATUS_OK)
         fail_msg("%s", diag.message);
     assert_string_equal(buffer_text(&out).data, entries);
     buffer_free(&out);
@@ -103,7 +116,7 @@ static void refuse(const struct folder *folder, struct text source,
     struct diag diag;
 
     write_file(folder->file, source);
-    assert_int_equal(table_file_load(folder->file, print_entry, &out, &diag),
+    assert_int_equal(load(folder->file, print_entry, &out, &diag),
                      STATUS_CONFIG);
     assert_null(out.data); /* no entry before an error */
     if (strncmp(diag.message, folder->file, strlen(folder->file)) != 0 ||
@@ -215,7 +228,7 @@ static void a_table_that_holds_itself_is_refused(void **state)
     write_file(folder->file,
                TEXT_LITERAL("local t = { } t.a = t t.b = t t.c = t t.d = t\n"
                             "return t"));
-    assert_int_equal(table_file_load(folder->file, print_entry, &out, &diag),
+    assert_int_equal(load(folder->file, print_entry, &out, &diag),
                      STATUS_CONFIG);
     assert_non_null(strstr(diag.message, "is nested too deeply"));
 }
@@ -225,7 +238,7 @@ static void a_missing_file_is_named(void **state)
     const struct folder *folder = *state;
     struct diag diag;
 
-    assert_int_equal(table_file_load(folder->file, print_entry, NULL, &diag),
+    assert_int_equal(load(folder->file, print_entry, NULL, &diag),
                      STATUS_CONFIG);
     assert_non_null(strstr(diag.message, folder->file));
 }
@@ -247,8 +260,7 @@ static void the_callback_may_end_it(void **state)
     int calls = 0;
 
     write_file(folder->file, TEXT_LITERAL("return { a = 1, b = 2 }"));
-    assert_int_equal(table_file_load(folder->file, stop, &calls, &diag),
-                     STATUS_USAGE);
+    assert_int_equal(load(folder->file, stop, &calls, &diag), STATUS_USAGE);
     assert_int_equal(calls, 1);
 }
 

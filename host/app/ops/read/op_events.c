@@ -4,7 +4,6 @@
 #include "app/ops/read/op_tags.h"
 #include "app/table_sources.h"
 #include "base/sizes.h"
-#include "store/topic/high_water_mark.h"
 #include "store/topic/models/read_model_switch.h"
 #include "store/topic/topic_mark.h"
 

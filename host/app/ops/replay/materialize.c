@@ -10,7 +10,6 @@
 #include "model/projection/read_model.h"
 #include "sql_statements.h"
 #include "store/topic/event_page.h"
-#include "store/topic/high_water_mark.h"
 #include "store/topic/read_model_topic.h"
 #include "store/topic/topic_mark.h"
 

@@ -9,7 +9,6 @@
 #include "sql_statements.h"
 #include "store/source/source.h"
 #include "store/topic/event_page.h"
-#include "store/topic/high_water_mark.h"
 #include "store/topic/topic_mark.h"
 
 struct pass {

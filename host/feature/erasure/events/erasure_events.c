@@ -1,6 +1,5 @@
 #include "feature/erasure/events/erasure_events.h"
 
-#include "app/tagging.h"
 #include "app/typed_events.h"
 #include "driver/db/shape.h"
 #include "feature/erasure/erasure_indexes.h"

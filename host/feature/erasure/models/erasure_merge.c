@@ -1,7 +1,6 @@
 #include "feature/erasure/models/erasure_merge.h"
 
 #include "feature/erasure/copies/erasure_owners.h"
-#include "feature/erasure/events/json_splice.h"
 
 #include <strings.h>
 

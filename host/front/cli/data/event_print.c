@@ -2,7 +2,6 @@
 
 #include "app/ops/read/op_events.h"
 #include "base/clock.h"
-#include "base/json.h"
 #include "base/json_member.h"
 #include "front/cli/output.h"
 

@@ -3,7 +3,6 @@
 #include "base/memory.h"
 #include "base/result.h"
 #include "model/saga/saga_steps.h"
-#include "model/typed/typed_layout.h"
 
 #include <stdlib.h>
 

@@ -2,7 +2,6 @@
 #include "front/cli/lua_runtime.h"
 #include "front/cli/streams.h"
 
-#include "base/memory.h"
 #include "base/secrets.h"
 #include "driver/db/url.h"
 

@@ -5,7 +5,6 @@
 #include "front/cli/streams.h"
 
 #include "run/worker/script_check.h"
-#include "run/worker/worker.h"
 
 #include <limits.h>
 

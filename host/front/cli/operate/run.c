@@ -4,7 +4,6 @@
 #include "front/cli/stop.h"
 #include "front/cli/streams.h"
 
-#include "base/json.h"
 #include "base/path.h"
 #include "base/telemetry/tracer.h"
 #include "driver/db/db.h"
