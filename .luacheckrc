@@ -2,7 +2,7 @@
 std = "luajit"
 max_line_length = 120
 -- Hostile handlers are bodies of functions, and meant to be bad.
-exclude_files = { "build", "spec/abuse/sandboxed", "spec/abuse/granted" }
+exclude_files = { "build", "spec/script/abuse/sandboxed", "spec/script/abuse/granted" }
 
 -- Handlers run in the sandbox: what it hides is not there for them.
 files["examples/*/handlers"] = {

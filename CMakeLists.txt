@@ -180,7 +180,7 @@ add_dependencies(product moontide moontide_core completions manual_page)
 
 if(MOONTIDE_TESTS)
   enable_testing()
-  include(spec/simulator/simulator.cmake)
+  include(spec/proof/simulator/simulator.cmake)
   add_library(fixed_clock MODULE spec/support/fixed_clock.c)
   # It is also loaded into programs without sanitizers or coverage.
   set_target_properties(fixed_clock PROPERTIES COMPILE_OPTIONS "-Wall;-Wextra" LINK_OPTIONS "")

@@ -13,9 +13,9 @@ from lane import LONG_LIMIT, ROOT, Log
 from outcome import Outcome, count_summary, count_tap
 
 ENGINES = ("h2", "hsqldb")
-OWN_SPECS = ("spec/storage/jdbc_statements_spec.lua", "spec/storage/jdbc_spec.lua")
-FOLDERS = ("abuse", "cli", "compat", "consumer", "erasure", "host", "http", "inbox", "job", "model",
-           "outbox", "script", "source", "storage")
+OWN_SPECS = ("spec/driver/db/jdbc_statements_spec.lua", "spec/driver/db/jdbc_spec.lua")
+FOLDERS = ("app", "compat", "driver/db", "engine", "feature", "front/cli", "front/http", "model",
+           "run", "script", "store")
 SHORT_MODEL = ["--application", "0"]
 # A spec that ends at the refusal of a side-by-side rebuild.
 SIDE_BY_SIDE = re.compile(r"(?m)^not ok (.*)(?=\n(?:#.*\n)*#.*cannot exchange two tables)")

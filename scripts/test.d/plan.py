@@ -17,17 +17,17 @@ DIALECTS = ("sqlite", "postgres", "mysql")
 FAULT_CASES = ("flow", "delivery", "hosts", "sagas", "compaction", "outage", "messaging", "jobs",
                "shadow", "changes", "decisions", "forget")
 WIDE_FAULTS = ("hosts postgres", "jobs sqlite", "changes sqlite")
-MYSQL_SPECS = ("spec/storage/mysql_spec.lua", "spec/storage/guard_spec.lua")
+MYSQL_SPECS = ("spec/driver/db/mysql_spec.lua", "spec/driver/db/guard_spec.lua")
 # The specs, by file, that run the other statements and rules that differ on MySQL 8.
 MYSQL_OVERRIDES = {
-    "spec/consumer/interrupted_attempt_spec.lua": "a stall undoes",
-    "spec/consumer/rebuild_keys_spec.lua": "every state of a single key",
-    "spec/consumer/rebuild_table_spec.lua": "unique long field",
-    "spec/erasure/indexes_spec.lua": "the printed statements",
-    "spec/job/delivery_spec.lua": "runs when its handler returns",
-    "spec/job/lock_spec.lua": "MySQL always waits",
-    "spec/model/saga_steps_spec.lua": "keeps its correlation id",
-    "spec/storage/compaction_spec.lua": "keeps the latest message",
+    "spec/engine/interrupted_attempt_spec.lua": "a stall undoes",
+    "spec/app/rebuild/rebuild_keys_spec.lua": "every state of a single key",
+    "spec/app/rebuild/rebuild_table_spec.lua": "unique long field",
+    "spec/feature/erasure/indexes_spec.lua": "the printed statements",
+    "spec/feature/jobs/delivery_spec.lua": "runs when its handler returns",
+    "spec/feature/jobs/lock_spec.lua": "MySQL always waits",
+    "spec/model/saga/saga_steps_spec.lua": "keeps its correlation id",
+    "spec/store/topic/compaction_spec.lua": "keeps the latest message",
 }
 FUZZ_SECONDS = 10  # per target
 MUTANTS_SECONDS = 7200
@@ -62,7 +62,7 @@ def console(file: str, dialect: str, log: Log) -> Outcome:
     if installed.failed:
         return installed
     urls = {} if dialect == "sqlite" else log.servers()
-    return count_tap(*log.run(["node", "--test-reporter=tap", f"spec/console/{file}"],
+    return count_tap(*log.run(["node", "--test-reporter=tap", f"spec/front/console/{file}"],
                               env={**urls, "MOONTIDE_DIALECTS": dialect}))
 
 
@@ -203,7 +203,7 @@ def jobs(full: bool) -> Iterator[Job]:
     yield Job("api-check", "", partial(succeeds, "scripts/api-check"))
     yield Job("bench", "", steps.bench)
     yield Job("servers", "", steps.servers)
-    for path in sorted(ROOT.glob("spec/console/*.test.js")):
+    for path in sorted(ROOT.glob("spec/front/console/*.test.js")):
         yield wide("console", path.name, partial(console, path.name, "sqlite"), tools=("browser",))
         yield Job("console-postgres", path.name, partial(console, path.name, "postgres"))
     for dialect, job in (("postgres", partial(quick, server_set="postgres")), ("mysql", wide)):

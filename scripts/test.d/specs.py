@@ -13,7 +13,7 @@ from outcome import Outcome, count_tap
 
 VALGRIND = ["valgrind", "--quiet", "--error-exitcode=99"]
 KINDS = ("slow", "specs", "quick")
-TIMED = ("spec/abuse/abuse_spec.lua",)  # its handlers race a time limit, so they need a free core
+TIMED = ("spec/script/abuse/abuse_spec.lua",)  # its handlers race a time limit, so they need a free core
 # The step's suffix, and its build, database and set of servers.
 CONFIGURATIONS = {
     "release": ("release", "sqlite", ""),
@@ -61,7 +61,9 @@ def run_file(file: str, selection: Selection, reuse: bool, preset: str, log: Log
 
 
 def files() -> list[str]:
-    return [str(path.relative_to(ROOT)) for path in sorted(ROOT.glob("spec/*/*_spec.lua"))]
+    # Deeper ones belong to the applications of spec/compat.
+    paths = [*ROOT.glob("spec/*/*_spec.lua"), *ROOT.glob("spec/*/*/*_spec.lua")]
+    return sorted(str(path.relative_to(ROOT)) for path in paths)
 
 
 def selection_of(job: Job) -> Selection | None:
@@ -97,7 +99,7 @@ def candidates(reuse: bool) -> Iterator[Job]:
         if may_have_tests(kind, suffix, file):
             preset, _, server_set = CONFIGURATIONS[suffix]
             tools: tuple[str, ...] = ("quick",) if kind == "quick" else ("wide",)
-            tools += ("brokers",) * ("/broker/" in file) + ("full",) * (suffix == "valgrind")
+            tools += ("brokers",) * ("/net/" in file) + ("full",) * (suffix == "valgrind")
             yield Job(f"{kind}-{suffix}", file,
                       partial(run_file, file, select(kind, suffix, file), reuse), preset,
                       server_set=server_set, alone=file in TIMED, any_build=True,

@@ -140,8 +140,8 @@ def pooler(log):
         outcome += log.succeeds("python3", bank / "verify.py", events.name, *on,
                                 "--moontide", moontide, *config)
         return outcome + count_tap(*log.run(
-            [moontide, "test", "-o", "TAP", "spec/consumer/batch_spec.lua",
-             "spec/host/wake_spec.lua"],
+            [moontide, "test", "-o", "TAP", "spec/engine/batch_spec.lua",
+             "spec/run/wake_spec.lua"],
             env={**log.servers(), "POOLED_URL": pool.url, "MOONTIDE": str(moontide),
                  "MOONTIDE_DIALECTS": "pooled"}))
 

@@ -59,7 +59,7 @@ local MONGODB = { ["brokers.mongodb.url"] = "mongodb://localhost/app?***" }
 
 cases["mongodb: MongoDB outbox"] = sets(MONGODB)
 
--- Only loaded: relaying needs a replica set, which spec/broker/mongodb_spec.lua has.
+-- Only loaded: relaying needs a replica set, which spec/driver/net/mongodb_spec.lua has.
 cases["mongodb: MongoDB outbox (2)"] = function(case)
   sets(MONGODB, {}, "mongodb: MongoDB outbox (2)")(case, manual.code "mongodb: MongoDB outbox")
 end

@@ -346,7 +346,7 @@ cases["sources: Converting rows"] = manual.everywhere(function(case, code)
     "com.example.Deposited", "<event><amount>5</amount></event>")
 end)
 
--- The source is in SQLite here. spec/source/linked_spec.lua has the drivers of this page.
+-- The source is in SQLite here. spec/store/source/linked_spec.lua has the drivers of this page.
 cases["source-databases: Sources in H2, HSQLDB and SQL Server (2)"] = function(case, code)
   local shop = case:folder { ["handlers/example.lua"] = manual.script(SEEN), ["moontide.conf.lua"] = [[return {
     schema = { aggregates = { account = { events = "account_event" }, order = { events = "order_event" } } } }]] }

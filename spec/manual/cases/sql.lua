@@ -64,7 +64,7 @@ cases["emitting-from-sql: PostgreSQL"] = { postgres = announce_user }
 cases["emitting-from-sql: MariaDB and MySQL"] = { mysql = announce_user }
 cases["emitting-from-sql: SQLite"] = { sqlite = announce_user }
 
--- spec/host/lost_commits_spec.lua follows the whole procedure.
+-- spec/run/lost_commits_spec.lua follows the whole procedure.
 local function beyond_the_last_event(case)
   case:open(manual.code "scripts: Handling every type")
   case:stop()
@@ -182,7 +182,7 @@ cases["sources: Speed"] = { postgres = function(case, code)
     WHERE schemaname = current_schema() AND tablename = 'emt_messages']], 1, true)
 end }
 
--- spec/job/evolution_spec.lua follows the whole page.
+-- spec/feature/jobs/evolution_spec.lua follows the whole page.
 cases["typed-evolution: 3. Check the outstanding jobs"] = manual.everywhere(function(case, code)
   local script = manual.code "typed-evolution: 1. Leave a job outstanding"
   local host = case:open((script:gsub("city = t.text%(%)", "%0, country = t.text { optional = true }")))
