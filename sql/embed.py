@@ -185,7 +185,8 @@ def c_row(name: str, text: str | None) -> str:
 
 
 def c_tables(sources: Sources) -> list[str]:
-    lines = ['#include "driver/db/sql_files.h"', '#pragma GCC diagnostic ignored "-Woverlength-strings"']
+    lines = ['#include "driver/db/sql_files.h"',
+             '#pragma GCC diagnostic ignored "-Woverlength-strings"']
     for dialect in sources.dialects:
         lines.append(f"static const struct sql_file {dialect.name}_statements[] = {{")
         lines += [c_row(name, sources.statement(dialect, name)) for name in sources.statements]
@@ -203,8 +204,8 @@ def c_tables(sources: Sources) -> list[str]:
 def c_header(sources: Sources) -> list[str]:
     names = [f"#define SQL_{name.upper()} ((enum sql_statement){number})"
              for number, name in enumerate(sources.statements)]
-    return ["#ifndef SQL_STATEMENTS_H", "#define SQL_STATEMENTS_H", '#include "driver/db/catalog.h"',
-            *names, f"#define SQL_COUNT {len(names)}", "#endif"]
+    return ["#ifndef SQL_STATEMENTS_H", "#define SQL_STATEMENTS_H",
+            '#include "driver/db/catalog.h"', *names, f"#define SQL_COUNT {len(names)}", "#endif"]
 
 
 def write_if_changed(path: Path, lines: list[str]) -> None:

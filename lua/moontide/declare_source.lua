@@ -1,4 +1,4 @@
---- Checks moontide.source and resolves its layout. host/store/source/source_declaration.h describes the resulting fields.
+--- Checks moontide.source and resolves its layout. host/store/source/source_declaration.h describes the result.
 local take = require "moontide.declare_take"
 
 local fail, describe = take.fail, take.describe

@@ -1,5 +1,5 @@
---- Prints the JSON result of an operation as text. host/front/cli/printer.c calls `run`, which selects the function of a
--- module print_SUBJECT. Not part of the interface for scripts or specs.
+--- Prints the JSON result of an operation as text. host/front/cli/printer.c calls `run`, which selects the function of
+-- a module print_SUBJECT. Not part of the interface for scripts or specs.
 
 ---@class moontide.print.Native
 ---@field result fun(documents: table<string, boolean>): any the result, as host/script/vm/tool.h decodes it

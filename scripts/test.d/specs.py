@@ -13,7 +13,8 @@ from outcome import Outcome, count_tap
 
 VALGRIND = ["valgrind", "--quiet", "--error-exitcode=99"]
 KINDS = ("slow", "specs", "quick")
-TIMED = ("spec/script/abuse/abuse_spec.lua",)  # its handlers race a time limit, so they need a free core
+# Its handlers race a time limit, so they need a free core.
+TIMED = ("spec/script/abuse/abuse_spec.lua",)
 # The step's suffix, and its build, database and set of servers.
 CONFIGURATIONS = {
     "release": ("release", "sqlite", ""),

@@ -1,5 +1,5 @@
--- Operator actions: their effect on a consumer's rows and on later processing. spec/front/cli/operator_spec tests them next
--- to running hosts.
+-- Operator actions: their effect on a consumer's rows and on later processing. spec/front/cli/operator_spec tests them
+-- next to running hosts.
 -- Tags: #asan
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"

@@ -166,7 +166,7 @@ dialect.each(function(database)
     local function statements()
       local some, held, none = list("order.T1", "order.T2"), list(1, 2, 7), "NULL"
       local changed, topic, mine, source = list "read-model.Changed", "'totals'", uuid(1), "'event-store'"
-      local after, upto, window = "20000", "40000", 21000 -- the window that store/topic/event_page.c scans with a filter
+      local after, upto, window = "20000", "40000", 21000 -- the window that event_page.c scans with a filter
       local backlog = ROWS / WITH_BACKLOG
       return {
         { "event_page", { "30000", upto, "500", none, none, none }, 1500, END },
