@@ -35,6 +35,8 @@ void op_events_one_line(struct buffer *out, size_t start)
 static void event_members(struct result *r, const void *value)
 {
     const struct message *m = value;
+    const bool streamed = m->aggregate_id.data != NULL ||
+                          m->aggregate_type.data != NULL;
     size_t start;
 
     result_integer(r, "position", m->position);
@@ -43,12 +45,12 @@ static void event_members(struct result *r, const void *value)
     result_integer(r, "revision", m->revision);
     result_text(r, "key|null", m->key);
     result_integer(r, "partition", m->partition);
-    if (result_if(r, m->aggregate_id.data != NULL ||
-                         m->aggregate_type.data != NULL)) {
-        result_text(r, "aggregate_type?|null", m->aggregate_type);
-        result_text(r, "aggregate_id?|null", m->aggregate_id);
-        result_integer(r, "sequence?", m->sequence);
-    }
+    /* A source's row may have only one of the two; the other is then null. */
+    result_text(r, streamed ? "aggregate_type" : "aggregate_type?",
+                m->aggregate_type);
+    result_text(r, streamed ? "aggregate_id" : "aggregate_id?",
+                m->aggregate_id);
+    result_integer_if(r, "sequence?", streamed, m->sequence);
     start = r->out->len;
     result_json(r, "payload", m->payload);
     result_json(r, "metadata", m->metadata);
