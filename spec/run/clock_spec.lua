@@ -77,6 +77,7 @@ dialect.servers(function(database)
         end)
 
         it("records failures for other hosts to retry, when it is years " .. where, function()
+          app:shorten_leases()
           put("spec.Tried", "A")
           local wrong = app:start("run", ahead(seconds))
           comes_true(wrong, function() return number "SELECT count(*) FROM ledger" == 1 end)

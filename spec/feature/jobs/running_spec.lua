@@ -155,6 +155,7 @@ dialect.each(function(database)
 
   if database.name == "postgres" then
     it("keeps testing its writes while it waits for a job's owner, to notice an outage", function()
+      app:shorten_leases()
       declare 'listen("mail", {}, call)'
       say "a"
       local host = app:start("run", "--workers", "0")

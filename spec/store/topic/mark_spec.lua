@@ -126,6 +126,7 @@ dialect.only("postgres", function(database)
   end
 
   it("an append that outlasts every pause holds the mark, also over restarts, and is named", function()
+    app:shorten_leases()
     app:ok("run", "--until-idle")
     local writer = start_slow_append()
     app:append(many(200), "--batch", "20")
