@@ -156,6 +156,8 @@ struct declaration {
     const struct declaration_field *arguments;
     int64_t snapshot_every; /* events between two snapshots; 0: none */
     int snapshot_version;
+    /* With snapshots: a hex digest of all that `initial` and `apply` read. */
+    const char *state_reach;
     bool closes; /* its streams can be closed */
     /* moontide.decision: reads events by tag, and has one command */
     bool by_tags;

@@ -4,6 +4,7 @@ if type(native) ~= "table" then
   native = require "moontide.core"
 end
 local digest = require "moontide.declare_digest"
+local reach = require "moontide.declare_reach"
 local take = require "moontide.declare_take"
 
 local fail, describe, contains = take.fail, take.describe, take.contains
@@ -137,16 +138,12 @@ end
 ---@param event_type table
 ---@param inspect moontide.Inspect
 local function add_upcasts(consumers, event_type, inspect)
-  local texts = {}
-  for revision, step in pairs(event_type.upcast or {}) do
-    texts[#texts + 1] = revision .. ":" .. (type(step) == "table" and native.json_encode(step) or digest(inspect, step))
-  end
-  table.sort(texts)
-  for _, d in ipairs(#texts > 0 and consumers or {}) do
+  local steps = reach.upcasts(event_type, function(step) return (digest(inspect, step)) end)
+  for _, d in ipairs(steps and consumers or {}) do
     local reads = d.first_field or contains(d.types, "*") or contains(d.types, event_type.name)
     for _, name in ipairs(event_type.into) do reads = reads or contains(d.types, name) end
     if reads and d.declared_key and not d.applies_all then
-      d.key_reach = native.sha256(d.key_reach .. table.concat(texts, " ")):sub(1, 32)
+      d.key_reach = native.sha256(d.key_reach .. steps):sub(1, 32)
     end
   end
 end

@@ -29,20 +29,5 @@ dialect.each(function(database)
       assert.is_true(warns("third", ""))
       assert.is_false(warns("third", ""))
     end)
-
-    it("is logged when apply has changed and the snapshot version has not", function()
-      local function warns(step, version, extra)
-        app:write("handlers/counter.lua", ([[local moontide = require "moontide"
-          local function step() return %d end
-          return moontide.aggregate "counter" { snapshot = { every = 1, version = %d },
-            commands = { put = function() %s return moontide.event "Put" end },
-            apply = { Put = function(state) state.n = (state.n or 0) + step() end } }]]):format(step, version, extra))
-        return log("command", "counter", "C", "put"):find "raise snapshot.version" ~= nil
-      end
-      for _ = 1, 3 do assert.is_false(warns(1, 1, "")) end
-      assert.is_false(warns(1, 1, "assert(true)\n"))
-      for _ = 1, 2 do assert.is_true(warns(2, 1, "")) end
-      assert.is_false(warns(3, 2, ""))
-    end)
   end)
 end)

@@ -45,11 +45,12 @@ static struct snapshot_of snapshot_of(const struct dispatch *d)
         .aggregate_type = text_of(d->declaration->name),
         .aggregate_id = d->command->id,
         .version = d->declaration->snapshot_version,
-        /* "???" matches no code digest, so a snapshot derived from an outdated
+        /* "???" matches no digest, so a snapshot derived from an outdated
          * snapshot is also outdated. */
         .code = d->outdated
                     ? "???"
                     : d->declaration->fingerprint.part[FINGERPRINT_CODE],
+        .reach = d->outdated ? "???" : d->declaration->state_reach,
     };
 }
 
@@ -68,6 +69,52 @@ static void log_unused(const struct dispatch *d,
 {
     log_snapshot(d, snapshot->sequence,
                  "is not used and all events are read instead", why);
+}
+
+static enum status read_page(struct dispatch *d, int64_t from,
+                             struct message **messages, size_t *count,
+                             struct diag *diag)
+{
+    struct aggregates *a = d->aggregates;
+
+    if (from == 0 && d->command->preloaded != NULL) {
+        *messages = d->command->preloaded->messages;
+        *count = d->command->preloaded->count;
+        return STATUS_OK;
+    }
+    arena_reset(&a->page);
+    return event_stream_read(
+        a->options.store, d->db, text_of(d->declaration->name), d->command->id,
+        from, SIZE(AGGREGATE_PAGE_EVENTS), &a->page, messages, count, diag);
+}
+
+/* A snapshot of other code is kept only if some of its events are gone. */
+static enum status drop_if_replaceable(struct dispatch *d,
+                                       struct snapshot *snapshot,
+                                       struct diag *diag)
+{
+    size_t count = SIZE(AGGREGATE_PAGE_EVENTS);
+    int64_t next = 0;
+    bool whole = true;
+
+    while (whole && next <= snapshot->sequence &&
+           count == SIZE(AGGREGATE_PAGE_EVENTS)) {
+        struct message *messages;
+        enum status status = read_page(d, next, &messages, &count, diag);
+
+        if (status != STATUS_OK)
+            return status;
+        for (size_t i = 0; whole && i < count && next <= snapshot->sequence;
+             i++)
+            whole = messages[i].sequence == next++;
+    }
+    snapshot->found = !whole;
+    if (!whole)
+        log_snapshot(d, snapshot->sequence, "may be out of date",
+                     "other code stored it, but it is used because events of "
+                     "its stream were deleted; restore them, or raise "
+                     "snapshot.version to do without them");
+    return STATUS_OK;
 }
 
 /* Fills the slot from the latest snapshot. *snapshot says whether a usable one
@@ -91,9 +138,9 @@ static enum status begin_with_snapshot(struct dispatch *d,
     if (status != STATUS_OK || !snapshot->found)
         return status;
     if (snapshot->other_code)
-        log_snapshot(d, snapshot->sequence, "may be out of date",
-                     "`apply` or `initial` has changed since it was stored; "
-                     "raise snapshot.version");
+        status = drop_if_replaceable(d, snapshot, diag);
+    if (status != STATUS_OK || !snapshot->found)
+        return status;
     status = handler->ops->state_decode(handler->code, &call, AGGREGATE_SLOT,
                                         snapshot->state, &failure);
     if (status != STATUS_FAILED)
@@ -132,23 +179,6 @@ static void name_event(const struct dispatch *d, const struct message *message)
                 message->sequence, d->declaration->name,
                 TEXT_ARGS(d->command->id), TEXT_ARGS(message->type),
                 message->revision, message->position);
-}
-
-static enum status read_page(struct dispatch *d, int64_t from,
-                             struct message **messages, size_t *count,
-                             struct diag *diag)
-{
-    struct aggregates *a = d->aggregates;
-
-    if (from == 0 && d->command->preloaded != NULL) {
-        *messages = d->command->preloaded->messages;
-        *count = d->command->preloaded->count;
-        return STATUS_OK;
-    }
-    arena_reset(&a->page);
-    return event_stream_read(
-        a->options.store, d->db, text_of(d->declaration->name), d->command->id,
-        from, SIZE(AGGREGATE_PAGE_EVENTS), &a->page, messages, count, diag);
 }
 
 /* Applies the stream's events, starting at sequence number `from`. */

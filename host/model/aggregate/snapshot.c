@@ -1,5 +1,6 @@
 #include "model/aggregate/snapshot.h"
 
+#include "base/hash.h"
 #include "base/memory.h"
 #include "sql_statements.h"
 
@@ -115,20 +116,38 @@ static const struct snapshot_table *table_of(const struct snapshots *snapshots,
     return &snapshots->tables[0];
 }
 
-/* A snapshot's id is a version 8 UUID whose last bytes are the first bytes of
- * the code's digest. This avoids a new column. Older ids have version 7. */
-enum { CODE_AT = 13, CODE_LEN = 3 };
+/* A snapshot's id is a version 8 UUID that holds digests of the code, which
+ * avoids a new column. Its last bytes are the first ones of snapshot_of.code.
+ * Unless WITHOUT_REACH is set, its first bytes are a hash of snapshot_of.reach.
+ * The ids of 0.1.0 have version 7 and no digest. */
+enum { CODE_AT = 13, CODE_LEN = 3, REACH_LEN = 4, WITHOUT_REACH = 0x20 };
 
-static struct uuid id_with_code(struct uuid id, const char *code)
+static struct uuid id_with_code(struct uuid id, const struct snapshot_of *of)
 {
+    const uint32_t reach = hash_fnv1a32(text_of(of->reach));
+
+    for (int i = 0; i < REACH_LEN; i++)
+        id.bytes[i] = (uint8_t)(reach >> 8 * i);
     id.bytes[6] = (uint8_t)((id.bytes[6] & 0x0F) | 0x80);
-    id.bytes[8] |= 0x20; /* MariaDB's UUID type may refuse 0x80 here */
-    memcpy(id.bytes + CODE_AT, code, CODE_LEN);
+    /* MariaDB's UUID type may refuse 0x80 here */
+    id.bytes[8] = (uint8_t)((id.bytes[8] & ~WITHOUT_REACH) | 0x10);
+    memcpy(id.bytes + CODE_AT, of->code, CODE_LEN);
     return id;
 }
 
+static bool has_other_code(struct uuid id, const struct snapshot_of *of)
+{
+    const struct uuid own = id_with_code(id, of);
+
+    if (id.bytes[6] >> 4 != 8)
+        return false;
+    return (id.bytes[8] & WITHOUT_REACH) != 0
+               ? memcmp(id.bytes + CODE_AT, own.bytes + CODE_AT, CODE_LEN) != 0
+               : memcmp(id.bytes, own.bytes, REACH_LEN) != 0;
+}
+
 struct reading {
-    const char *code;
+    const struct snapshot_of *of;
     struct arena *arena;
     struct snapshot *snapshot;
 };
@@ -145,8 +164,7 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
         id = (struct uuid){{0}}; /* a text column may hold a non-UUID */
     *reading->snapshot = (struct snapshot){
         .found = true,
-        .other_code = id.bytes[6] >> 4 == 8 &&
-                      memcmp(id.bytes + CODE_AT, reading->code, CODE_LEN) != 0,
+        .other_code = has_other_code(id, reading->of),
         .sequence = db_get_int64(row, 0),
         .state = arena_copy(reading->arena, db_get_text(row, 1)),
     };
@@ -162,7 +180,7 @@ enum status snapshot_read(struct snapshots *snapshots, struct db *db,
         db_text_value(of->aggregate_id),
         db_integer(of->version),
     };
-    struct reading reading = {of->code, arena, snapshot};
+    struct reading reading = {of, arena, snapshot};
 
     *snapshot = (struct snapshot){.found = false};
     return db_rows_each(db, &table_of(snapshots, of->aggregate_type)->read,
@@ -185,7 +203,7 @@ enum status snapshot_write(struct snapshots *snapshots, struct db *db,
     struct db_value *row = arena_alloc(arena, COLUMN_COUNT * sizeof(*row));
     enum status status;
 
-    row[0] = db_uuid(id_with_code(id, of->code));
+    row[0] = db_uuid(id_with_code(id, of));
     row[1] = params[0];
     row[2] = params[1];
     row[3] = db_integer(snapshot->sequence);

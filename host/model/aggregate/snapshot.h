@@ -25,7 +25,8 @@ struct snapshot_of {
     struct text aggregate_type;
     struct text aggregate_id;
     int version;
-    const char *code; /* digest of `initial` and `apply` */
+    const char *code;  /* the digest that 0.4.0 compares */
+    const char *reach; /* declaration.state_reach */
 };
 
 struct snapshot {

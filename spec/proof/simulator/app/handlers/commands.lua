@@ -1,17 +1,19 @@
 local moontide = require "moontide"
+-- Each release counts in another unit, so a snapshot of another release gives a wrong number.
+local UNIT = require "release"
 
 ---Returns a command whose event tells how many events the aggregate had.
 ---@param event_type string
 ---@return function
 local function counted(event_type)
   return function(state, args)
-    assert(state.count >= (args.confirmed or 0), "the state lacks confirmed events")
-    return moontide.event(event_type, { n = args.n, before = state.count })
+    assert(state.count / UNIT >= (args.confirmed or 0), "the state lacks confirmed events")
+    return moontide.event(event_type, { n = args.n, before = state.count / UNIT })
   end
 end
 
 ---@param state { count: integer }
-local function count(state) state.count = state.count + 1 end
+local function count(state) state.count = state.count + UNIT end
 
 return {
   moontide.aggregate "account" {
