@@ -164,8 +164,10 @@ const void *status_part_of(const struct status_report *report,
     return report->parts[i];
 }
 
-static void add_parts(struct status_report *report)
+void status_report_init(struct status_report *report,
+                        const struct application *app)
 {
+    report->features = app->settings->features;
     for (size_t i = 0; report->features[i] != NULL; i++) {
         const struct status_part *part = report->features[i]->status;
 
@@ -213,9 +215,8 @@ enum status status_read(struct application *app,
         .now_us = reading.now_us,
         .taken_us = clock_monotonic(),
         .alone = request->consumer != NULL,
-        .features = app->settings->features,
     };
-    add_parts(report);
+    status_report_init(report, app);
     status = db_begin_read(app->db, diag);
     if (status == STATUS_OK)
         status = read_topics(&reading, diag);

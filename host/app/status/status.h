@@ -257,6 +257,9 @@ enum status status_read(struct application *app,
 int64_t status_replay_percent(const struct status_consumer *consumer);
 /** Counts the messages that `dead-letters list` shows without a filter. */
 int64_t status_failed_messages(const struct status_consumer *consumer);
+/** Gives a new report the empty part of each feature. status_read calls it. */
+void status_report_init(struct status_report *report,
+                        const struct application *app);
 void status_report_free(struct status_report *report);
 
 #endif

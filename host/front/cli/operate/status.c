@@ -116,8 +116,11 @@ static enum status show_away(struct poll_state *poll_state, enum status why,
         .problems = &problem,
         .nproblems = 1,
     };
-    enum status status = redraw(poll_state, &report, diag);
+    enum status status;
 
+    status_report_init(&report, poll_state->app);
+    status = redraw(poll_state, &report, diag);
+    status_report_free(&report);
     if (status == STATUS_OK &&
         (why == STATUS_LOST || why == STATUS_UNAVAILABLE)) {
         status = db_reopen(poll_state->app->db, diag);
