@@ -89,7 +89,11 @@ dialect.each(function(database)
         start()
         endures(function()
           if database.name == "postgres" then
-            app.db:execute(("DROP SCHEMA %s CASCADE"):format(app.db.schema))
+            -- The running host locks the tables in another order, so either side can lose a deadlock.
+            repeat
+              local dropped, why = pcall(app.db.execute, app.db, ("DROP SCHEMA %s CASCADE"):format(app.db.schema))
+              assert(dropped or why:find "deadlock detected", why)
+            until dropped
           else
             app.db:execute("DROP DATABASE " .. app.db.database)
           end
