@@ -4,8 +4,9 @@
 #include "run/host/host_parts.h"
 
 #define TASK_EACH(t, host, condition)                                          \
-    for (const struct host_running *t = (host)->tasks.items;                   \
-         t < (host)->tasks.items + (host)->tasks.count && (condition); t++)
+    for (const struct host_running *(t) = (host)->tasks.items;                 \
+         (t) < (host)->tasks.items + (host)->tasks.count && (condition);       \
+         (t)++)
 
 void host_tasks_init(struct host *host)
 {
