@@ -141,7 +141,8 @@ static struct applier make_applier(struct declared_consumer *declared,
         FEATURE_EACH (f, settings, declared->routing == NULL)
             declared->routing = f->route;
         assert(declared->routing != NULL);
-        declared->route = declared->routing->create(declaration, handler);
+        declared->route = declared->routing->create(declaration, handler,
+                                                    declared->delivery_name);
         return declared->routing->applier(declared->route);
     case DECLARATION_SAGA:
         declared->saga = saga_new(&(struct saga_batch_options){
@@ -217,7 +218,7 @@ enum status declared_consumer_load_name(struct declared_consumer *declared,
     struct state_table state;
     enum status status;
 
-    if (declared->listener == NULL && declared->saga == NULL)
+    if (declaration_is_projection(declared->declaration))
         return STATUS_OK;
     name->keyed = declared->declaration->own_key;
     status = delivery_name_load(c->env->db, c->env->catalog, &c->name,

@@ -10,9 +10,10 @@
 
 struct consumer;
 struct deployment;
-struct deployment_rivals;
+struct contest_rivals;
 struct high_water_mark;
 struct plan;
+struct delivery_name;
 struct route;
 struct state_table;
 
@@ -46,13 +47,14 @@ struct feature_deploy {
     enum status (*claim)(const struct deployment *, struct diag *);
     /** Counts such work of the running scripts that a later deployment has
      * taken. It runs in the caller's snapshot. */
-    enum status (*rivals)(struct application *, struct deployment_rivals *,
+    enum status (*rivals)(struct application *, struct contest_rivals *,
                           struct diag *);
 };
 
 /** Runs the declarations of the kind DECLARATION_ROUTE. */
 struct feature_route {
-    struct route *(*create)(const struct declaration *, struct handler);
+    struct route *(*create)(const struct declaration *, struct handler,
+                            const struct delivery_name *);
     struct applier (*applier)(struct route *);
     /** Replaces step_consumer. */
     enum status (*step)(struct route *, struct consumer *,
@@ -75,8 +77,8 @@ struct feature {
 
 /** Loops over the features of the settings while `condition` holds. */
 #define FEATURE_EACH(f, settings, condition)                                   \
-    for (const struct feature *const *f##_at = (settings)->features, *f;       \
-         (f = *f##_at) != NULL && (condition); f##_at++)
+    for (const struct feature *const *f##_at = (settings)->features, *(f);     \
+         ((f) = *f##_at) != NULL && (condition); f##_at++)
 
 /** Runs one phase of all features, until one fails. */
 enum status feature_run(enum feature_phase phase, struct application *app,

@@ -133,7 +133,7 @@ struct declaration {
     /* Failure policy; the configuration supplies the settings that the
      * declaration omits. */
     struct failure_policy policy;
-    const struct text *renamed_from; /* former names of a projection */
+    const struct text *renamed_from; /* former names of a consumer */
     size_t nrenamed_from;
     /* keyed projections */
     const char *table;      /* query table */
@@ -184,6 +184,9 @@ struct declaration {
     /* Digest of all that the key function can read, or "". It is in no
      * fingerprint; see app/deploy/manifest.h. */
     const char *key_reach;
+    /* The same without the names of locals, or "" if the key is no function of
+     * the scripts. */
+    const char *key_logic;
     /* The key function reads only its message. Other keys therefore need a new
      * text or upcast step, which a deployment notices. */
     bool stable_key;

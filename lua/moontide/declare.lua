@@ -263,7 +263,7 @@ local function build_consumer(d, spec)
   sources.build(d, spec)
   d.revision = spec.revision == nil and 1 or take.range(d, "revision", spec.revision, 1, take.NUMBER_MAX, true)
   d.on_change = check_on_change(d, spec.on_change)
-  if d.kind == "projection" or d.kind == "sql_projection" then
+  if spec.delivery == nil then
     local former = spec.renamed_from
     d.renamed_from = take.list(d, "renamed_from", type(former) == "string" and { former } or former)
   end

@@ -17,6 +17,7 @@ assert(name)
 ---@field names table<function, string> the built-in functions
 ---@field queue any[] the tables and functions, in the order of their first use
 ---@field places table<any, integer> their indexes in `queue`
+---@field anonymous boolean? whether the names of locals are left out
 ---@field texts string[]
 ---@field words table<string, true> the names and strings that the code and its values contain
 
@@ -85,10 +86,35 @@ local function member_at(walk, value, tokens, at)
   return value
 end
 
+--- A function's text in which its variables are numbered. Nil if it loads a module, which only `code` covers.
+---@param tokens string[]
+---@param upvalues table<string, any>
+---@return string?
+local function without_names(tokens, upvalues)
+  local numbers, count, texts, brackets, declares = {}, 0, {}, {}, false
+  for at, token in ipairs(tokens) do
+    local before, is_name = tokens[at - 1], token:find "^[%a_][%w_]*$"
+    if token == "require" then return nil end
+    local is_member = before == "." or before == ":" or brackets[#brackets] == "{" and tokens[at + 1] == "="
+    -- A declaration lists its names with commas, after `local`, `for` or the parenthesis of a function.
+    declares = is_name and token ~= "function" and (before == "local" or before == "for" or before == "," and declares
+      or before == "(" and (tokens[at - 2] == "function" or tokens[at - 3] == "function")) or token == "," and declares
+    if is_name and not is_member and not numbers[token] and (declares or upvalues[token] ~= nil) then
+      count = count + 1
+      numbers[token] = (declares and "$" or "^") .. count
+    end
+    if token == "{" or token == "(" then brackets[#brackets + 1] = token end
+    if token == "}" or token == ")" then brackets[#brackets] = nil end
+    texts[at] = text_of(not is_member and numbers[token] or token)
+  end
+  return table.concat(texts)
+end
+
 ---@param walk moontide.DigestWalk
 ---@param value function
 local function add_function(walk, value)
   local code, tokens, upvalues = walk.inspect(value)
+  code = walk.anonymous and tokens and without_names(tokens, upvalues) or code
   walk.texts[#walk.texts + 1] = code or walk.library(value) or walk.names[value] or "library"
   if tokens then walk.texts[#walk.texts + 1] = walk.library(table.concat(tokens, " ")) end
   for at, token in ipairs(tokens or {}) do
@@ -118,9 +144,10 @@ end
 ---@param inspect moontide.Inspect
 ---@param root function
 ---@param library? fun(value: any): string? omit it for a fingerprint, in which libraries do not count
+---@param anonymous? boolean leave out the names of locals and parameters
 ---@return string digest, table<string, true> words
-return function(inspect, root, library)
-  local walk = { inspect = inspect, library = library or function() end,
+return function(inspect, root, library, anonymous)
+  local walk = { inspect = inspect, library = library or function() end, anonymous = anonymous,
     names = {}, queue = {}, places = {}, texts = {}, words = {} }
   add_names(walk, select(4, inspect(root)) or {}, "", 1)
   add_names(walk, require "moontide", "moontide", 1)

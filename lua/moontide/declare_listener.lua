@@ -2,14 +2,16 @@
 local take = require "moontide.declare_take"
 
 local DEFERRED_ONLY = {
-  "ordered", "max_age", "renamed_from", "key_concurrency", "batch", "priority", "throttle", "on_failed",
+  "ordered", "max_age", "key_concurrency", "batch", "priority", "throttle", "on_failed",
 }
 
-local listener = { KEYS = { "start", "tables", "delivery", "concurrency", "rate", unpack(DEFERRED_ONLY) } }
+local listener = {
+  KEYS = { "start", "tables", "delivery", "concurrency", "rate", "renamed_from", unpack(DEFERRED_ONLY) },
+}
 
 local ALLOWED = {
   sync = { "delivery", "on", "tables" },
-  deferred = { "delivery", "on", "tables", "retry", "concurrency", "rate", unpack(DEFERRED_ONLY) },
+  deferred = { "delivery", "on", "tables", "retry", "concurrency", "rate", "renamed_from", unpack(DEFERRED_ONLY) },
 }
 local SECONDS = { s = 1, m = 60, h = 3600 }
 
@@ -68,7 +70,7 @@ function listener.build(d, spec)
   if spec.concurrency ~= nil then d.concurrency = take.range(d, "concurrency", spec.concurrency, 1, 500, true) end
   if spec.rate ~= nil then d.interval = take_rate(d, spec.rate) end
   if spec.max_age ~= nil then d.max_age = math.max(1, take.duration(d, "max_age", spec.max_age)) end
-  local former = spec.renamed_from
+  local former = d.delivery and spec.renamed_from
   d.former = take.list(d, "renamed_from", type(former) == "string" and { former } or former)
 end
 

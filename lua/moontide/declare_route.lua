@@ -2,7 +2,7 @@
 local envelope = require "moontide.declare_envelope"
 local take = require "moontide.declare_take"
 
-local route = { KEYS = { "to", "start", "types", "map", "message_source", "headers" } }
+local route = { KEYS = { "to", "start", "types", "map", "message_source", "headers", "renamed_from" } }
 
 ---@param key any
 ---@param ... any

@@ -19,7 +19,8 @@ local UNKNOWN = { "ignore", "dead_letter", "error" }
 local RESERVED = "moontide:" -- beginning of the names of the host's own deadlines
 
 local saga = {
-  KEYS = { "id", "starts", "unknown", "initial", "deadlines", "start", "steps", "on_end", "associations" },
+  KEYS = { "id", "starts", "unknown", "initial", "deadlines", "start", "steps", "on_end", "associations",
+    "renamed_from" },
 }
 
 local function take_id(d, spec)

@@ -139,11 +139,13 @@ end
 ---@param inspect moontide.Inspect
 local function add_upcasts(consumers, event_type, inspect)
   local steps = reach.upcasts(event_type, function(step) return (digest(inspect, step)) end)
+  local logic = reach.upcasts(event_type, function(step) return (digest(inspect, step, nil, true)) end)
   for _, d in ipairs(steps and consumers or {}) do
     local reads = d.first_field or contains(d.types, "*") or contains(d.types, event_type.name)
     for _, name in ipairs(event_type.into) do reads = reads or contains(d.types, name) end
     if reads and d.declared_key and not d.applies_all then
       d.key_reach = native.sha256(d.key_reach .. steps):sub(1, 32)
+      d.key_logic = d.key_logic ~= "" and native.sha256(d.key_logic .. logic):sub(1, 32) or ""
     end
   end
 end
@@ -159,6 +161,8 @@ function sources.digest_keys(consumers, event_types, inspect)
     if d.applies_all and d.kind ~= "saga" and d.key and not d.key_field then d.key_digest = digest(inspect, d.key) end
     local has_code = type(d.declared_key) == "function" and not d.key_field and not d.first_field
     d.key_reach = d.key_digest or has_code and digest(inspect, d.declared_key) or ""
+    -- The key of a saga with associations has further functions.
+    d.key_logic = has_code and not next(d.associations or {}) and digest(inspect, d.declared_key, nil, true) or ""
     local reads_more = has_code and not reads_only_arguments(inspect, d.declared_key)
     -- Hosts with equal scripts must not share a consumer if their settings give it different keys.
     d.key_values = has_settings and reads_more and d.key_reach or nil

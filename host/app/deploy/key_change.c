@@ -21,6 +21,7 @@ struct gap {
     const struct declaration *prior; /* has the owner's key function, or NULL */
     struct checkpoints checkpoints;
     int64_t lowest, highest;
+    bool paused;
     bool pending; /* a message may still await its prior partition */
     bool moves;   /* a message may move from applied to unapplied, or back */
 };
@@ -143,17 +144,24 @@ static enum status scan(struct gap *gap, struct diag *diag)
 static enum status refuse(const struct gap *gap, struct diag *diag)
 {
     const struct declaration *d = gap->change->declaration;
+    const bool indirect = predecessor_keeps_key_text(gap->change->former, d);
 
-    diag_set(
-        diag, STATUS_REFUSED,
-        "%s:%d: %s '%s' has a new %s function, but its partitions are between "
-        "positions %lld and %lld of '%s', so messages could be skipped or "
-        "applied twice; ",
-        d->file, d->line, declaration_kind_word(d->kind), d->name,
-        d->kind == DECLARATION_SAGA ? "id" : "key", (long long)gap->lowest,
-        (long long)gap->highest, gap->source);
+    diag_set(diag, STATUS_REFUSED,
+             "%s:%d: %s '%s' has a new %s function%s, but its partitions are "
+             "between positions %lld and %lld of '%s', so messages could be "
+             "skipped or applied twice; ",
+             d->file, d->line, declaration_kind_word(d->kind), d->name,
+             d->kind == DECLARATION_SAGA ? "id" : "key",
+             indirect ? " (code or values that it depends on have changed)"
+                      : "",
+             (long long)gap->lowest, (long long)gap->highest, gap->source);
     if (declaration_is_projection(d))
         return diag_append(diag, "run `moontide rebuild %s`", d->name);
+    if (gap->paused)
+        diag_append(diag, "run `moontide resume %s`, and then ", d->name);
+    if (indirect && gap->prior == NULL)
+        return diag_append(
+            diag, "run `moontide run --until-idle` with the previous scripts");
     return diag_append(
         diag,
         "reload a running host when the %s has no lag, or stop all hosts and "
@@ -172,9 +180,9 @@ static enum status close_gap(const struct gap *gap, struct diag *diag)
     for (int p = 0; p < gap->checkpoints.partitions; p++)
         if (gap->checkpoints.position[p] < gap->highest)
             lagging[count++] = p;
-    status = checkpoint_advance(app->db, app->catalog,
-                                gap->change->owner->consumer_id, gap->source,
-                                lagging, count, gap->highest, diag);
+    status = checkpoint_advance(
+        app->db, app->catalog, gap->change->former->owner.consumer_id,
+        gap->source, lagging, count, gap->highest, diag);
     if (status == STATUS_OK)
         status = db_flush(app->db, NULL, diag);
     mem_free(lagging);
@@ -186,12 +194,13 @@ static enum status read_gap(struct gap *gap, bool locks, struct diag *diag)
     struct application *app = gap->change->app;
     struct checkpoint_lock lock;
     enum status status = (locks ? checkpoint_lock : checkpoint_read)(
-        app->db, app->catalog, gap->change->owner->consumer_id, gap->source,
-        &gap->checkpoints, &lock, diag);
+        app->db, app->catalog, gap->change->former->owner.consumer_id,
+        gap->source, &gap->checkpoints, &lock, diag);
 
     /* A new source has no checkpoints yet. */
     if (status != STATUS_OK)
         return status == STATUS_REFUSED ? STATUS_OK : status;
+    gap->paused = lock.state == CONSUMER_PAUSED;
     gap->lowest = INT64_MAX;
     for (int p = 0; p < gap->checkpoints.partitions; p++) {
         int64_t position = gap->checkpoints.position[p];
@@ -204,10 +213,12 @@ static enum status read_gap(struct gap *gap, bool locks, struct diag *diag)
     return STATUS_OK;
 }
 
-bool key_change_keeps_text(const struct owner *owner,
-                           const struct declaration *d)
+static bool continues(const struct declaration *d, const char *name)
 {
-    return strncmp(owner->version, d->version, FINGERPRINT_VERSION_KEY) == 0;
+    for (size_t i = 0; i < d->nrenamed_from; i++)
+        if (strcmp(d->renamed_from[i].data, name) == 0)
+            return true;
+    return strcmp(d->name, name) == 0;
 }
 
 static const struct declaration *find_prior(const struct key_change *change)
@@ -218,10 +229,17 @@ static const struct declaration *find_prior(const struct key_change *change)
 
     for (size_t i = 0; i < count; i++)
         if (list[i].kind == change->declaration->kind &&
-            strcmp(list[i].name, change->declaration->name) == 0 &&
-            key_change_keeps_text(change->owner, &list[i]))
+            continues(change->declaration, list[i].name) &&
+            predecessor_has_same_key(change->former, &list[i],
+                                     script_is_strict(change->app->script)))
             return &list[i];
     return NULL;
+}
+
+bool key_change_is_indirect(const struct key_change *change)
+{
+    return predecessor_keeps_key_text(change->former, change->declaration) &&
+           find_prior(change) == NULL;
 }
 
 static enum status run(const struct key_change *change,
@@ -282,8 +300,8 @@ static enum status compare(const struct gap *gap, int64_t after, bool *differs,
     return status;
 }
 
-/* A key function with unchanged text may call code that has changed. Only the
- * keys reveal such a change, so both versions are run on the latest and on the
+/* No digest covers an installed library or an external file. Only the keys
+ * reveal such a change, so both versions are run on the latest and on the
  * unfinished messages. */
 static enum status try_prior(const struct key_change *change,
                              const struct declaration *prior, bool *differs,
@@ -313,20 +331,26 @@ static enum status try_prior(const struct key_change *change,
                                                                  : status;
 }
 
-/* Whether a running projection continues with another key than its
- * fingerprint's, instead of being rebuilt. */
-static enum status accepts_key(const struct key_change *change, bool *applies,
-                               struct diag *diag)
+/* Whether a projection keeps its read models, and so continues at its
+ * checkpoints. Also sets *rekeys if it does so with another key than its
+ * fingerprint's. */
+static enum status keeps_rows(const struct key_change *change, bool *keeps,
+                              bool *rekeys, struct diag *diag)
 {
     const struct declaration *d = change->declaration;
     struct shadow shadow = shadow_step_of(change->app, d->name);
     enum status status = shadow_read(&shadow, diag);
+    const struct fingerprint_change stored = fingerprint_compare(
+        registry_fingerprint(&shadow.live), &d->fingerprint);
+    const bool changed = stored.verdict == FINGERPRINT_CHANGED;
 
-    *applies = status == STATUS_OK && shadow.live.state == CONSUMER_RUNNING &&
-               !d->rebuild_on_change && !side_by_side_defers(&shadow, d) &&
-               fingerprint_compare(registry_fingerprint(&shadow.live),
-                                   &d->fingerprint)
-                   .part[FINGERPRINT_KEY];
+    *keeps = status == STATUS_OK && !side_by_side_defers(&shadow, d) &&
+             shadow.live.state != CONSUMER_REBUILDING &&
+             !(d->rebuild_on_change &&
+               (changed || stored.verdict == FINGERPRINT_REBUILD_DUE));
+    *rekeys = *keeps && change->accept &&
+              shadow.live.state == CONSUMER_RUNNING &&
+              stored.part[FINGERPRINT_KEY];
     shadow_free(&shadow);
     return status;
 }
@@ -335,25 +359,29 @@ enum status key_change_detect(const struct key_change *change, bool *applies,
                               struct diag *diag)
 {
     const struct declaration *d = change->declaration;
+    const struct predecessor *former = change->former;
     const struct declaration *prior = find_prior(change);
+    const bool other = predecessor_has_other_key(former, d);
+    bool keeps = true;
+    enum status status = STATUS_OK;
 
     *applies = false;
-    if (declaration_is_projection(d) && change->accept) {
-        enum status status = accepts_key(change, applies, diag);
-
-        if (status != STATUS_OK || *applies)
-            return status;
-    }
-    if (strlen(change->owner->version) < FINGERPRINT_VERSION_KEY ||
-        strcmp(change->owner->version, d->version) == 0)
-        return STATUS_OK;
-    if (!key_change_keeps_text(change->owner, d)) {
-        *applies = !declaration_is_projection(d);
-        return STATUS_OK;
-    }
-    if (!d->own_key || prior == NULL || strcmp(prior->version, d->version) == 0)
-        return STATUS_OK;
-    return try_prior(change, prior, applies, diag);
+    if (declaration_is_projection(d) && (change->accept || other))
+        status = keeps_rows(change, &keeps, applies, diag);
+    if (status != STATUS_OK || *applies ||
+        strlen(former->owner.version) < FINGERPRINT_VERSION_KEY ||
+        strcmp(former->owner.version, d->version) == 0)
+        return status;
+    if (!predecessor_keeps_key_text(former, d))
+        *applies = !declaration_is_projection(d) &&
+                   !predecessor_has_same_key(former, d,
+                                             script_is_strict(change->script));
+    else if (other)
+        *applies = keeps;
+    else if (d->own_key && prior != NULL &&
+             strcmp(prior->version, d->version) != 0)
+        status = try_prior(change, prior, applies, diag);
+    return status;
 }
 
 enum status key_change_check(const struct key_change *change, struct diag *diag)
@@ -383,10 +411,11 @@ enum status key_change_check_undoing(const struct key_change *change,
     enum status status;
 
     if (d->kind != DECLARATION_SAGA || !d->applies_all ||
-        change->owner->consumer_id[0] == '\0')
+        change->former->owner.consumer_id[0] == '\0')
         return STATUS_OK;
-    status = compaction_hold_exists(
-        app->db, app->catalog, change->owner->consumer_id, &retracted, diag);
+    status = compaction_hold_exists(app->db, app->catalog,
+                                    change->former->owner.consumer_id,
+                                    &retracted, diag);
     if (retracted && !rekeys && (prior == NULL || prior->applies_all))
         return status;
     for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++) {
@@ -401,13 +430,13 @@ enum status key_change_check_undoing(const struct key_change *change,
     }
     if (status != STATUS_OK || !applied)
         return status;
-    return diag_set(
-        diag, STATUS_REFUSED,
-        "%s:%d: saga '%s' %s, so it could undo states that it never added; "
-        "declare it under a new name, or take the risk with `moontide reload "
-        "--accept`",
-        d->file, d->line, d->name,
-        rekeys ? "handles " READ_MODEL_RETRACTED " and has a new id function"
-               : "has gained a handler for " READ_MODEL_RETRACTED
-                 " or " READ_MODEL_CHANGED);
+    return diag_set(diag, STATUS_REFUSED,
+                    "%s:%d: saga '%s' %s, so it could undo states that it "
+                    "never added; declare it under a new name, or take the "
+                    "risk with `moontide reload --accept`",
+                    d->file, d->line, d->name,
+                    rekeys ? "handles " READ_MODEL_RETRACTED
+                             " and has a new id function"
+                           : "has gained a handler for " READ_MODEL_RETRACTED
+                             " or " READ_MODEL_CHANGED);
 }

@@ -8,7 +8,7 @@
 #define HOST_APP_DEPLOY_KEY_CHANGE_H
 
 #include "app/application.h"
-#include "engine/rows/owner.h"
+#include "app/deploy/predecessor.h"
 
 struct key_change {
     /* If the application's running scripts have the owner's key function, that
@@ -17,14 +17,14 @@ struct key_change {
     struct application *app;
     struct script *script; /* the scripts that are being deployed */
     const struct declaration *declaration; /* in `script` */
-    const struct owner *owner;
+    const struct predecessor *former;
     bool accept; /* a changed projection keeps its read models */
 };
 
-/** Whether the key function's own text is the same as in the owner's version.
- */
-bool key_change_keeps_text(const struct owner *owner,
-                           const struct declaration *declaration);
+/** Whether the function's text is unchanged, and the previous keys cannot be
+ * computed. A refusal then stops only the consumer, so that a host can always
+ * restart. */
+bool key_change_is_indirect(const struct key_change *change);
 
 /** In the caller's transaction: sets *applies if the declaration replaces the
  * owner's key function without a rebuild. */

@@ -65,6 +65,31 @@ static void add_spellings(struct manifest *manifest, struct arena *arena,
     }
 }
 
+static void add_types(struct manifest *manifest, struct arena *arena,
+                      const struct declaration *d)
+{
+    struct buffer key = BUFFER_EMPTY, types = BUFFER_EMPTY;
+
+    buffer_printf(&key, MANIFEST_TYPES "%s",
+                  d->fingerprint.part[FINGERPRINT_SOURCES]);
+    manifest_list_write(d->stored, d->nstored, &types);
+    add(manifest, arena, d->name, arena_string(arena, buffer_text(&key)),
+        types.data);
+    buffer_free(&key);
+    buffer_free(&types);
+}
+
+void manifest_destination(const struct publisher *p, char out[DIGEST_LEN + 1])
+{
+    struct digest digest;
+
+    digest_begin(&digest);
+    digest_text(&digest, text_of(p->to));
+    digest_text(&digest, text_of(p->broker));
+    digest_text(&digest, text_of(p->exchange));
+    digest_end(&digest, out);
+}
+
 struct manifest manifest_describe(const struct script *script,
                                   struct arena *arena)
 {
@@ -79,21 +104,24 @@ struct manifest manifest_describe(const struct script *script,
         add_tables(&manifest, arena, d);
         add(&manifest, arena, d->name, MANIFEST_STRICT,
             script_is_strict(script) ? "true" : "false");
+        if (declaration_is_projection(d))
+            add_types(&manifest, arena, d);
+        else
+            add(&manifest, arena, d->name, MANIFEST_SCRIPT, d->file);
         if (d->kind != DECLARATION_SAGA)
             continue;
         buffer_clear(&names);
-        buffer_append_char(&names, '[');
-        for (size_t i = 0; i < d->ndeadlines; i++) {
-            buffer_append_string(&names, i > 0 ? "," : "");
-            json_write_string(&names, d->deadlines[i]);
-        }
-        buffer_append_char(&names, ']');
+        manifest_list_write(d->deadlines, d->ndeadlines, &names);
         add(&manifest, arena, d->name, MANIFEST_DEADLINES, names.data);
     }
     for (size_t i = 0; i < script_publishers(script)->noutboxes; i++) {
         const struct foreign_outbox *o = &script_publishers(script)
                                               ->outboxes[i];
+        char destination[DIGEST_LEN + 1];
 
+        manifest_destination(o->publisher, destination);
+        add(&manifest, arena, o->publisher->name, MANIFEST_DESTINATION,
+            destination);
         if (o->table != NULL &&
             manifest_get(&manifest, o->table, MANIFEST_OUTBOX) == NULL)
             add(&manifest, arena, o->table, MANIFEST_OUTBOX, o->name);
@@ -113,6 +141,14 @@ enum status manifest_read(const struct state_table *state, struct arena *arena,
                             &manifest->count, diag);
 }
 
+enum status manifest_read_entry(const struct state_table *state,
+                                const char *name, const char *key,
+                                struct arena *arena, const char **value,
+                                struct diag *diag)
+{
+    return state_table_get(state, KIND, name, key, arena, value, diag);
+}
+
 const char *manifest_get(const struct manifest *manifest, const char *name,
                          const char *key)
 {
@@ -123,23 +159,48 @@ const char *manifest_get(const struct manifest *manifest, const char *name,
     return NULL;
 }
 
-enum status manifest_write(const struct state_table *state,
-                           const struct script *script, struct diag *diag)
+void manifest_list_write(const struct text *names, size_t count,
+                         struct buffer *json)
 {
-    struct arena arena = ARENA_EMPTY;
-    const struct manifest next = manifest_describe(script, &arena);
-    struct manifest stored;
-    enum status status = manifest_read(state, &arena, &stored, diag);
-
-    for (size_t i = 0; status == STATUS_OK && state->writable && i < next.count;
-         i++) {
-        const struct state_row *entry = &next.entries[i];
-        const char *was = manifest_get(&stored, entry->name, entry->key);
-
-        if (was == NULL || strcmp(was, entry->value) != 0)
-            status = state_table_put(state, KIND, entry->name, entry->key,
-                                     entry->value, diag);
+    buffer_append_char(json, '[');
+    for (size_t i = 0; i < count; i++) {
+        buffer_append_string(json, i > 0 ? "," : "");
+        json_write_string(json, names[i]);
     }
-    arena_free(&arena);
-    return status;
+    buffer_append_char(json, ']');
+}
+
+const struct text *manifest_list_read(const char *json, struct arena *arena,
+                                      size_t *count)
+{
+    struct buffer name = BUFFER_EMPTY;
+    struct text *names = NULL;
+    struct json_members items;
+    struct json_value item;
+
+    *count = 0;
+    if (json == NULL || json_check(text_of(json), NULL, NULL) != STATUS_OK ||
+        json_first(text_of(json)).kind != JSON_ARRAY)
+        return NULL;
+    items = json_members_of(json_first(text_of(json)));
+    while (json_items_next(&items, &item) && item.kind == JSON_STRING) {
+        buffer_clear(&name);
+        json_decode_string(item, &name);
+        names = arena_grow(arena, names, *count, sizeof(*names));
+        names[(*count)++] = arena_copy(arena, buffer_text(&name));
+    }
+    buffer_free(&name);
+    return names;
+}
+
+enum status manifest_put(const struct state_table *state,
+                         const struct manifest *stored,
+                         const struct state_row *entry, struct diag *diag)
+{
+    const char *was = manifest_get(stored, entry->name, entry->key);
+
+    if (!state->writable || (was != NULL && strcmp(was, entry->value) == 0))
+        return STATUS_OK;
+    return state_table_put(state, KIND, entry->name, entry->key, entry->value,
+                           diag);
 }

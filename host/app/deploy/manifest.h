@@ -15,10 +15,18 @@
 #define MANIFEST_KEY       "key"       /* declaration.key_reach */
 #define MANIFEST_STRICT    "strict"    /* "true" or "false" */
 #define MANIFEST_DEADLINES "deadlines" /* a JSON array of names */
+#define MANIFEST_FACTS     "facts"     /* see app/deploy/predecessor.h */
+#define MANIFEST_SCRIPT    "script"    /* the file that declares its effects */
 #define MANIFEST_FILE      "file"      /* a hash of the `tables` file */
 /* Followed by the name of a table that a SQL projection has had. */
 #define MANIFEST_TABLE "table "
 
+/* Followed by the sources part of a fingerprint that a projection has had: its
+ * stored types. */
+#define MANIFEST_TYPES "types "
+
+/* Of a publisher: a digest of its destination. */
+#define MANIFEST_DESTINATION "destination"
 /* Of an aggregate or decision: how `strict` spells its arguments, or "-". */
 #define MANIFEST_SPELLING "spelling"
 /* Under the name of another program's table: the outbox that reads it. */
@@ -42,10 +50,29 @@ enum status manifest_read(const struct state_table *state, struct arena *arena,
 const char *manifest_get(const struct manifest *manifest, const char *name,
                          const char *key);
 
-/** Writes the entries that differ from the stored ones, in the caller's
- * transaction. Does nothing unless the table is writable. */
-enum status manifest_write(const struct state_table *state,
-                           const struct script *script,
-                           struct diag *diag) MUST_CHECK;
+/** Reads one entry into `arena`. *value is NULL if there is none. */
+enum status manifest_read_entry(const struct state_table *state,
+                                const char *name, const char *key,
+                                struct arena *arena, const char **value,
+                                struct diag *diag) MUST_CHECK;
+
+/** The value of MANIFEST_DESTINATION. */
+void manifest_destination(const struct publisher *publisher,
+                          char out[DIGEST_LEN + 1]);
+
+/** Appends the names as a JSON array. */
+void manifest_list_write(const struct text *names, size_t count,
+                         struct buffer *json);
+
+/** Reads such an array into `arena`. Any other text gives no names. */
+const struct text *manifest_list_read(const char *json, struct arena *arena,
+                                      size_t *count);
+
+/** Writes one entry unless `stored` has it, in the caller's transaction. Does
+ * nothing unless the table is writable. */
+enum status manifest_put(const struct state_table *state,
+                         const struct manifest *stored,
+                         const struct state_row *entry,
+                         struct diag *diag) MUST_CHECK;
 
 #endif

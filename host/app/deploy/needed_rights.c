@@ -42,7 +42,7 @@ enum need {
     SIDE_BY_SIDE = 1 << 23,
     CLOSING = 1 << 24,
     STRICT_COMMANDS = 1 << 25,
-    RENAME = 1 << 26,         /* of a projection, until it is applied */
+    RENAME = 1 << 26,         /* of a consumer, until it is applied */
     RENAME_COUNTER = 1 << 27, /* the same, without sequences */
     FIRST_CLOSING = 1 << 28,  /* until it has raised the schema version */
     ERASURE = 1 << 29,

@@ -229,6 +229,9 @@ static enum status read_previous(struct plan *plan, struct diag *diag)
     if (status == STATUS_OK)
         status = manifest_read(&plan->state, &plan->arena, &plan->previous,
                                diag);
+    if (status == STATUS_OK)
+        status = release_read(&plan->state, &plan->previous, plan->script,
+                              &plan->arena, &plan->release, diag);
     for (size_t i = 0; i < count && !plan->has_associations; i++)
         plan->has_associations = list[i].nassociations > 0 &&
                                  optional_tables_can_read(
@@ -285,6 +288,7 @@ static const struct {
     {.features = FEATURE_BEFORE_CONSUMERS},
     {.run = plan_consumers},
     {.run = undeclared_inspect},
+    {.run = undeclared_inspect_aggregates},
     {.run = plan_sources},
     {.run = closing_inspect},
     {.features = FEATURE_BEFORE_ARCHIVES},

@@ -9,6 +9,7 @@
 #include "app/application.h"
 #include "app/deploy/manifest.h"
 #include "app/deploy/rekeying.h"
+#include "app/deploy/release.h"
 #include "app/deploy/verdicts.h"
 #include "base/result.h"
 
@@ -39,6 +40,7 @@ struct plan {
     struct state_table state;
     /* The stored manifest. Without one, it describes the running scripts. */
     struct manifest previous;
+    struct release release;
     bool has_associations;    /* their optional table can be read */
     struct rekeying *rekeyed; /* the consumers that get other keys */
     size_t nrekeyed;

@@ -1,5 +1,7 @@
 #include "app/deploy/plan_apply.h"
 
+#include "app/deploy/claim.h"
+#include "app/deploy/consumer_rename.h"
 #include "app/deploy/deploy_tables.h"
 #include "app/deploy/plan.h"
 #include "app/rebuild/projection_rename.h"
@@ -15,8 +17,9 @@ static void log_warnings(const struct plan *plan)
     /* A consumer reports its own halt, and a source its warnings. */
     for (const struct finding *f = plan->findings;
          f != NULL && f < plan->findings + plan->count; f++)
-        if (plan_verdict(f->change, PLAN_START) == VERDICT_WARN &&
-            f->change != CHANGE_SOURCE_WARNING)
+        if ((plan_verdict(f->change, PLAN_START) == VERDICT_WARN &&
+             f->change != CHANGE_SOURCE_WARNING) ||
+            f->change == CHANGE_LIKELY_RENAME || f->change == CHANGE_UNEVEN)
             log_write(&plan->app->log, LOG_WARN,
                       &(struct log_about){.consumer = f->name, .every = true},
                       "%s", f->message);
@@ -97,6 +100,20 @@ static enum status note_projections(const struct plan *plan, struct diag *diag)
     return status;
 }
 
+static enum status claim_changed_types(const struct plan *plan,
+                                       const struct deployment *deployment,
+                                       struct diag *diag)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(plan->script, &count);
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        if (plan_has(plan, CHANGE_TYPES, list[i].name))
+            status = claim_types(deployment, &list[i], diag);
+    return status;
+}
+
 /* No consumer runs while a reload waits, so it does not wait for a new source,
  * or for a lock that the step has already retried. */
 static enum status give_up(const struct plan *plan, enum status status,
@@ -134,6 +151,10 @@ static enum status apply(struct plan *plan, const struct deployment *deployment,
     if (!tables.committed && (plan_has(plan, CHANGE_REBUILD, NULL) ||
                               plan_has(plan, CHANGE_RENAMED, NULL)))
         status = give_up(plan, status, diag);
+    if (status == STATUS_OK)
+        status = consumer_rename_apply(plan, diag);
+    if (status == STATUS_OK)
+        status = claim_changed_types(plan, deployment, diag);
     if (status == STATUS_OK)
         status = side_by_side_on_change(app, plan->script, diag);
     if (status == STATUS_OK)

@@ -1,13 +1,16 @@
 #include "app/deploy/plan_consumer.h"
 
 #include "app/declared_consumer.h"
+#include "app/deploy/consumer_rename.h"
 #include "app/deploy/deploy_tables.h"
 #include "app/deploy/key_change.h"
+#include "app/deploy/runners.h"
+#include "app/deploy/type_change.h"
+#include "app/deploy/undeclared.h"
 #include "app/rebuild/old_rows.h"
 #include "app/rebuild/projection_rename.h"
 #include "app/rebuild/side_by_side.h"
 #include "app/rebuild/side_by_side_check.h"
-#include "base/json.h"
 #include "engine/operate/table_readers.h"
 #include "engine/rows/dropped_source.h"
 #include "model/saga/saga_association_store.h"
@@ -18,11 +21,12 @@ struct subject {
     struct plan *plan;
     const struct declaration *d;
     const char *title; /* "FILE:LINE: KIND 'NAME'" */
-    struct owner owner;
+    struct predecessor former;
+    const char *stored_name; /* until a pending rename is applied */
     bool rekeys;
-    /* projections */
     struct declaration stored; /* see projection_rename_stored */
-    bool defers;               /* see side_by_side_defers */
+    /* projections */
+    bool defers; /* see side_by_side_defers */
     bool starts_rebuild;
 };
 
@@ -30,10 +34,11 @@ struct subject {
 static const char *previous_entry(const struct subject *s, const char *key)
 {
     const struct manifest *previous = &s->plan->previous;
-    const char *version = manifest_get(previous, s->d->name, MANIFEST_VERSION);
+    const char *version = manifest_get(previous, s->stored_name,
+                                       MANIFEST_VERSION);
 
-    return version != NULL && owner_allows(&s->owner, version)
-               ? manifest_get(previous, s->d->name, key)
+    return version != NULL && owner_allows(&s->former.owner, version)
+               ? manifest_get(previous, s->stored_name, key)
                : NULL;
 }
 
@@ -100,9 +105,8 @@ static void add_halt(const struct subject *s,
 
     fingerprint_describe_tables(change, d->tables_file, d->name, &hint);
     if (d->kind == DECLARATION_PROJECTION)
-        buffer_append_string(&hint,
-                             "; `rebuild --side-by-side` keeps the table "
-                             "complete during the replay");
+        buffer_append_string(&hint, "; `rebuild --side-by-side` keeps the "
+                                    "table complete during the replay");
     plan_add(s->plan, CHANGE_DECLARATION, d->name,
              "%s would be halted with DECLARATION_CHANGED: %s changed since "
              "its read models were derived; set on_change = \"rebuild\", or "
@@ -153,15 +157,40 @@ static enum status judge_projection(struct subject *s,
             add_halt(s, &change, what.data);
         status = plan_take(plan, CHANGE_TOTALS, d->name, status, diag);
     } else if (changed && row->state != CONSUMER_REBUILDING) {
-        plan_add(plan, CHANGE_STOPPED, d->name,
-                 "%s is %s, and %s changed since its read models were derived; "
-                 "it needs `moontide rebuild %s` or `moontide resume %s "
-                 "--accept`",
-                 s->title, consumer_state_word(row->state), what.data, d->name,
-                 d->name);
+        plan_add(
+            plan, CHANGE_STOPPED, d->name,
+            "%s is %s, and %s changed since its read models were derived; it "
+            "needs `moontide rebuild %s` or `moontide resume %s --accept`",
+            s->title, consumer_state_word(row->state), what.data, d->name,
+            d->name);
     }
     buffer_free(&what);
     return status;
+}
+
+/* With on_change, new types still start a rebuild, which also replays the other
+ * changed code. */
+static enum status inspect_types(struct subject *s, const struct shadow *shadow,
+                                 struct diag *diag)
+{
+    const struct type_change change = {s->plan->app, s->d, &s->former,
+                                       &s->plan->arena};
+    struct fingerprint before;
+    bool harmless = false;
+    enum status status = STATUS_OK;
+
+    if (!s->d->rebuild_on_change && !side_by_side_defers(shadow, &s->stored) &&
+        shadow->phase != SHADOW_SWITCHING)
+        status = type_change_is_harmless(&change, &shadow->live, &before,
+                                         &harmless, diag);
+    if (status != STATUS_OK || !harmless)
+        return status;
+    s->stored.fingerprint = before;
+    plan_add(s->plan, CHANGE_TYPES, s->d->name,
+             "%s reads other event types, but has passed no such event, so it "
+             "continues",
+             s->title);
+    return STATUS_OK;
 }
 
 static enum status inspect_projection(struct subject *s, struct diag *diag)
@@ -178,6 +207,8 @@ static enum status inspect_projection(struct subject *s, struct diag *diag)
                  "%s continues the work of '%s'", s->title, s->stored.name);
     shadow = shadow_step_of(plan->app, s->stored.name);
     status = shadow_read(&shadow, diag);
+    if (status == STATUS_OK)
+        status = inspect_types(s, &shadow, diag);
     s->defers = shadow.phase == SHADOW_SWITCHING ||
                 side_by_side_defers(&shadow, &s->stored);
     if (status == STATUS_OK)
@@ -237,8 +268,8 @@ static void explain_strict(const struct subject *s)
     const char *previous = previous_entry(s, MANIFEST_STRICT);
     const bool strict = script_is_strict(s->plan->script);
 
-    if (s->owner.version[0] != '\0' &&
-        !key_change_keeps_text(&s->owner, s->d) &&
+    if (s->former.owner.version[0] != '\0' &&
+        !predecessor_keeps_key_text(&s->former, s->d) &&
         strict != (previous != NULL && strcmp(previous, "true") == 0))
         plan_add(s->plan, CHANGE_KEY_CODE, s->d->name,
                  "%s: strict is now %s, which changes the values that its key "
@@ -251,29 +282,58 @@ static void explain_strict(const struct subject *s)
                      : "deploy only while it has no lag");
 }
 
+/* Saga ids are stored, so a new function may miss the active instances. */
+static enum status warn_of_sagas(const struct subject *s, struct diag *diag)
+{
+    int64_t active;
+    enum status status = undeclared_sagas(s->plan->app,
+                                          declaration_consumer_type(s->d),
+                                          s->stored_name, &active, diag);
+
+    if (active > 0)
+        plan_add(s->plan, CHANGE_SAGA_IDS, s->d->name,
+                 "%s has a new id function, and %lld in progress; an event "
+                 "that now gives another id misses its saga, so keep their ids "
+                 "(`moontide sagas list %s` shows them)",
+                 s->title, (long long)active, s->stored_name);
+    return status;
+}
+
 static enum status inspect_key(struct subject *s, struct diag *diag)
 {
     struct plan *plan = s->plan;
     const struct declaration *d = s->d;
-    const struct key_change change = {plan->app, plan->script, d, &s->owner,
+    const struct key_change change = {plan->app, plan->script, d, &s->former,
                                       plan->accept};
-    const char *reach = previous_entry(s, MANIFEST_KEY);
-    const bool reaches = reach != NULL && strcmp(reach, d->key_reach) != 0 &&
-                         key_change_keeps_text(&s->owner, d);
+    const bool reaches = predecessor_has_other_key(&s->former, d) &&
+                         predecessor_keeps_key_text(&s->former, d);
+    /* After a rename, the former scripts could not bring the partitions to one
+     * position. */
+    const bool indirect = key_change_is_indirect(&change) &&
+                          !plan_has(plan, CHANGE_RENAMED, d->name);
+    struct declaration *stored = arena_alloc(&plan->arena, sizeof(*stored));
     bool waits = false;
     enum status status = key_change_detect(&change, &s->rekeys, diag);
 
+    *stored = *d;
+    stored->name = s->stored_name;
     explain_strict(s);
-    if (status == STATUS_OK && plan->occasion == PLAN_START &&
-        (s->rekeys || (reaches && !s->defers && !s->starts_rebuild)))
-        status = deployment_is_running(plan->app, d, &waits, diag);
+    if (status == STATUS_OK && s->rekeys &&
+        (plan->occasion != PLAN_RELOAD || indirect))
+        status = runners_are_working(plan->app, stored, &waits, diag);
+    if (status == STATUS_OK && s->rekeys &&
+        !plan_has(plan, CHANGE_KEY_CODE, d->name))
+        status = warn_of_sagas(s, diag);
     if (status == STATUS_OK && s->rekeys && !waits)
         status = key_change_check(&change, diag);
-    if (status == STATUS_OK && (s->rekeys || waits)) {
+    if (status == STATUS_OK && s->rekeys) {
         plan->rekeyed = arena_grow(&plan->arena, plan->rekeyed, plan->nrekeyed,
                                    sizeof(*plan->rekeyed));
         plan->rekeyed[plan->nrekeyed++] = (struct rekeying){
-            .declaration = d, .waits = waits, .optional = !s->rekeys};
+            .declaration = stored,
+            .waits = waits,
+            .optional = indirect,
+            .former = s->former};
     }
     if (reaches) {
         s->rekeys = true;
@@ -290,49 +350,70 @@ static enum status inspect_key(struct subject *s, struct diag *diag)
                  "not checked: whether the messages of '%s' keep their keys; "
                  "only a reload has both functions to compare",
                  d->name);
-    return plan_take(plan, CHANGE_KEY, d->name, status, diag);
+    return plan_take(plan, indirect ? CHANGE_UNEVEN : CHANGE_KEY, d->name,
+                     status, diag);
+}
+
+/* A rollback must not silently pass the events of a type that it does not know.
+ */
+static enum status inspect_dropped(const struct subject *s, struct diag *diag)
+{
+    struct plan *plan = s->plan;
+    const struct type_change change = {plan->app, s->d, &s->former,
+                                       &plan->arena};
+    const bool goes_back = s->former.ntypes > s->former.nread ||
+                           (plan->release.number > 0 &&
+                            plan->release.number < s->former.release);
+    int64_t first = INT64_MAX;
+    size_t count;
+    const struct text *types = type_change_dropped(&change, false, &count);
+    enum status status = type_change_first_dropped(&change, &first, diag);
+
+    if (s->former.known && !predecessor_reads_same(&s->former, s->d))
+        plan_add(plan, CHANGE_UNHANDLED, s->d->name,
+                 "%s reads other sources or aggregates, so it no longer "
+                 "handles the messages that only the former ones have",
+                 s->title);
+    else if (count > 0 && (goes_back || first < INT64_MAX))
+        plan_add(plan, CHANGE_UNHANDLED, s->d->name,
+                 "%s no longer handles '" TEXT_FORMAT
+                 "'%s, so it passes such events%s; deploying the handler again "
+                 "will not apply them",
+                 s->title, TEXT_ARGS(types[0]),
+                 count > 1 ? " and further types" : "",
+                 first < INT64_MAX ? ", of which some are waiting" : "");
+    return status;
 }
 
 /* A saga cannot be rebuilt, so its retractions must match what it added. */
 static enum status check_retractions(const struct subject *s, struct diag *diag)
 {
     struct application *app = s->plan->app;
-    const struct key_change change = {app, s->plan->script, s->d, &s->owner,
+    const struct key_change change = {app, s->plan->script, s->d, &s->former,
                                       false};
     enum status status = key_change_check_undoing(&change, s->rekeys, diag);
 
     if (status != STATUS_OK || !s->d->applies_all ||
-        s->owner.consumer_id[0] == '\0' ||
-        strncmp(s->owner.version, s->d->version, FINGERPRINT_VERSION_PREFIX) ==
-            0)
+        s->former.owner.consumer_id[0] == '\0' ||
+        strncmp(s->former.owner.version, s->d->version,
+                FINGERPRINT_VERSION_PREFIX) == 0)
         return status;
-    return check_sources(app, s->owner.consumer_id, s->d, diag);
+    return check_sources(app, s->former.owner.consumer_id, s->d, diag);
 }
 
 static enum status inspect_deadlines(const struct subject *s, struct diag *diag)
 {
     struct application *app = s->plan->app;
-    const struct text previous = text_of(previous_entry(s, MANIFEST_DEADLINES));
-    struct buffer name = BUFFER_EMPTY;
-    struct json_members items;
-    struct json_value item;
+    size_t count;
+    const struct text *names = manifest_list_read(
+        previous_entry(s, MANIFEST_DEADLINES), &s->plan->arena, &count);
     enum status status = STATUS_OK;
 
-    if (previous.data == NULL ||
-        json_check(previous, NULL, NULL) != STATUS_OK ||
-        json_first(previous).kind != JSON_ARRAY)
-        return STATUS_OK;
-    items = json_members_of(json_first(previous));
-    while (status == STATUS_OK && json_items_next(&items, &item) &&
-           item.kind == JSON_STRING) {
-        buffer_clear(&name);
-        json_decode_string(item, &name);
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
         status = plan_take(s->plan, CHANGE_DEADLINE, s->d->name,
-                           saga_declared_deadline(app->db, app->catalog, s->d,
-                                                  buffer_text(&name), diag),
+                           saga_declared_deadline(app->db, app->catalog,
+                                                  &s->stored, names[i], diag),
                            diag);
-    }
-    buffer_free(&name);
     return status;
 }
 
@@ -342,8 +423,8 @@ static enum status inspect_saga(const struct subject *s, struct diag *diag)
     struct application *app = plan->app;
     const struct declaration *d = s->d;
     struct buffer missing = BUFFER_EMPTY;
-    enum status status = saga_declared_inspect(app->db, app->catalog, d,
-                                               &missing, diag);
+    enum status status = saga_declared_inspect(app->db, app->catalog,
+                                               &s->stored, &missing, diag);
 
     if (missing.len > 0)
         plan_add(plan, CHANGE_STEP, d->name, "%s would stall: %s", s->title,
@@ -357,9 +438,10 @@ static enum status inspect_saga(const struct subject *s, struct diag *diag)
     /* This reads all associations, which is too much for `status`. */
     if (status == STATUS_OK && d->nassociations > 0 && plan->has_associations &&
         !plan->for_status)
-        status = plan_take(
-            plan, CHANGE_ASSOCIATION, d->name,
-            saga_association_store_check(app->db, app->catalog, d, diag), diag);
+        status = plan_take(plan, CHANGE_ASSOCIATION, d->name,
+                           saga_association_store_check(app->db, app->catalog,
+                                                        &s->stored, diag),
+                           diag);
     return status;
 }
 
@@ -368,13 +450,22 @@ static enum status inspect(struct subject *s, struct diag *diag)
     struct plan *plan = s->plan;
     struct application *app = plan->app;
     const struct declaration *d = s->d;
-    const struct consumer_name name = {declaration_consumer_type(d), d->name};
+    struct consumer_name name = {declaration_consumer_type(d), d->name};
     const size_t before = plan->count;
     enum status status = db_begin_read(app->db, diag);
 
     if (status == STATUS_OK)
-        status = owner_read(app->db, app->catalog, &name, &s->owner, diag);
-
+        status = predecessor_read(&plan->state, &plan->previous, &name,
+                                  &plan->arena, &s->former, diag);
+    if (status == STATUS_OK && !declaration_is_projection(d))
+        status = consumer_rename_inspect(plan, d, &name.name, diag);
+    s->stored = *d;
+    s->stored.name = s->stored_name = name.name;
+    if (status == STATUS_OK && name.name != d->name)
+        status = predecessor_read(&plan->state, &plan->previous, &name,
+                                  &plan->arena, &s->former, diag);
+    if (status == STATUS_OK && !declaration_is_projection(d))
+        status = inspect_dropped(s, diag);
     if (status == STATUS_OK && declaration_is_projection(d))
         status = inspect_projection(s, diag);
     if (status == STATUS_OK)
@@ -386,10 +477,10 @@ static enum status inspect(struct subject *s, struct diag *diag)
         status = inspect_tables(s, diag);
     if (status != STATUS_OK || plan->count > before)
         return status;
-    if (s->owner.consumer_id[0] == '\0')
+    if (s->former.owner.consumer_id[0] == '\0')
         plan_add(plan, CHANGE_ADDED, d->name, "%s is new, and starts at the %s",
                  s->title, d->starts_now ? "latest message" : "first message");
-    else if (!owner_allows(&s->owner, d->version))
+    else if (!owner_allows(&s->former.owner, d->version))
         plan_add(plan, CHANGE_CODE, d->name,
                  "%s has changed; later messages use the new code", s->title);
     return STATUS_OK;
@@ -421,7 +512,8 @@ enum status plan_consumer_accept(struct application *app,
 {
     const struct declaration *d;
     struct fingerprint_change change;
-    struct owner owner = {.version = ""}; /* the previous key is unknown */
+    struct predecessor former = {
+        .known = false}; /* the previous key is unknown */
     enum status status = declared_consumer_find(app, name, &d, diag);
 
     if (status != STATUS_OK)
@@ -430,7 +522,7 @@ enum status plan_consumer_accept(struct application *app,
     status = check_totals(app, d, row, &change, diag);
     if (status != STATUS_OK || !change.part[FINGERPRINT_KEY])
         return status;
-    memcpy(owner.consumer_id, row->id, sizeof(owner.consumer_id));
+    memcpy(former.owner.consumer_id, row->id, sizeof(row->id));
     return key_change_prepare(
-        &(struct key_change){app, app->script, d, &owner, true}, diag);
+        &(struct key_change){app, app->script, d, &former, true}, diag);
 }

@@ -35,7 +35,7 @@ static enum status try_hold(const struct deployment *deployment,
     struct application *app = deployment->app;
     const struct declaration *d = hold->declaration;
     const struct consumer_name name = name_of(d);
-    const struct key_change change = {app, deployment->script, d, &hold->before,
+    const struct key_change change = {app, deployment->script, d, &hold->former,
                                       deployment->accept};
     enum status status = lock_owner(app, &name, &hold->before, diag);
 
@@ -44,6 +44,8 @@ static enum status try_hold(const struct deployment *deployment,
         db_rollback(app->db);
         return status;
     }
+    if (strcmp(hold->before.version, hold->former.owner.version) != 0)
+        hold->former = (struct predecessor){.owner = hold->before};
     status = hold->waits ? key_change_check_level(&change, diag)
                          : key_change_check(&change, diag);
     if (status == STATUS_OK) {

@@ -1,19 +1,21 @@
 /*
  * Rekeying -- stops the consumers that get other keys on all hosts, so that
  * their partitions cannot move apart and make deployment_claim refuse a
- * half-applied deployment. After a crash, deployment_adopt ends the hold.
+ * half-applied deployment. After a crash, adoption_try ends the hold.
  */
 #ifndef HOST_APP_DEPLOY_REKEYING_H
 #define HOST_APP_DEPLOY_REKEYING_H
 
 #include "app/deploy/deployment.h"
+#include "app/deploy/predecessor.h"
 
 struct rekeying {
     const struct declaration *declaration;
     /* The previous keys are unknown, so the hosts that have them must first
      * bring the partitions to one position. */
     bool waits;
-    bool optional;             /* the keys may be unchanged: do not refuse */
+    bool optional;             /* see key_change_is_indirect */
+    struct predecessor former; /* as the plan has read it */
     struct owner before, held; /* zero until the consumer is held */
 };
 

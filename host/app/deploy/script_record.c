@@ -136,21 +136,36 @@ enum status script_record_seen(struct application *app, const struct uuid *host,
     return status;
 }
 
+enum status script_record_each_other(struct application *app,
+                                     const struct script *script, db_row_fn fn,
+                                     void *arg, struct diag *diag)
+{
+    struct db_value params[] = {db_string(script_version(script)), db_null()};
+    int64_t now = 0;
+    enum status status = db_now(app->db, &now, diag);
+
+    params[1] = db_timestamp(now - running_hosts_timeout(app));
+    if (status != STATUS_OK)
+        return status;
+    return db_rows_each(app->db,
+                        catalog_sql(app->catalog, SQL_SCRIPT_VERSION_OTHERS),
+                        params, 2, fn, arg, diag);
+}
+
+static enum status take_other(void *alone, struct db_rows *row,
+                              struct diag *diag)
+{
+    (void)row;
+    (void)diag;
+    *(bool *)alone = false;
+    return STATUS_OK;
+}
+
 enum status script_record_is_alone(struct application *app,
                                    const struct script *script, bool *alone,
                                    struct diag *diag)
 {
-    struct db_value params[] = {db_string(script_version(script)), db_null()};
-    int64_t now = 0, others = 0;
-    bool found;
-    enum status status = db_now(app->db, &now, diag);
-
-    params[1] = db_timestamp(now - running_hosts_timeout(app));
-    if (status == STATUS_OK)
-        status = db_query_int64(
-            app->db, catalog_sql(app->catalog, SQL_SCRIPT_VERSION_OTHERS),
-            params, 2, &others, &found, diag);
     /* The hosts of the testing kit write no records. */
-    *alone = others == 0 && app->stand_in == NULL;
-    return status;
+    *alone = app->stand_in == NULL;
+    return script_record_each_other(app, script, take_other, alone, diag);
 }

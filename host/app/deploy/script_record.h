@@ -37,6 +37,11 @@ enum status script_record_write(struct application *app,
 enum status script_record_seen(struct application *app, const struct uuid *host,
                                bool ended, struct diag *diag) MUST_CHECK;
 
+/** Calls `fn` with each other script version that a host runs, as column 0. */
+enum status script_record_each_other(struct application *app,
+                                     const struct script *script, db_row_fn fn,
+                                     void *arg, struct diag *diag) MUST_CHECK;
+
 /** Whether no recorded host runs other scripts than these. */
 enum status script_record_is_alone(struct application *app,
                                    const struct script *script, bool *alone,

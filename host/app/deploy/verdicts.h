@@ -32,6 +32,12 @@ enum verdict {
     X(UNSUBSCRIBED, "unsubscribed", REBUILD, REBUILD)                          \
     X(KEY, "key", REFUSE, REFUSE)                                              \
     X(KEY_CODE, "key-code", WARN, WARN)                                        \
+    X(UNEVEN, "uneven", HALT, HALT)                                            \
+    X(SAGA_IDS, "saga-ids", WARN, WARN)                                        \
+    X(TYPES, "types", ALLOW, ALLOW)                                            \
+    X(UNHANDLED, "unhandled", WARN, WARN)                                      \
+    X(LIKELY_RENAME, "likely-rename", HALT, ACCEPT)                            \
+    X(AGGREGATE, "aggregate", WARN, WARN)                                      \
     X(RETRACTIONS, "retractions", REFUSE, ACCEPT)                              \
     X(STEP, "step", HALT, ACCEPT)                                              \
     X(ASSOCIATION, "association", HALT, ACCEPT)                                \

@@ -27,7 +27,7 @@ enum status projection_rename_pending(struct application *app,
                                       const struct declaration *d,
                                       const char **former, struct diag *diag)
 {
-    struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
+    struct consumer_name name = {declaration_consumer_type(d), d->name};
     struct consumer_row row = {.exists = false};
     enum status status = STATUS_OK;
 
@@ -163,7 +163,10 @@ static enum status plan(struct application *app, const struct script *script,
 {
     const struct declaration *d = r->declaration;
     struct consumer_name name = {declaration_consumer_type(d), d->name};
-    enum status status = projection_rename_pending(app, d, &r->former, diag);
+    enum status status = declaration_is_projection(d)
+                             ? projection_rename_pending(app, d, &r->former,
+                                                         diag)
+                             : STATUS_OK;
 
     r->table[0] = '\0';
     name.name = r->former != NULL ? r->former : d->name;
@@ -443,7 +446,9 @@ enum status projection_rename_begin(struct projection_renames *all,
     enum status status = db_begin_read(db, diag);
 
     for (size_t i = 0; status == STATUS_OK && former == NULL && i < count; i++)
-        status = projection_rename_pending(all->app, &list[i], &former, diag);
+        if (declaration_is_projection(&list[i]))
+            status = projection_rename_pending(all->app, &list[i], &former,
+                                               diag);
     db_rollback(db);
     if (status != STATUS_OK || former == NULL)
         return status;

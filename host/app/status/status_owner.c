@@ -68,13 +68,16 @@ static enum status take_abandoned(void *arg, struct db_rows *row,
     struct status_report *report = arg;
     const struct status_consumer *consumer = consumer_of(
         report, db_get_text(row, 0), db_get_text(row, 1));
+    const char *reason = db_is_null(row, 2) ? OWNER_ABANDONED
+                                            : arena_string(&report->arena,
+                                                           db_get_text(row, 2));
 
     (void)diag;
     if (consumer == NULL)
         return STATUS_OK;
-    status_word_say(report, true, "%s '%s' has stopped: " OWNER_ABANDONED,
-                    consumer->type, consumer->name);
-    status_word_classify(report, "stalled", consumer->name, 0, OWNER_ABANDONED);
+    status_word_say(report, true, "%s '%s' has stopped: %s", consumer->type,
+                    consumer->name, reason);
+    status_word_classify(report, "stalled", consumer->name, 0, reason);
     return STATUS_OK;
 }
 
@@ -99,4 +102,12 @@ bool status_owner_missing(const struct status_consumer *consumer)
         if (!consumer->owners[i].live)
             return true;
     return consumer->nowners == 0 && consumer->lag_us >= GRACE_US;
+}
+
+bool status_owner_lives(const struct status_consumer *consumer)
+{
+    for (size_t i = 0; i < consumer->nowners; i++)
+        if (consumer->owners[i].live)
+            return true;
+    return false;
 }

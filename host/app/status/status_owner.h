@@ -16,4 +16,7 @@ enum status status_owners_read(struct status_reading *reading,
  * lease has expired, or no owner for several seconds. */
 bool status_owner_missing(const struct status_consumer *consumer);
 
+/** Whether a live instance holds one of its leases. */
+bool status_owner_lives(const struct status_consumer *consumer);
+
 #endif

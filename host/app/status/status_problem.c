@@ -38,6 +38,14 @@ static void halted_remedy(const struct status_report *report,
                       ": unread messages were deleted from its topic; run "
                       "`moontide resume %s --accept` to continue without them",
                       consumer->name);
+    else if (is_halted_with(consumer, HALT_DECLARATION_CHANGED) &&
+             strcmp(consumer->type, CONSUMER_TYPE_PROJECTION) != 0)
+        buffer_printf(sentence,
+                      ": it would act again on the events that a removed "
+                      "consumer has handled; set renamed_from to "
+                      "continue that work, or start = \"now\" to skip them, or "
+                      "run `moontide resume %s --accept` to act on them again",
+                      consumer->name);
     else if (is_halted_with(consumer, HALT_DECLARATION_CHANGED))
         status_declaration_halted(consumer, sentence);
 }
@@ -450,6 +458,14 @@ static void consumer_problem(const struct status_request *request,
         rising_problem(report, consumer, sentence);
         return;
     default:
+        if (status_owner_lives(consumer)) {
+            buffer_printf(
+                sentence,
+                "%s '%s' is not declared by these scripts, but a host still "
+                "runs it with other ones; `moontide plan` compares them",
+                consumer->type, consumer->name);
+            return;
+        }
         buffer_printf(sentence,
                       "%s '%s' is registered in the database, but no script "
                       "declares it: it is not running",

@@ -85,6 +85,11 @@ struct outcome outcome_of(struct consumer *c, const struct unit *unit,
         if (outcome.skip)
             return outcome;
         outcome.entry.status = statuses[policy];
+        /* The retry after the levelling makes this attempt again, and halts. */
+        if (policy == ON_ERROR_HALT && consumer_is_levelling(c)) {
+            outcome.entry.status = UNDELIVERED_FAILED;
+            outcome.entry.failure_count--;
+        }
     }
     outcome.hold = undelivered_hold(outcome.entry.status);
     return outcome;

@@ -75,6 +75,7 @@ struct consumer_retries {
     size_t one_by_one;     /* rows left to retry in a transaction each */
     int conflicts;         /* number of consecutive conflicts */
     struct consumer_drain drain;
+    int64_t level_to; /* see consumer_is_levelling; set by start.c */
 };
 
 /** The schedule of a saga's deadlines. Written by fire*.c and step.c. */
@@ -172,6 +173,16 @@ struct consumer_declaration {
     bool unchecked;    /* must be compared with the stored declaration again */
     bool joins;        /* see consumer_join */
     bool superseded;   /* another version owns the consumer */
+};
+
+/** The types that only the absent owner handles. Written by stand_in.c. */
+struct consumer_stand_in {
+    struct arena arena;
+    const struct text *types;
+    size_t count;          /* 0: the consumer stands in for no owner */
+    int64_t clear_through; /* no such message lies up to here */
+    bool found;            /* the next position holds one */
+    bool stopped;          /* this process has reached it */
 };
 
 /** The cached checkpoints. Written by checkpoint_cache.c, page.c,
@@ -289,6 +300,7 @@ struct consumer {
     struct consumer_options options;
     struct consumer_sources sources;
     struct consumer_declaration declaration;
+    struct consumer_stand_in stand_in;
 
     /* The partitions of this process, written by the coordinator. Cached values
      * of other partitions may be outdated. */
@@ -313,6 +325,14 @@ struct consumer {
 static inline bool consumer_runs(const struct consumer *consumer)
 {
     return consumer->row.state == CONSUMER_RUNNING;
+}
+
+/** `run --until-idle` brings the partitions of a halted consumer to one
+ * position before it retries or halts again, because only then can a new key
+ * function be deployed. */
+static inline bool consumer_is_levelling(const struct consumer *consumer)
+{
+    return consumer->retries.level_to > 0 && !consumer->env->live;
 }
 
 /** The clock for retry times, which all hosts must agree on: the database's

@@ -1,5 +1,6 @@
 #include "engine/core/declared.h"
 
+#include "engine/core/stand_in.h"
 #include "engine/rows/code_note.h"
 #include "engine/rows/owner.h"
 
@@ -120,7 +121,7 @@ enum status declared_owns(struct consumer *c, struct diag *diag)
                                 (c->declaration.joins &&
                                  owner.consumer_id[0] == '\0');
     if (!c->declaration.superseded)
-        return STATUS_OK;
+        return stand_in_load(c, &owner, diag);
     return diag_set(diag, STATUS_REFUSED,
                     "%s '%s' now has a different declaration than this host "
                     "loaded, from a later deployment: update the scripts, then "
@@ -211,6 +212,14 @@ enum status declared_check_again(struct consumer *c, struct diag *diag)
                           "a side-by-side rebuild replaced this version");
     if (status == STATUS_OK)
         status = declared_owns(c, diag);
+    if (status == STATUS_OK && !row.exists) {
+        c->declaration.superseded = true;
+        status = diag_set(
+            diag, STATUS_REFUSED,
+            "%s '%s' was renamed by a later deployment: update the scripts, "
+            "then run `moontide reload` or restart this host",
+            c->name.type, c->name.name);
+    }
     /* If both checks refuse, report the error of declared_overtaken, which is
      * more precise. */
     if ((status == STATUS_OK || status == STATUS_REFUSED) &&

@@ -307,6 +307,9 @@ static enum status accept_declaration(struct operation *op,
     const struct fingerprint *fingerprint = declared_now(op);
     enum status status;
 
+    /* Another kind of consumer was halted as a likely rename. */
+    if (strcmp(op->type, CONSUMER_TYPE_PROJECTION) != 0)
+        return STATUS_OK;
     if (fingerprint == NULL)
         return diag_set(
             diag, STATUS_REFUSED,

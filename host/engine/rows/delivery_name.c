@@ -1,8 +1,82 @@
 #include "engine/rows/delivery_name.h"
 
+#include "base/hash.h"
 #include "sql_statements.h"
 
 #define KIND "delivery-keyed"
+
+/* A kept id has this UUID version, minus its part. Other rows have version 7.
+ */
+#define KEPT_VERSION 6
+
+/* Mixes the bits of a hash. */
+static uint64_t spread(uint64_t h)
+{
+    h = (h ^ h >> 32) * UINT64_C(0xd6e8feb86659fd93);
+    h = (h ^ h >> 32) * UINT64_C(0xd6e8feb86659fd93);
+    return h ^ h >> 32;
+}
+
+/* Derives a version 8 UUID from `name`, whose parts are prefixed with their
+ * lengths to keep them distinct. */
+static struct uuid id_of(struct buffer *name)
+{
+    struct uuid id;
+
+    for (int half = 0; half < 2; half++) {
+        uint64_t bits;
+
+        buffer_append_char(name, (char)('0' + half));
+        bits = spread(hash_fnv1a64(buffer_text(name)));
+        for (int i = 0; i < 8; i++)
+            id.bytes[8 * half + i] = (uint8_t)(bits >> 8 * (7 - i));
+    }
+    id.bytes[6] = (uint8_t)((id.bytes[6] & 0x0f) | 0x80);
+    id.bytes[8] = (uint8_t)((id.bytes[8] & 0x3f) | 0x80);
+    return id;
+}
+
+static struct uuid with_version(struct uuid id, int version)
+{
+    id.bytes[6] = (uint8_t)((id.bytes[6] & 0x0f) | version << 4);
+    return id;
+}
+
+struct uuid delivery_name_id(const struct delivery_of *d,
+                             struct buffer *scratch)
+{
+    const struct message *m = d->message;
+    char id[UUID_TEXT_LEN + 1];
+
+    if (m->kept_id != NULL &&
+        m->kept_id->bytes[6] >> 4 == KEPT_VERSION - d->part)
+        return with_version(*m->kept_id, 8);
+    uuid_format(&m->id, id);
+    buffer_clear(scratch);
+    buffer_printf(scratch, "%s %zu %s %d %s ", d->name.type,
+                  strlen(d->name.name), d->name.name, d->part, id);
+    /* The id of a message without a key serves as its key. */
+    if (d->keyed ||
+        (d->other_keys &&
+         !text_equal(d->key, m->key.data != NULL ? m->key : text_of(id))))
+        buffer_append_text(scratch, d->key);
+    return id_of(scratch);
+}
+
+struct uuid delivery_name_keep(const struct delivery_of *delivery)
+{
+    struct buffer scratch = BUFFER_EMPTY;
+    const struct uuid id = delivery_name_id(delivery, &scratch);
+
+    buffer_free(&scratch);
+    return with_version(id, KEPT_VERSION - delivery->part);
+}
+
+bool delivery_name_is_kept(struct uuid row)
+{
+    return row.bytes[6] >> 4 == KEPT_VERSION ||
+           row.bytes[6] >> 4 == KEPT_VERSION - 1;
+}
 
 struct reading {
     struct buffer *stored;
@@ -17,6 +91,19 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     buffer_append_text(reading->stored, db_get_text(row, 0));
     reading->taken = db_get_int64(row, 1) > 0;
     return STATUS_OK;
+}
+
+enum status delivery_name_read(struct db *db, const struct catalog *catalog,
+                               const struct consumer_name *name,
+                               const char *consumer_id, struct buffer *out,
+                               struct diag *diag)
+{
+    const struct db_value params[] = {
+        db_string(consumer_id), db_string(name->name), db_string(name->type)};
+
+    return db_rows_each(db, catalog_sql(catalog, SQL_DELIVERY_NAME_READ),
+                        params, 3, take_row, &(struct reading){.stored = out},
+                        diag);
 }
 
 enum status delivery_name_load(struct db *db, const struct catalog *catalog,

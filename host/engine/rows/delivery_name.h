@@ -1,5 +1,5 @@
 /*
- * Delivery name -- the name from which a listener or saga derives its delivery
+ * Delivery name -- the name from which a consumer derives its delivery
  * ids and idempotency keys. It is the consumer's first name, so a message gets
  * the same keys before and after a rename. It is stored in the `changes` column
  * of the owner's row (engine/rows/owner.h).
@@ -9,6 +9,7 @@
 
 #include "engine/rows/registry.h"
 #include "store/schema/state_table.h"
+#include "store/topic/message.h"
 
 struct delivery_name {
     struct buffer text; /* empty until it is loaded */
@@ -16,6 +17,35 @@ struct delivery_name {
      * every key, and otherwise only those that are not the message's own. */
     bool keyed;
 };
+
+/** One call of a handler. */
+struct delivery_of {
+    struct consumer_name name; /* with the delivery name */
+    bool keyed;                /* see struct delivery_name */
+    bool other_keys; /* without `keyed`, a key counts unless it is the message's
+                        own */
+    const struct message *message;
+    struct text key;
+    int part; /* 0, or from 1 for a retraction and the parts of a split event */
+};
+
+/** The value of ctx.delivery_id. */
+struct uuid delivery_name_id(const struct delivery_of *delivery,
+                             struct buffer *scratch);
+
+/** An id for the undelivered row of part 0 or 1, through which the delivery
+ * keeps its id when the row gets another key. See message.kept_id. */
+struct uuid delivery_name_keep(const struct delivery_of *delivery);
+
+/** Whether the id of an undelivered row is one of delivery_name_keep. */
+bool delivery_name_is_kept(struct uuid row);
+
+/** Appends the stored delivery name, if there is one, in the caller's
+ * transaction. */
+enum status delivery_name_read(struct db *db, const struct catalog *catalog,
+                               const struct consumer_name *name,
+                               const char *consumer_id, struct buffer *out,
+                               struct diag *diag) MUST_CHECK;
 
 /** Sets `out` to the delivery name of a started consumer, and stores the name
  * if none is stored yet. It runs its own transaction. */

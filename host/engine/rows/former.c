@@ -17,6 +17,16 @@ static void make_id(const char *name, char id[ID_SIZE])
     digest_end(&digest, stpcpy(id, PREFIX));
 }
 
+const char *former_name_of(const struct consumer_name *name,
+                           struct arena *arena)
+{
+    char *text = arena_alloc(arena,
+                             strlen(name->type) + strlen(name->name) + 2);
+
+    (void)stpcpy(stpcpy(stpcpy(text, name->type), "@"), name->name);
+    return text;
+}
+
 enum status former_write(struct db *db, const struct catalog *catalog,
                          const char *name, const char *successor,
                          struct diag *diag)

@@ -1,7 +1,7 @@
 /*
- * Former -- records that a projection was renamed or unsubscribed. Its tables
- * keep their rows, so the name must not start at the first event as if it were
- * new.
+ * Former -- records that a consumer was renamed, or a projection unsubscribed.
+ * Its effects remain, so the name must not start at the first event as if it
+ * were new.
  *
  * A record is a row of READ_MODEL_EPOCHS with the epoch -1, so it needs no
  * further table. Its projection is "@former:" and a digest of the name, and its
@@ -11,7 +11,11 @@
 #define HOST_ENGINE_ROWS_FORMER_H
 
 #include "base/arena.h"
-#include "driver/db/catalog.h"
+#include "engine/rows/registry.h"
+
+/** The name of the record of a listener, saga or route. It lives in `arena`. */
+const char *former_name_of(const struct consumer_name *name,
+                           struct arena *arena);
 
 /** Replaces the record of `name`. The successor is the new name, or `name`
  * itself after an unsubscribe. A NULL successor removes the record. */

@@ -7,6 +7,9 @@
  * of its leases. A deployment raises the generation of the leases in the
  * transaction that changes the owner, and every batch checks that generation.
  *
+ * Older scripts can stand in for an owner whose hosts are gone. They stop
+ * before the first message of an awaited type, which only that owner handles.
+ *
  * The owner is a row of SCRIPT_VERSIONS with the consumer's id. Every supported
  * database has that table, so the check needs no schema change.
  */
@@ -15,6 +18,7 @@
 
 #include "base/digest.h"
 #include "engine/rows/registry.h"
+#include "store/schema/state_table.h"
 
 /** The version that lets any declaration run the consumer. */
 #define OWNER_ANY "*"
@@ -33,6 +37,30 @@ enum status owner_read(struct db *db, const struct catalog *catalog,
  * version may be only a prefix, which allows any code. */
 bool owner_allows(const struct owner *owner, const char *version);
 
+/** Marks the version as that of a stand-in. Programs before 0.5.0 then take it
+ * for another declaration, and do not run the consumer. */
+void owner_mark_stand_in(char version[DIGEST_LEN + 1]);
+
+bool owner_is_stand_in(const struct owner *owner);
+
+struct owner_awaited {
+    const struct text *types;
+    size_t count;
+    int64_t after; /* only later positions count */
+};
+
+/** Reads the awaited types into `arena`. Only a stand-in has some. */
+enum status owner_awaited_read(const struct state_table *state,
+                               const struct owner *owner, struct arena *arena,
+                               struct owner_awaited *awaited,
+                               struct diag *diag) MUST_CHECK;
+
+/** Replaces the awaited types. */
+enum status owner_awaited_write(const struct state_table *state,
+                                const char *consumer_id,
+                                const struct owner_awaited *awaited,
+                                struct diag *diag) MUST_CHECK;
+
 /** Queues the write of the owner. Without `replace`, a stored owner stays. The
  * caller must also fence running hosts, by the epoch, the state or the leases.
  */
@@ -45,9 +73,11 @@ enum status owner_forget(struct db *db, const struct catalog *catalog,
                          const char *consumer_id, struct diag *diag) MUST_CHECK;
 
 /** Queues the record that this host cannot run the consumer, although no other
- * host does. The record expires unless it is repeated every few seconds. */
+ * host does. The record expires unless it is repeated every few seconds. A NULL
+ * reason stands for OWNER_ABANDONED. */
 enum status owner_await(struct db *db, const struct catalog *catalog,
-                        const char *consumer_id, struct diag *diag) MUST_CHECK;
+                        const char *consumer_id, const char *reason,
+                        struct diag *diag) MUST_CHECK;
 
 /** Why a consumer of owner_each_abandoned has stopped, and the remedy. */
 #define OWNER_ABANDONED                                                        \
@@ -55,8 +85,9 @@ enum status owner_await(struct db *db, const struct catalog *catalog,
     "again, or run `moontide reload` on a running host to go back to its "     \
     "scripts"
 
-/** Calls `fn` with the type and the name, as columns 0 and 1, of each consumer
- * that has a current record of owner_await and that no host runs. */
+/** Calls `fn` with the type, the name and the reason, as columns 0 to 2, of
+ * each consumer that has a current record of owner_await and that no host runs.
+ */
 enum status owner_each_abandoned(struct db *db, const struct catalog *catalog,
                                  db_row_fn fn, void *arg,
                                  struct diag *diag) MUST_CHECK;

@@ -66,7 +66,8 @@ static const struct transition table[OPERATOR_ACTIONS][SITUATIONS] = {
             [DECLARATION_CHANGED] = REFUSED(
                 "is halted with DECLARATION_CHANGED: its read models were "
                 "derived by a different declaration; rebuild it, or keep the "
-                "existing data with --accept"),
+                "existing data with --accept; for a consumer with effects, see "
+                "`moontide status`"),
             [REBUILDING] = NONE(goes_on),
         },
     [OPERATOR_RESUME_ACCEPT] =

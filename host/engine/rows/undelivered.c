@@ -1,6 +1,7 @@
 #include "engine/rows/undelivered.h"
 
 #include "base/hash.h"
+#include "engine/rows/delivery_name.h"
 #include "engine/rows/message_copy.h"
 #include "sql_statements.h"
 
@@ -217,6 +218,19 @@ enum status undelivered_move(struct db *db, const struct names *names,
     return db_queue_bulk(db, DB_UPDATE, table, values, count, -1, diag);
 }
 
+enum status undelivered_rekey(struct db *db, const struct catalog *catalog,
+                              const char *id,
+                              const struct undelivered_moved *to,
+                              struct diag *diag)
+{
+    const struct db_value params[] = {
+        db_string(id), db_text_value(to->id), db_text_value(to->key),
+        db_integer((int64_t)hash_fnv1a64(to->key)), db_integer(to->partition)};
+
+    return db_queue(db, catalog_sql(catalog, SQL_UNDELIVERED_REKEY), params, 5,
+                    DB_ANY_ROWS, -1, diag);
+}
+
 enum status undelivered_dead_letter_key(struct db *db,
                                         const struct catalog *catalog,
                                         const char *consumer_id,
@@ -337,6 +351,7 @@ static enum status row_take(struct db_rows *rows, struct arena *arena,
                             struct undelivered_row *row, struct diag *diag)
 {
     struct text copy = db_is_null(rows, 7) ? TEXT_NONE : db_get_text(rows, 7);
+    struct uuid id;
     enum status status;
 
     *row = (struct undelivered_row){.has_copy = copy.len > 0};
@@ -352,6 +367,9 @@ static enum status row_take(struct db_rows *rows, struct arena *arena,
     if (row->has_copy)
         copy_take(copy, arena, row);
     row->message.position = db_get_int64(rows, 1);
+    if (uuid_parse(text_of(row->id), &id) && delivery_name_is_kept(id))
+        row->message.kept_id = memcpy(arena_alloc(arena, sizeof(id)), &id,
+                                      sizeof(id));
     return STATUS_OK;
 }
 

@@ -150,6 +150,12 @@ enum status undelivered_move(struct db *db, const struct names *names,
                              const struct undelivered_moved *rows, size_t count,
                              struct arena *arena, struct diag *diag) MUST_CHECK;
 
+/** Queues the change of a row's id, key and partition. */
+enum status undelivered_rekey(struct db *db, const struct catalog *catalog,
+                              const char *id,
+                              const struct undelivered_moved *to,
+                              struct diag *diag) MUST_CHECK;
+
 /** A row whose retry failed, and its new state. */
 struct undelivered_failed {
     const char *id;

@@ -111,6 +111,7 @@ enum status checkpoint_cache_load(struct consumer *c, struct diag *diag)
         .any = lock.undelivered,
         .one_by_one = c->retries.one_by_one,
         .conflicts = c->retries.conflicts,
+        .level_to = c->retries.level_to,
     };
     return take_holds(c, diag);
 }

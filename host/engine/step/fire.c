@@ -9,6 +9,7 @@
 #include "engine/core/attempt_slot.h"
 #include "engine/core/batch_target.h"
 #include "engine/core/observe.h"
+#include "engine/core/stand_in.h"
 #include "engine/rows/deadline.h"
 #include "engine/rows/failure_trace.h"
 #include "engine/step/fire_schedule.h"
@@ -224,6 +225,10 @@ static void rows_to_units(struct consumer *c, struct batch *batch)
         if (!batch->counted && is_spent(c, row)) {
             failure_recorded(&recorded, row->reason);
             fails(c, batch, i, row->attempts, &recorded);
+            continue;
+        }
+        if (stand_in_awaits(c, row->name, &recorded)) {
+            waits(c, batch, i, recorded.reason);
             continue;
         }
         units_add(c, &(struct unit){

@@ -12,6 +12,7 @@
 #include "engine/batch/units.h"
 #include "engine/core/attempt_slot.h"
 #include "engine/core/observe.h"
+#include "engine/core/stand_in.h"
 #include "engine/recovery/recovery_count.h"
 #include "engine/recovery/recovery_retry.h"
 #include "engine/rows/deadline.h"
@@ -170,13 +171,15 @@ static bool is_behind(const struct consumer *c, struct text key)
     return false;
 }
 
-/* Fails a row that is damaged or has no attempts left, without calling a
- * handler. */
+/* Fails a row that is damaged, awaits later scripts or has no attempts left,
+ * without calling a handler. */
 static enum key_hold row_is_not_tried(struct consumer *c, struct retry *attempt)
 {
     const struct undelivered_row *row = attempt->row;
     struct failure recorded;
 
+    if (stand_in_awaits(c, row->message.type, &recorded))
+        return row_fails(c, attempt, attempt_of(row), &recorded);
     if (!recovery_retry_is_spent(c, row))
         return row_fails(c, attempt, attempt_of(row), row->damage);
     failure_recorded(&recorded, row->reason);
@@ -263,7 +266,8 @@ static enum status rows_to_units(struct consumer *c, struct batch *batch,
             return status;
         if (!row->has_copy || fails_as_before(batch, i))
             continue;
-        if (row->damage != NULL || recovery_retry_is_spent(c, row)) {
+        if (row->damage != NULL || recovery_retry_is_spent(c, row) ||
+            stand_in_awaits(c, row->message.type, &failure)) {
             enum key_hold hold;
 
             if (is_behind(c, row->key)) { /* end the batch before this row */

@@ -50,8 +50,8 @@ static bool may_share(const struct shared *shared, const struct consumer *c)
     const struct applier_ops *ops = c->applier.ops;
 
     return ops->shares != NULL && ops->shares(c->applier.self) &&
-           c->sources.count == 1 && is_plain(c) && !retry_turn_comes(c) &&
-           !gap_is_met(c, shared->mark->start) &&
+           c->sources.count == 1 && c->stand_in.count == 0 && is_plain(c) &&
+           !retry_turn_comes(c) && !gap_is_met(c, shared->mark->start) &&
            clock_monotonic() >= c->live.alone_until;
 }
 

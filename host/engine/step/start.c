@@ -32,6 +32,20 @@ static enum status revive(struct consumer *c, struct diag *diag)
     return status;
 }
 
+/* Returns the highest checkpoint, or 0 if all are equal. */
+static int64_t uneven_end(const struct checkpoints *stored)
+{
+    int64_t highest = stored->position[0];
+    bool uneven = false;
+
+    for (int p = 1; p < stored->partitions; p++) {
+        uneven |= stored->position[p] != stored->position[0];
+        if (stored->position[p] > highest)
+            highest = stored->position[p];
+    }
+    return uneven ? highest : 0;
+}
+
 /* Skips the existing messages. Messages that commit later are not skipped, even
  * at lower positions. */
 static enum status begin_at(struct consumer *c, int64_t end, struct diag *diag)
@@ -42,6 +56,21 @@ static enum status begin_at(struct consumer *c, int64_t end, struct diag *diag)
 
     return db_execute(env->db, catalog_sql(env->catalog, SQL_CHECKPOINT_BEGIN),
                       params, 3, NULL, diag);
+}
+
+/* A likely rename (app/deploy/consumer_rename.h) repeats nothing once all its
+ * sources are skipped. */
+static enum status release_held(struct consumer *c, struct diag *diag)
+{
+    if (c->declaration.fingerprint != NULL ||
+        c->row.halt_reason != HALT_DECLARATION_CHANGED ||
+        strcmp(c->source, c->sources.names[c->sources.count - 1]) != 0)
+        return STATUS_OK;
+    c->row.state = CONSUMER_RUNNING;
+    c->row.halt_reason = HALT_NONE;
+    return registry_set_state(c->env->db, c->env->catalog, &c->row,
+                              CONSUMER_RUNNING, HALT_NONE,
+                              clock_now(c->env->clock), diag);
 }
 
 /* Reads the consumer's row. Sets *known if it has checkpoints of its source. */
@@ -117,6 +146,27 @@ static enum status reserve_name(const struct consumer *c, const char *earlier,
                     earlier, c->name.name);
 }
 
+/* Under its former name, a consumer would repeat its effects. */
+static enum status check_not_renamed(struct consumer *c, struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    const char *successor = NULL;
+    enum status status = STATUS_OK;
+
+    if (strcmp(c->name.type, CONSUMER_TYPE_PROJECTION) != 0)
+        status = former_read(c->env->db, c->env->catalog,
+                             former_name_of(&c->name, &arena), &arena,
+                             &successor, diag);
+    c->declaration.superseded = successor != NULL;
+    if (successor != NULL)
+        status = diag_set(diag, STATUS_REFUSED,
+                          "%s '%s' was renamed to '%s': update the scripts, "
+                          "then run `moontide reload` or restart this host",
+                          c->name.type, c->name.name, successor);
+    arena_free(&arena);
+    return status;
+}
+
 /* A projection can be renamed or unsubscribed after the host has checked its
  * tables. Subscribing it again would apply their events twice. */
 static enum status subscribe(struct consumer *c, struct diag *diag)
@@ -132,6 +182,8 @@ static enum status subscribe(struct consumer *c, struct diag *diag)
     if (status == STATUS_OK && !known &&
         strcmp(c->source, TOPIC_EVENT_STORE) == 0)
         status = archived_streams_hold(env->db, env->catalog, diag);
+    if (status == STATUS_OK && !before.exists)
+        status = check_not_renamed(c, diag);
     if (status == STATUS_OK)
         status = registry_subscribe(env->db, env->catalog, &c->name, c->source,
                                     env->partitions, env->ids,
@@ -182,6 +234,7 @@ static enum status start_once(struct consumer *c, struct diag *diag)
     const struct consumer_env *env = c->env;
     struct declared_outcome outcome;
     int64_t end = 0, now;
+    bool revives;
     enum status status = deadline_clock(env->db, env->clock, &now, diag);
 
     if (status == STATUS_OK && c->options.starts_now)
@@ -197,8 +250,12 @@ static enum status start_once(struct consumer *c, struct diag *diag)
     status = subscribe(c, diag);
     if (status == STATUS_OK && c->options.starts_now)
         status = begin_at(c, end, diag);
-    if (status == STATUS_OK && c->row.state == CONSUMER_HALTED &&
-        c->row.halt_reason == HALT_APPLY_ERROR && !c->declaration.keeps_halt)
+    if (status == STATUS_OK && c->options.starts_now)
+        status = release_held(c, diag);
+    revives = c->row.state == CONSUMER_HALTED &&
+              c->row.halt_reason == HALT_APPLY_ERROR &&
+              !c->declaration.keeps_halt;
+    if (status == STATUS_OK && revives)
         status = revive(c, diag);
     if (status == STATUS_OK)
         status = owner_write(env->db, env->catalog, c->row.id,
@@ -216,6 +273,8 @@ static enum status start_once(struct consumer *c, struct diag *diag)
         db_rollback(env->db);
     else
         declared_log(c, &outcome);
+    if (status == STATUS_OK && revives)
+        c->retries.level_to = uneven_end(&c->checkpoints.stored);
     if (status == STATUS_OK && !c->options.starts_now && end > 0)
         log_write(env->log, LOG_WARN,
                   &(struct log_about){.consumer = c->name.name},

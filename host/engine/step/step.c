@@ -6,6 +6,7 @@
 #include "engine/batch/pending_commit.h"
 #include "engine/core/declared.h"
 #include "engine/core/observe.h"
+#include "engine/core/stand_in.h"
 #include "engine/recovery/recovery.h"
 #include "engine/step/checkpoint_cache.h"
 #include "engine/step/fire.h"
@@ -92,6 +93,15 @@ static enum status handle_idle(struct consumer *c, int64_t topic_start,
     return STATUS_OK;
 }
 
+/* The retry that follows may halt the consumer, which then saves nothing. */
+static enum status end_levelling(struct consumer *c, bool *worked,
+                                 struct diag *diag)
+{
+    c->retries.level_to = 0;
+    *worked = true;
+    return checkpoint_cache_save(c, diag);
+}
+
 /* Progress past irrelevant messages stays in memory until a save is due. */
 static enum status skip_empty_page(struct consumer *c, const struct poll *poll,
                                    int64_t topic_start, struct diag *diag)
@@ -156,6 +166,11 @@ static enum status next_page(struct consumer *c,
 
     if (c->replay.through != CHECKPOINT_NONE && c->replay.through < upto)
         upto = c->replay.through;
+    if (consumer_is_levelling(c) && c->retries.level_to < upto)
+        upto = c->retries.level_to;
+    status = stand_in_limit(c, &upto, diag);
+    if (status != STATUS_OK)
+        return status;
     recovery_settle(c, mark->mark);
     recovering = recovery_take_turn(c, upto);
     if (recovering && c->recovery.one_by_one && c->batch.one_by_one == 0)
@@ -170,6 +185,12 @@ static enum status next_page(struct consumer *c,
         status = pending_commit_wait(c->env->pending_commit, worked, diag);
     if (status != STATUS_OK || *worked)
         return status;
+    if (!found && consumer_is_levelling(c))
+        return end_levelling(c, worked, diag);
+    if (!found && c->stand_in.found) {
+        status = checkpoint_cache_save(c, diag);
+        return status == STATUS_OK ? stand_in_stop(c, diag) : status;
+    }
     if (!found)
         return handle_idle(c, mark->start, worked, diag);
     if (gap_is_met(c, c->page.start))
@@ -197,6 +218,8 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
 {
     enum status status = validate(c, worked, diag);
 
+    if (continues(c, status, *worked) && consumer_is_levelling(c))
+        return next_page(c, mark, worked, diag);
     if (continues(c, status, *worked) &&
         (drain_is_due(c) || retry_turn_comes(c)))
         status = retry_turn_take(c, worked, diag);

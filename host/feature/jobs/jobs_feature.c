@@ -1,4 +1,5 @@
 /* The hooks of this feature; see app/feature.h. */
+#include "app/deploy/contest.h"
 #include "app/deploy/deployment.h"
 #include "app/deploy/script_record.h"
 #include "app/feature.h"
@@ -60,7 +61,7 @@ static enum status claim_jobs(const struct deployment *deployment,
 /* Adds the schedules that a later deployment has removed, and the typed events
  * that it has given further listeners. */
 static enum status add_job_rivals(struct application *app,
-                                  struct deployment_rivals *rivals,
+                                  struct contest_rivals *rivals,
                                   struct diag *diag)
 {
     const struct schedule_declarations *list = script_schedules(app->script);
@@ -74,14 +75,14 @@ static enum status add_job_rivals(struct application *app,
     for (size_t i = 0; status == STATUS_OK && i < routes.count; i++)
         if (i == 0 ||
             strcmp(routes.items[i].type, routes.items[i - 1].type) != 0)
-            deployment_count_rival(
+            contest_count_rival(
                 rivals, "event type",
                 typed_find(env.types, text_of(routes.items[i].type))->name);
     if (status == STATUS_OK && list->count > 0)
         status = schedule_store_list(&env, &rows, diag);
     for (size_t i = 0; status == STATUS_OK && i < list->count; i++)
         if (schedule_store_find(&rows, list->items[i].name) == NULL)
-            deployment_count_rival(rivals, "schedule", list->items[i].name);
+            contest_count_rival(rivals, "schedule", list->items[i].name);
     arena_free(&arena);
     return status;
 }

@@ -48,6 +48,18 @@ static enum status take_id(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
+/* Whether the publisher of this name has sent to the outbox's destination. */
+static bool is_destination(const struct search *s, const char *publisher)
+{
+    const char *stored = manifest_get(&s->plan->previous, publisher,
+                                      MANIFEST_DESTINATION);
+    char own[DIGEST_LEN + 1];
+
+    manifest_destination(s->outbox->publisher, own);
+    return strcmp(publisher, s->outbox->publisher->name) == 0 ||
+           (stored != NULL && strcmp(stored, own) == 0);
+}
+
 static enum status take_sender(void *arg, struct db_rows *row,
                                struct diag *diag)
 {
@@ -55,7 +67,8 @@ static enum status take_sender(void *arg, struct db_rows *row,
     const char *name = arena_string(&s->plan->arena, db_get_text(row, 0));
 
     (void)diag;
-    if (may_be_former(s, name))
+    if (may_be_former(s, name) &&
+        is_destination(s, arena_string(&s->plan->arena, db_get_text(row, 1))))
         s->sender = name;
     return STATUS_OK;
 }
@@ -79,9 +92,8 @@ static enum status find_sender(struct search *s, struct diag *diag)
     if (status != STATUS_OK || s->count == 0)
         return status;
     return db_rows_each(app->db, catalog_sql(app->catalog, SQL_CLAIMS_SENDERS),
-                        (struct db_value[]){db_string(o->publisher->name),
-                                            db_texts(s->ids, s->count)},
-                        2, take_sender, s, diag);
+                        (struct db_value[]){db_texts(s->ids, s->count)}, 1,
+                        take_sender, s, diag);
 }
 
 static enum status inspect_name(struct plan *plan,

@@ -47,6 +47,7 @@ struct ledger {
 struct route {
     const struct declaration *declaration;
     struct handler handler;
+    const struct delivery_name *name; /* borrowed */
     struct sender *sender;
     struct arena arena;
     struct envelope envelope;
@@ -136,6 +137,21 @@ static struct text uuid_text(struct arena *arena, struct uuid id)
     return (struct text){text, UUID_TEXT_LEN};
 }
 
+/* A rename must not change the identity of a message. */
+static const char *first_name(const struct route *route)
+{
+    return route->name->text.len > 0 ? route->name->text.data
+                                     : route->declaration->name;
+}
+
+static struct text envelope_source(struct route *route)
+{
+    if (route->envelope.source.data == NULL)
+        route->envelope.source = sender_source(
+            &route->arena, "/moontide/routes/", first_name(route));
+    return route->envelope.source;
+}
+
 static void add_part(void *arg, const struct message *message,
                      struct text headers, int number)
 {
@@ -151,7 +167,7 @@ static void add_part(void *arg, const struct message *message,
     snprintf(revision, sizeof(revision), "%d", message->revision);
     *event = (struct cloudevent){
         .id = uuid_text(arena, cause->id),
-        .source = route->envelope.source,
+        .source = envelope_source(route),
         .type = arena_copy(arena, message->type),
         .key = arena_copy(arena, mapping->unit->key),
         .revision = arena_copy(arena, text_of(revision)),
@@ -165,8 +181,7 @@ static void add_part(void *arg, const struct message *message,
     /* Different messages from one event must not look like duplicates. */
     if (route->declaration->maps) {
         buffer_clear(&route->scratch);
-        buffer_printf(&route->scratch, "%s/%d", route->declaration->name,
-                      number);
+        buffer_printf(&route->scratch, "%s/%d", first_name(route), number);
         event->causation_id = event->id;
         event->id = uuid_text(
             arena, uuid_v5(&cause->id, buffer_text(&route->scratch)));
@@ -355,21 +370,20 @@ struct applier route_applier(struct route *route)
 /* --- steps ---------------------------------------------------------------- */
 
 struct route *route_new(const struct declaration *declaration,
-                        struct handler handler)
+                        struct handler handler,
+                        const struct delivery_name *name)
 {
     const struct publisher *publisher = declaration->publisher;
     struct route *route = mem_alloc(sizeof(*route));
 
     route->declaration = declaration;
     route->handler = handler;
+    route->name = name;
     for (size_t i = 0; i < publisher->nroutes; i++)
         if (strcmp(publisher->routes[i].name, declaration->name) == 0)
             route->envelope = publisher->routes[i];
     if (route->envelope.source.data == NULL)
         route->envelope.source = publisher->envelope.source;
-    if (route->envelope.source.data == NULL)
-        route->envelope.source = sender_source(
-            &route->arena, "/moontide/routes/", declaration->name);
     return route;
 }
 

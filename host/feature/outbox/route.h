@@ -11,13 +11,15 @@
 #define HOST_FEATURE_OUTBOX_ROUTE_H
 
 #include "engine/core/consumer.h"
+#include "engine/rows/delivery_name.h"
 #include "feature/outbox/sender.h"
 #include "model/handler.h"
 
 struct route;
 
 struct route *route_new(const struct declaration *declaration,
-                        struct handler handler);
+                        struct handler handler,
+                        const struct delivery_name *name);
 void route_free(struct route *route); /* NULL is allowed */
 
 struct applier route_applier(struct route *route);

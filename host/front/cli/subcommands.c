@@ -629,8 +629,8 @@ const struct cli_subcommand cli_subcommands[] = {
                 "status 78) or would halt a consumer (3), the previous version "
                 "keeps running. Exits with status 69 if no host is running. "
                 "A consumer stops if the hosts that were deployed last leave, "
-                "and the others have different event types, keys or tables "
-                "for it. To go back to their scripts, reload one of them, even "
+                "and the others lack an event's type, or its key or tables. "
+                "To go back to their scripts, reload one of them, even "
                 "if its files are unchanged. While a newer host still runs, "
                 "that needs --accept.",
      .options = no_options,

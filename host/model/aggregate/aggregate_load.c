@@ -1,6 +1,7 @@
 #include "model/aggregate/aggregate_parts.h"
 
 #include "base/sizes.h"
+#include "model/aggregate/applied_types.h"
 #include "model/aggregate/snapshot.h"
 #include "model/tags/tag_selection.h"
 #include "store/topic/events/event_stream.h"
@@ -181,6 +182,32 @@ static void name_event(const struct dispatch *d, const struct message *message)
                 message->revision, message->position);
 }
 
+/* During a rolling deployment, a handler waits for the scripts that know the
+ * event. */
+static enum status explain_failure(const struct dispatch *d,
+                                   const struct message *message,
+                                   struct diag *diag)
+{
+    const struct aggregates_options *options = &d->aggregates->options;
+    struct state_table state;
+    bool later = false;
+    enum status status = STATUS_OK;
+
+    name_event(d, message);
+    if (!declaration_reads(d->declaration, message->type)) {
+        status = state_table_open(&state, d->db, options->catalog,
+                                  options->names, diag);
+        if (status == STATUS_OK)
+            status = applied_types_is_later(&state, d->declaration,
+                                            message->type, &later, diag);
+    }
+    if (later)
+        failure_add(d->failure, "; the scripts that were deployed last have "
+                                "one, so update this host's");
+    d->failure->waits |= later;
+    return status == STATUS_OK ? STATUS_FAILED : status;
+}
+
 /* Applies the stream's events, starting at sequence number `from`. */
 static enum status apply_stream(struct dispatch *d, int64_t from,
                                 const struct snapshot *snapshot, bool *ahead,
@@ -210,7 +237,7 @@ static enum status apply_stream(struct dispatch *d, int64_t from,
             if (!d->has_gap)
                 status = aggregate_apply(d, &messages[i]);
             if (status == STATUS_FAILED)
-                name_event(d, &messages[i]);
+                status = explain_failure(d, &messages[i], diag);
             if (status != STATUS_OK)
                 return status;
             d->last = messages[i].sequence;

@@ -36,7 +36,8 @@ static void host_free(struct host *host)
 static enum status start_all(struct host *host, struct diag *diag)
 {
     struct application *app = host->app;
-    const struct deployment deployment = {.app = app, .script = app->script};
+    const struct deployment deployment = {
+        .app = app, .script = app->script, .newest = host->options.newest};
     enum status status = STATUS_OK;
 
     host->env.deploying = !host->options.deployed;

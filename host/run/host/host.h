@@ -31,6 +31,13 @@ struct host_options {
      * APPLICATION_TABLES.
      */
     bool deployed;
+    /** The start has left the deployment to hosts with later scripts; it
+     * implies `deployed`. */
+    bool yields;
+    /** It yields to bring partitions to one position, so other owners are no
+     * error. */
+    bool levels;
+    int64_t newest; /* see struct deployment */
     /** Called by host_run between rounds to wait at most `us` microseconds.
      * Returns true, early, if there may be new work. It may also return false
      * early. With NULL, the host waits for the database (run/upkeep/wake.h). */

@@ -6,6 +6,7 @@
 #define HOST_RUN_HOST_HOST_PARTS_H
 
 #include "app/declared_consumer.h"
+#include "app/deploy/adoption.h"
 #include "app/deploy/deployment.h"
 #include "app/feature.h"
 #include "base/backoff.h"
@@ -50,7 +51,7 @@ struct host_consumer {
     /* stalled by `error`, which a quick retry cannot fix */
     bool stalled;
     enum status stall_logged; /* the kind of error that was logged, or OK */
-    struct deployment_absence
+    struct adoption
         absence; /* tracks the absence of hosts that run the owning version */
     /* failed during a rebuild, with no progress since */
     bool failed_in_rebuild;
@@ -97,6 +98,9 @@ struct host {
     struct pace pace;  /* the polling interval when idle */
     int64_t marked_at; /* monotonic time of the last poll of the marks */
     bool worked;       /* the last round applied something */
+    /* With options.yields, in monotonic time: the next look for later hosts,
+     * and the last that found one. */
+    int64_t contest_at, overtaken_at;
     bool marks_wait;   /* this round postponed the poll of a mark */
     bool awaits_marks; /* a task needs marks that are read from now on */
     struct cleanup cleanup;

@@ -104,7 +104,9 @@ enum status host_stalled(const struct host *host, struct diag *diag)
     for (size_t i = 0; i < host->nconsumers; i++) {
         const struct host_consumer *hosted = &host->consumers[i];
 
-        if (hosted->stalled)
+        if (hosted->stalled &&
+            !(host->options.levels &&
+              hosted->declared.consumer.declaration.superseded))
             return diag_set(
                 diag, hosted->error.status, "%s '%s' is stalled: %s",
                 hosted->declared.consumer.name.type,

@@ -51,6 +51,7 @@ static void take_over(struct host *host, struct script *script,
     struct host_consumer *consumers;
 
     app->script = script;
+    host->options.yields = false;
     host_fill_forget(host);
     script_watch(script, host->options.slot);
     consumers = host_make_consumers(host, script, &count);
@@ -69,22 +70,24 @@ static void take_over(struct host *host, struct script *script,
     host_shadow_open(host, old);
 }
 
-void host_contest(struct host *host, bool accept,
-                  struct deployment_contest *contest)
+void host_contest(struct host *host, bool accept, struct contest *contest)
 {
     struct diag ignored; /* the next round gets the same error */
 
-    if (deployment_contest(host->app, accept, contest, &ignored) != STATUS_OK)
-        *contest = (struct deployment_contest){.verdict = DEPLOYMENT_LEAVE};
+    if (contest_reload(host->app, accept, contest, &ignored) != STATUS_OK)
+        *contest = (struct contest){.verdict = CONTEST_LEAVE};
 }
 
 enum status host_switch(struct host *host, struct script *script,
                         const struct reload_terms *terms, struct diag *diag)
 {
     struct application *app = host->app;
-    struct deployment deployment = {
-        app,           script, terms->instances, terms->ninstances,
-        terms->accept, false,  terms->findings};
+    struct deployment deployment = {.app = app,
+                                    .script = script,
+                                    .instances = terms->instances,
+                                    .ninstances = terms->ninstances,
+                                    .accept = terms->accept,
+                                    .findings = terms->findings};
     enum status status = host_save(host, diag);
 
     if (status == STATUS_OK)

@@ -8,6 +8,7 @@
 #ifndef HOST_RUN_HOST_RELOAD_H
 #define HOST_RUN_HOST_RELOAD_H
 
+#include "app/deploy/contest.h"
 #include "app/deploy/deployment.h"
 #include "app/deploy/script_version.h"
 #include "run/host/host.h"
@@ -52,9 +53,8 @@ enum status host_switch(struct host *host, struct script *script,
                         const struct reload_terms *terms,
                         struct diag *diag) MUST_CHECK;
 
-/** Calls deployment_contest for a reload of unchanged scripts. The verdict is
+/** Calls contest_reload for a reload of unchanged scripts. The verdict is
  * LEAVE if the database cannot be read. */
-void host_contest(struct host *host, bool accept,
-                  struct deployment_contest *contest);
+void host_contest(struct host *host, bool accept, struct contest *contest);
 
 #endif

@@ -1,5 +1,6 @@
 #include "run/host/start.h"
 
+#include "app/deploy/contest.h"
 #include "app/deploy/plan_apply.h"
 #include "app/deploy/plan_database.h"
 #include "base/system.h"
@@ -98,22 +99,48 @@ static enum status connect_again(struct application *app, enum status before,
     return db_reopen(app->db, diag);
 }
 
+/* A restart must not undo the deployment of later scripts that still run. */
+static enum status deploy(struct start *start, struct application *app,
+                          struct host_options *options, struct diag *diag)
+{
+    struct deployment deployment = {.app = app, .script = app->script};
+    struct contest contest = {.since = 0};
+    enum status status;
+
+    while ((status = contest_start(app, start->levels, &contest, diag)) ==
+               STATUS_OK &&
+           contest.verdict == CONTEST_WAIT && !*start->stop)
+        pause_for(start, PAUSE_CAP);
+    options->newest = contest.newest;
+    if (status != STATUS_OK || contest.verdict == CONTEST_TAKE)
+        return status == STATUS_OK ? plan_apply(&deployment, diag) : status;
+    options->deployed = options->yields = true;
+    options->levels = contest.levels;
+    log_write(
+        &app->log, LOG_WARN, NULL,
+        "later scripts have been deployed, so this start changes nothing, and "
+        "runs only the consumers that these scripts still own; to go back to "
+        "them, run `moontide reload --accept`, or stop the other hosts first");
+    return STATUS_OK;
+}
+
 enum status start_host(struct start *start, struct application *app,
                        const struct host_options *options, struct host **host,
                        struct diag *diag)
 {
-    const bool deploys = options == NULL || !options->deployed;
-    struct deployment deployment = {.app = app, .script = app->script};
+    struct host_options own = options != NULL
+                                  ? *options
+                                  : (struct host_options){.deployed = false};
     enum status tried = STATUS_OK;
     enum status status;
 
     begin(start);
     do {
         tried = connect_again(app, tried, diag);
-        if (tried == STATUS_OK && deploys)
-            tried = plan_apply(&deployment, diag);
+        if (tried == STATUS_OK && !own.deployed)
+            tried = deploy(start, app, &own, diag);
         if (tried == STATUS_OK)
-            tried = host_open(app, options, host, diag);
+            tried = host_open(app, &own, host, diag);
         status = wait_for_others(start, app, tried, diag);
     } while (tried != STATUS_OK && status == STATUS_OK);
     return status;

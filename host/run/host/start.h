@@ -12,7 +12,7 @@
 
 #include <signal.h>
 
-/** The state of one start. The caller sets the first three fields and zeroes
+/** The state of one start. The caller sets the first four fields and zeroes
  * the rest. */
 struct start {
     const volatile sig_atomic_t *stop; /* ends the waiting */
@@ -20,6 +20,7 @@ struct start {
      * sleeps. */
     bool (*wait)(void *arg, int64_t us);
     void *wait_arg;
+    bool levels;   /* `run --until-idle`; see contest_start */
     int64_t began; /* monotonic; 0: not yet */
     bool logged;
     bool lost; /* a connection was lost */

@@ -233,10 +233,12 @@ static void finish_unchanged(struct reloader *reloader, bool took)
     struct log_about about = about_save(reloader);
     const char *note = reloader->note;
 
-    if (reloader->round.reported)
+    if (reloader->round.reported || reloader->refused)
         log_write(log_of(reloader),
                   *note != '\0' && !took ? LOG_WARN : LOG_INFO, &about,
-                  "the scripts are unchanged, version %.*s%s%s",
+                  "the scripts are %s, version %.*s%s%s",
+                  reloader->refused ? "current again: they are unchanged"
+                                    : "unchanged",
                   SCRIPT_VERSION_SHOWN, reloader->live.hash,
                   *note != '\0' ? "; " : "", note);
     if (took || reloader->refused)

@@ -40,7 +40,7 @@ enum status worker_scripts_order(struct worker_scripts *scripts,
     }
     status = script_place_read(place, &scripts->place, diag);
     scripts->ordered = status == STATUS_OK;
-    scripts->contest = (struct deployment_contest){.since = 0};
+    scripts->contest = (struct contest){.since = 0};
     scripts->terms = (struct reload_terms){
         .accept = (message->number & CHANNEL_SWITCH_ACCEPT) != 0,
         .checked = (message->number & CHANNEL_SWITCH_FIRST) == 0,
@@ -85,7 +85,7 @@ static enum status answer(const struct worker_scripts *scripts,
     if (status == STATUS_OK) {
         message.type = CHANNEL_SWITCHED;
         message.number = scripts->terms.again &&
-                         scripts->contest.verdict == DEPLOYMENT_TAKE;
+                         scripts->contest.verdict == CONTEST_TAKE;
         buffer_printf(&text, "%s%s", scripts->place.hash,
                       scripts->contest.note);
     } else {
@@ -109,9 +109,9 @@ enum status worker_scripts_follow(struct worker_scripts *scripts,
         return STATUS_OK;
     if (scripts->terms.again) {
         host_contest(host, scripts->terms.accept, &scripts->contest);
-        if (scripts->contest.verdict == DEPLOYMENT_WAIT)
+        if (scripts->contest.verdict == CONTEST_WAIT)
             return STATUS_OK;
-        if (scripts->contest.verdict == DEPLOYMENT_LEAVE) {
+        if (scripts->contest.verdict == CONTEST_LEAVE) {
             scripts->ordered = false;
             return answer(scripts, STATUS_OK, NULL, diag);
         }

@@ -14,7 +14,7 @@ struct worker_scripts {
     bool ordered; /* a switch is pending */
     struct script_place place;
     struct reload_terms terms;
-    struct deployment_contest contest;
+    struct contest contest;
     struct buffer findings; /* of the plan, as JSON */
     struct arena arena;     /* holds the strings of `terms` */
 };

@@ -490,49 +490,13 @@ int ctx_effect_read(lua_State *L)
 
 /* --- delivery id --------------------------------------------------------- */
 
-/* Mixes the bits of a hash. */
-static uint64_t spread(uint64_t h)
-{
-    h = (h ^ h >> 32) * UINT64_C(0xd6e8feb86659fd93);
-    h = (h ^ h >> 32) * UINT64_C(0xd6e8feb86659fd93);
-    return h ^ h >> 32;
-}
-
-/* Derives a version 8 UUID from `name`, whose parts are prefixed with their
- * lengths to keep them distinct. */
-static struct uuid id_of(struct buffer *name)
-{
-    struct uuid id;
-
-    for (int half = 0; half < 2; half++) {
-        uint64_t bits;
-
-        buffer_append_char(name, (char)('0' + half));
-        bits = spread(hash_fnv1a64(buffer_text(name)));
-        for (int i = 0; i < 8; i++)
-            id.bytes[8 * half + i] = (uint8_t)(bits >> 8 * (7 - i));
-    }
-    id.bytes[6] = (uint8_t)((id.bytes[6] & 0x0f) | 0x80);
-    id.bytes[8] = (uint8_t)((id.bytes[8] & 0x3f) | 0x80);
-    return id;
-}
-
-/* The id of a message without a key serves as its key. */
-static bool has_other_key(const struct handler_call *call, const char *id)
-{
-    const struct text own = call->message->key;
-
-    return !text_equal(call->key, own.data != NULL ? own : text_of(id));
-}
-
 void ctx_effect_push_delivery_id(struct handler_code *code, lua_State *L)
 {
     const struct handler_call *call = code->call;
     const struct declaration *d = call->declaration;
-    struct buffer *name = &code->scratch;
     const struct uuid *given;
     const struct delivery_name *stored;
-    const char *consumer;
+    struct delivery_of delivery;
     char text[UUID_TEXT_LEN + 1];
     struct uuid id;
 
@@ -541,16 +505,16 @@ void ctx_effect_push_delivery_id(struct handler_code *code, lua_State *L)
         return;
     }
     stored = effects_delivery_name(call->effects);
-    consumer = stored != NULL ? stored->text.data : d->name;
-    uuid_format(&call->message->id, text);
-    buffer_clear(name);
-    buffer_printf(name, "%s %zu %s %d %s ", declaration_consumer_type(d),
-                  strlen(consumer), consumer, code->part, text);
-    if (stored != NULL ? stored->keyed || has_other_key(call, text)
-                       : d->own_key)
-        buffer_append_text(name, call->key);
+    delivery = (struct delivery_of){
+        {declaration_consumer_type(d),
+         stored != NULL ? stored->text.data : d->name},
+        stored != NULL ? stored->keyed : d->own_key,
+        stored != NULL,
+        call->message,
+        call->key,
+        code->part};
     given = effects_scope(call->effects)->delivery_id;
-    id = given != NULL ? *given : id_of(name);
+    id = given != NULL ? *given : delivery_name_id(&delivery, &code->scratch);
     uuid_format(&id, text);
     lua_pushlstring(L, text, UUID_TEXT_LEN);
 }

@@ -63,6 +63,9 @@ struct message {
     /* Number of chained projections that led to this message; 0 for an
      * event. */
     int cascade_depth;
+    /* The id of its undelivered row, if that keeps a delivery id; otherwise
+     * NULL. */
+    const struct uuid *kept_id;
     const char *span; /* traceparent of the span that handles it, or NULL */
     /* Why this row of a source cannot be applied; .data is NULL if the row is
      * valid. The key and type of a flawed row may be unknown. */

@@ -272,7 +272,7 @@ function moontide.sql_projection(name) end
 ---@field throttle? boolean deferred: status 429 snoozes the job and slows the listener down
 ---@field on_failed? fun(event: moontide.Event, failure: moontide.JobFailure, ctx: moontide.Ctx) deferred
 ---@field max_age? number | string deferred: older jobs fail
----@field renamed_from? string | string[] deferred: former names whose jobs it takes over
+---@field renamed_from? string | string[] former names whose progress or jobs it takes over
 ---@field tables? string | table<string, string> an SQL file that creates its tables
 ---@field start? "now" | "beginning" skip or process the messages that exist at its first start
 ---@field source? moontide.Source | moontide.Source[]
@@ -390,6 +390,7 @@ function Saga:complete() end
 ---@field stored_as? string the first name of a renamed association
 
 ---@class moontide.SagaSpec
+---@field renamed_from? string | string[] former names whose work it continues
 ---@field associations? table<string, moontide.Association>
 ---@field id fun(event: moontide.Event): moontide.Key, ... selects the saga for an event
 ---@field starts string[] types that start a saga
@@ -508,6 +509,7 @@ function moontide.inbox(name) end
 function moontide.schedule(name) end
 
 ---@class moontide.RouteSpec
+---@field renamed_from? string | string[] former names whose work it continues
 ---@field to string a publisher
 ---@field start "now" | "beginning"
 ---@field source? string

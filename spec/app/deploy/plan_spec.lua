@@ -46,12 +46,15 @@ end
 
 local WAITS = 'on = { Paid = function(s, e) s:deadline("late", "1h") end }, deadlines = { %s = function() end }'
 local OUT = 'm.publisher "out" { to = "stdout:" }, '
-local PLAIN, WIDER = 'totals("c", {})', "on = { Paid = count, Sent = count }"
+local PLAIN, WIDER = 'totals("c", {})', "on = { Paid = count, Noted = count }"
 
--- Leaves one partition at the start, as a slow worker would. The pause keeps it there.
+-- Leaves one partition at the start, as a slow worker would.
+local function behind(app) app.db:execute "UPDATE CONSUMER_CHECKPOINTS SET position = 0 WHERE partition_no = 0" end
+
+-- The pause keeps it there.
 local function lag(app)
   app:ok("pause", "c")
-  app.db:execute "UPDATE CONSUMER_CHECKPOINTS SET position = 0 WHERE partition_no = 0"
+  behind(app)
 end
 
 -- A trigger prevents a side-by-side rebuild.
@@ -113,9 +116,23 @@ local function archive(app)
   app:ok("archive", "--closed-before", "1ms", "--to", "archived")
 end
 
+local function heard(on) return ('m.listener "c" { start = "beginning", on = { %s } }'):format(on) end
+
+local function late(app)
+  app:ok("pause", "c")
+  app:append { { type = "Late" } }
+  app:ok("run", "--until-idle")
+end
+
+local function applying(name, event_type)
+  return ('m.aggregate %q { commands = { go = function() end }, apply = { %s = function() end } }')
+    :format(name, event_type)
+end
+
 local KEYS, TRIAL = "keep their keys", "the trial of rebuilding 'c'"
 
--- The finding, the declarations before and after, and what happens in between. `unchecked` is what `plan` cannot know.
+-- The finding, the declarations before and after, and what happens in between. `unchecked` is what `plan` cannot know,
+-- and `reload` the finding of a reload, which knows it.
 local CASES = {
   { "added", PLAIN, PLAIN .. ', totals("d", {})' },
   { "removed", PLAIN .. ', totals("d", {})', PLAIN, says = "it does not run here" },
@@ -138,6 +155,17 @@ local CASES = {
     function(app) app:ok("unsubscribe", "d", "--force") end },
   { "key", keyed 'function() return "a" end', keyed 'function() return "b" end', lag, unchecked = KEYS },
   { "key-code", helped "a", helped "b", unchecked = KEYS },
+  { "uneven", helped "a", helped "b", behind, again = lag, unchecked = KEYS, reload = "key",
+    says = "with the previous scripts" },
+  { "saga-ids", saga(WAITS:format "late"),
+    (saga(WAITS:format "late"):gsub('m.by "who"', "function(e) return e.payload.who:lower() end")) },
+  { "types", PLAIN, 'totals("c", { on = { Paid = count, Unused = count } })' },
+  { "unhandled", heard "Paid = type, Late = type", heard "Paid = type", late, says = "no longer handles 'Late'" },
+  { "likely-rename", heard "Paid = type", (heard "Paid = type":gsub('"c"', '"d"')), says = "so a start halts it" },
+  { "renamed", heard "Paid = type", (heard "Paid = type":gsub('"c" {', '"d" { renamed_from = "c",')),
+    name = "a listener" },
+  { "aggregate", applying("a", "Paid"), applying("a", "Settled"), says = "lost its apply function for 'Paid'" },
+  { "aggregate", applying("a", "Paid"), applying("b", "Paid"), name = "another name", says = "'a' is no longer" },
   { "retractions", undoing("a", "upper"), undoing("a", "lower"), name = "a helper of id", unchecked = KEYS },
   { "retractions", undoing("a", "upper"), undoing("b", "upper"), name = "another source" },
   { "step", OUT .. saga 'steps = { step "one", step "two" }', OUT .. saga 'steps = { step "two" }',
@@ -163,6 +191,8 @@ local CASES = {
   { "environment", PLAIN, outbox "a", code = 78, name = "another outbox", not_in_status = true },
   { "outbox", outbox "a", outbox "b", sql = LEGACY },
   { "sent-rows", outbox "a", outbox "b", sql = SENT, not_in_status = true },
+  { "sent-rows", outbox "a", (outbox "b":gsub('"out"', '"hook"')), sql = SENT, not_in_status = true,
+    name = "another publisher with the same destination" },
   { "sent-rows", outbox "a", outbox "b", execute "DELETE FROM MOONTIDE_STATE WHERE kind = 'manifest'", sql = SENT,
     not_in_status = true, name = "without a manifest" },
   { "source", PLAIN, sourced "nothing", sql = SHOP, says = "source 'shop': " },
@@ -175,7 +205,7 @@ local CASES = {
   { "added", filed "a", filed "a" .. ', totals("d", {})', name = "the same tables file" },
   { "cannot-rebuild", PLAIN, 'totals("c", { on_change = "side-by-side", table = "other" })', name = "another table",
     unchecked = TRIAL },
-  { "time-zone", DAILY, DAILY .. PLAIN, shift, again = true, says = "gets another due time" },
+  { "time-zone", DAILY, DAILY .. PLAIN, shift, again = shift, says = "gets another due time" },
 }
 
 local function read(path)
@@ -234,7 +264,7 @@ dialect.each(function(database)
         app:write(name .. ".sql", ("CREATE TABLE IF NOT EXISTS file_%s (n INT);"):format(name))
       end
       if case.sql then app.db:execute(case.sql) end
-      app:append { { type = "Paid", payload = '{"who":"Ann"}' } }
+      app:append { { aggregate_type = "note", type = "Noted" }, { type = "Paid", payload = '{"who":"Ann"}' } }
       app:ok("run", "--until-idle")
       if case[4] then case[4](app) end
     end
@@ -297,8 +327,9 @@ dialect.each(function(database)
         prepare(case)
         if case[1] == "unsubscribed" then write(PLAIN) end
         local host = await.running(app, "run", "--workers", "1")
-        if case.again then case[4](app) end -- the start has undone it
+        if case.again then case.again(app) end -- the start has undone it
         local found = plan(case)
+        if case.reload then return assert.matches("\n" .. case.reload .. " ", app:expect(3, "reload").out) end
         if case.unaccepted then -- the changed declaration is reported first
           check_refusal({}, case.unaccepted, "reload")
         elseif found.reload == "accept" or found.reload == "refuse" then

@@ -1,4 +1,4 @@
--- Rolling deployments: the most recently deployed scripts own a consumer, and other hosts release it.
+-- Rolling deployments: the newest scripts own a consumer, and other hosts release it.
 -- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
@@ -172,17 +172,139 @@ dialect.each(function(database)
       assert.equal("d", app.db:value "SELECT consumer_name FROM CONSUMERS")
     end)
 
-    it("goes back to older scripts with a restart #slow", function()
+        it("lets an old host restart beside a newer one, which keeps the consumer", function()
       start("old", listener "Paid")
       start("new", listener("Paid", "Refunded"))
       stop "old"
       start "old"
       append("Refunded", "Paid")
       await_seen("Paid", 20)
+      assert.equal(20, number "SELECT count(*) FROM seen WHERE what = 'Refunded'")
+      assert.matches("later scripts have been deployed", hosts.old:err())
+    end)
+
+    it("goes back to older scripts with a restart after the newer host was killed #slow", function()
+      start("old", listener "Paid")
+      start("new", listener("Paid", "Refunded"))
+      stop "old"
+      hosts.new:signal "KILL"
+      hosts.new:wait(30)
+      start "old"
+      assert.matches("no longer handles 'Refunded'", hosts.old:err())
+      append("Refunded", "Paid")
+      await_seen("Paid", 20)
       assert.equal(0, number "SELECT count(*) FROM seen WHERE what = 'Refunded'")
     end)
 
-    it("goes back with a reload of unchanged scripts only after the newer hosts have left #slow", function()
+    it("continues after a newer host is withdrawn, and leaves the new event type for its return", function()
+      start("old", listener "Paid")
+      start("new", listener("Paid", "Refunded"))
+      stop "new"
+      append "Paid"
+      await_seen("Paid", 20)
+      append("Refunded", "Paid")
+      wait(function() return hosts.old:err():find "has stopped" end)
+      assert.equal(20, app:count "seen")
+      start "new"
+      await_seen("Paid", 40)
+      assert.equal(60, app:count "seen")
+    end)
+
+    it("keeps the deadlines and retries of a withdrawn host's handlers for its return #slow", function()
+      local function timed(types, deadlines)
+        return NOTE .. ([[return { m.listener "t" { start = "now", tables = "seen.sql", on = { Never = note } },
+          m.saga "c" { id = m.by "id", starts = { "Paid" }, retry = { attempts = 2, delay = "1h", max_delay = "1h" },
+            on = { %s }, deadlines = { %s } } }]]):format(types, deadlines)
+      end
+      local LATE = 'late = function(s, _, ctx) note({ key = s.id, type = "late" }, ctx) end'
+      local PAID = 'Paid = function(s) s:deadline("late", "1h") end, Sent = function(_, e, ctx) note(e, ctx) %s end'
+      start("old", timed("Paid = function() end", ""))
+      start("new", timed(PAID:format 'if e.key == "k1" then error "down" end', LATE))
+      append("Paid", "Sent")
+      wait(function() return app:count "SAGA_DEADLINES" == 20 and app:count "CONSUMER_UNDELIVERED_MESSAGES" == 1 end)
+      await_seen("Sent", 19)
+      stop "new"
+      app.db:execute "UPDATE SAGA_DEADLINES SET due_at = (SELECT min(recorded_at) FROM CONSUMER_UNDELIVERED_MESSAGES)"
+      app.db:execute "UPDATE SAGA_DEADLINES SET next_retry_at = due_at"
+      app.db:execute "UPDATE CONSUMER_UNDELIVERED_MESSAGES SET next_retry_at = NULL"
+      wait(function() return app:count "SAGA_DEADLINES WHERE failure_reason LIKE '%only later%'" == 20 end)
+      wait(function() return app:count "CONSUMER_UNDELIVERED_MESSAGES WHERE failure_reason LIKE '%later%'" == 1 end)
+      assert.equal(1, number "SELECT failure_count FROM CONSUMER_UNDELIVERED_MESSAGES")
+      start("new", timed(PAID:format "", LATE))
+      app:ok(on("new", "dead-letters", "retry", "--consumer", "c"))
+      await_seen("late", 20)
+    end)
+
+    it("keeps a projection running through a release with an unused type, and its withdrawal #slow", function()
+      start("old", projection(FIELDS, "Paid"))
+      append "Paid"
+      await_total(20)
+      start("new", projection(FIELDS, "Paid", "Refunded"))
+      append "Paid"
+      await_total(40)
+      stop "new"
+      append "Paid"
+      await_total(60)
+      append("Refunded", "Paid")
+      wait(function() return hosts.old:err():find "has stopped" end)
+      start "new"
+      await_total(100)
+      assert.equal(0, app:count "CONSUMERS WHERE epoch > 0")
+    end)
+
+    it("registers a schedule again after a rolling rollback #slow", function()
+      app:configure((CONFIG:gsub('"20s"', '"2s"')))
+      start("old", 'return { m.schedule "tick" { every = "1h", emit = "Tick" }, (function() '
+        .. listener "Paid" .. " end)() }")
+      start("new", listener "Paid")
+      stop "old"
+      app.db:execute "DELETE FROM MOONTIDE_SCHEDULES"
+      start "old"
+      assert.equal(0, app:count "MOONTIDE_SCHEDULES")
+      stop "new"
+      wait(function() return app:count "MOONTIDE_SCHEDULES" == 1 end)
+    end)
+
+    it("repeats no effect of a handler that moves to another listener", function()
+      local function both(first, second)
+        return NOTE .. ([[return { m.listener "c" { start = "beginning", tables = "seen.sql", on = { A = note, %s } },
+          m.listener "d" { start = "beginning", on = { B = note, %s } } }]]):format(first, second)
+      end
+      start("old", both("Refunded = note", ""))
+      append "Refunded"
+      await_seen("Refunded", 20)
+      start("new", both("", "Refunded = note"))
+      append("Refunded", "B")
+      await_seen("B", 20)
+      assert.equal(40, number "SELECT count(*) FROM seen WHERE what = 'Refunded'")
+    end)
+
+    it("logs that the scripts are current again when a refused edit is undone", function()
+      app:configure((CONFIG:gsub("watch = false", "watch = true")))
+      start("old", listener "Paid")
+      app:write("old/handlers/c.lua", "return (")
+      wait(function() return hosts.old:err():find "level=error" end)
+      app:write("old/handlers/c.lua", 'local m = require "moontide"\n' .. listener "Paid")
+      wait(function() return hosts.old:err():find "the scripts are current again" end)
+    end)
+
+    it("lets no old host run a saga under its former name", function()
+      start("old", saga "Paid")
+      append "Paid"
+      await_seen("Paid", 20)
+      start("new", (saga "Paid":gsub('saga "c" {', 'saga "d" { renamed_from = "c",')))
+      append "Paid"
+      await_seen("Paid", 40)
+      wait(function() return hosts.old:err():find "is stalled" end)
+      process.signal(hosts.old:worker(), "KILL")
+      wait(function() return hosts.old:err():find "was renamed to 'd'" end)
+      assert.matches("'d' is not declared by these scripts, but a host", app:moontide(on("old", "status")).out)
+      stop "new"
+      assert.matches("was renamed to 'd'", app:fails(3, on("old", "reload")))
+      assert.same({ 40, 20 }, { app:count "seen", app:count "SAGA_INSTANCES WHERE saga_type = 'd'" })
+    end)
+
+it("goes back with a reload of unchanged scripts only after the newer hosts have left #slow", function()
       start("old", listener "Paid", tostring(WORKERS))
       start("new", listener("Paid", "Refunded"))
       await_owners(1)
@@ -216,8 +338,9 @@ dialect.each(function(database)
       hosts.old = api.host
       start("new", listener("Paid", "Refunded"))
       stop "new"
+      append "Refunded"
       local REMEDY = "no running host has the scripts that were deployed last.*`moontide reload`"
-      wait(function() return hosts.old:err():find(REMEDY) end)
+      wait(function() return hosts.old:err():find("has stopped: " .. REMEDY) end)
       for _, folder in ipairs { "old", "new" } do
         assert.matches("listener 'c' has stopped: " .. REMEDY, app:moontide(on(folder, "status")).out)
       end

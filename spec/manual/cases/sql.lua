@@ -32,21 +32,26 @@ end)
 cases["consumers: Renaming a consumer"] = manual.everywhere(function(case, code)
   local script = [[return {
     moontide.publisher "mail" { to = "https://mail.example/hook" },
-    moontide.listener %q { start = "beginning", on = { Start = function(_, ctx) ctx:emit("Mailed", {}) end } },
+    (function() %s end)(),
     moontide.saga %q { id = function(event) return event.key end, starts = { "Start" },
       associations = { ticket = { value = moontide.by "ticket", events = { "Closed" } } },
       on = {
         Start = function(saga) saga:associate("ticket", "T-1") saga:deadline("due", "1h") end,
         Closed = function(saga, _, ctx) ctx:emit("Found", { id = saga.id }) end },
       deadlines = { due = function(_, _, ctx) ctx:emit("Due", {}) end } } }]]
-  case:open(script:format("mails", "reminder"))
+  case:open(script:format(code:gsub('"letters" { renamed_from = "mails",', '"mails" {'), "reminder"))
   case:give("thing", "S-1", "Start")
+  case:give("order", "O-1", "order.Paid")
   case:stop()
-  case.db:client(code)
-  local host = case:deploy(script:format("letters", "nudges"))
+  -- The manual of 0.4.0 had this recipe for a saga, which must keep working.
+  case.db:client [[UPDATE CONSUMERS SET consumer_name = 'nudges' WHERE consumer_name = 'reminder';
+    UPDATE SAGA_INSTANCES SET saga_type = 'nudges';
+    UPDATE SAGA_DEADLINES SET saga_type = 'nudges';
+    UPDATE MOONTIDE_SAGA_ASSOCIATIONS SET saga_type = 'nudges';]]
+  local host = case:deploy(script:format(code, "nudges"))
   host:advance "1h"
   case:give("ticket", "T-1", "Closed", { ticket = "T-1" })
-  assert.emitted(host, "Mailed", { count = 1 })
+  assert.emitted(host, "letter.Due", { count = 1 })
   assert.emitted(host, "Due", { count = 1 })
   assert.emitted(host, "Found", { payload = { id = "S-1" }, count = 1 })
   assert.equal(2, count(host, "CONSUMERS"))

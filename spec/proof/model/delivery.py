@@ -170,6 +170,16 @@ class ReaderModel(Model):
 
     def deploy(self) -> None:
         self.release(self.halted())
+        if self.reader.next_rule and self.world.version == 1:
+            self.rekey()
+
+    def rekey(self) -> None:
+        """A message moves only if it has one entry and one new key."""
+        positions = [entry.position for entry in self.entries]
+        for entry in self.entries:
+            keys = self.keys(entry.event)
+            if len(keys) == 1 and positions.count(entry.position) == 1:
+                entry.key = keys[0]
 
     def act(self, action: str, key: str) -> list[Step]:
         return self.operate(self.reader.name_in(self.world.version), action, key)

@@ -133,7 +133,7 @@ static void direct(void *arg)
     observer_open(plan);
     people_start(&run->people, plan, run->nodes);
     for (int i = 0; i < plan->nodes; i++)
-        node_start(&run->nodes[i], plan, plan->workers[i]);
+        node_start(run->nodes, i, plan);
     operator_start(&run->operator_state, plan, run->nodes);
     archivist_start(&run->archivists, plan);
     eraser_start(&run->erasers, &run->people);

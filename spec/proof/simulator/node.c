@@ -47,6 +47,32 @@ static void note_release_of_jobs(int64_t began)
         observer_record("INSERT INTO faults VALUES ('release')");
 }
 
+/* Whether another host has run later scripts all the time since `since`. */
+static bool is_overtaken(const struct node_worker *worker, int64_t since)
+{
+    for (int i = 0; i < worker->node->plan->nodes; i++) {
+        const struct node *other = &worker->node->all[i];
+
+        if (other != worker->node && node_is_ready(other) &&
+            other->release > worker->release &&
+            other->workers[0]->ready_at < since)
+            return true;
+    }
+    return false;
+}
+
+/* Only a start of the first release can undo the added event type. */
+static void note_rollback(const struct node_worker *worker, int64_t began)
+{
+    if ((worker->node->plan->parts & PLAN_CHANGES) == 0 ||
+        worker->release != 1 || !observer_finds("SELECT 1 FROM temp.upgrades"))
+        return;
+    if (is_overtaken(worker, began))
+        trace_count("restart beside a later release");
+    else
+        observer_record("INSERT INTO rollbacks DEFAULT VALUES");
+}
+
 struct life {
     struct node_worker *worker;
     struct application app;
@@ -105,6 +131,7 @@ static enum status reload(void *arg, struct host *host, struct diag *diag)
     trace_count("reload");
     trace_log("reloaded release %d", release);
     worker->release = release;
+    worker->ready_at = task_now();
     if (release == node->release)
         attempt_slot_set_reloading(&worker->slot, false);
     if (first)
@@ -124,6 +151,7 @@ static void run_host(struct life *life, struct host *host)
     worker->process->starting = false;
     memcpy(worker->process->instance, host->env.instance, UUID_TEXT_LEN);
     worker->host = host;
+    worker->ready_at = task_now();
     node->fallback = 0;
     if (node->deployed == 0)
         node->deployed = worker->release;
@@ -143,9 +171,11 @@ static void run_host(struct life *life, struct host *host)
 static bool is_outdated(const struct node_worker *worker,
                         const struct diag *diag)
 {
-    return worker->release == 1 &&
-           (strstr(diag->message, "'ledger' was renamed") != NULL ||
-            strstr(diag->message, "come from projection 'book'") != NULL);
+    return (worker->release == 1 &&
+            (strstr(diag->message, "'ledger' was renamed") != NULL ||
+             strstr(diag->message, "come from projection 'book'") != NULL)) ||
+           (worker->release < 3 &&
+            strstr(diag->message, "'billing' was renamed") != NULL);
 }
 
 static void run_worker(void *arg)
@@ -180,7 +210,13 @@ static void run_worker(void *arg)
             (deployed ? APPLICATION_HOST : APPLICATION_TABLES),
         TEXT_NONE, &life.app, &diag);
     if (status == STATUS_OK) {
+        const int64_t began = task_now();
+
+        if (!deployed)
+            note_rollback(worker, began);
         status = start_host(&start, &life.app, &options, &host, &diag);
+        if (!deployed)
+            note_rollback(worker, began);
         if (status == STATUS_OK)
             run_host(&life, host);
         application_close(&life.app);
@@ -265,10 +301,13 @@ static void manage(void *arg)
     }
 }
 
-void node_start(struct node *node, const struct plan *plan, int nworkers)
+void node_start(struct node *all, int index, const struct plan *plan)
 {
-    *node = (struct node){.plan = plan, .nworkers = nworkers, .release = 1};
-    (void)task_spawn(task_new_process("manager", false), manage, node);
+    all[index] = (struct node){.plan = plan,
+                               .all = all,
+                               .nworkers = plan->workers[index],
+                               .release = 1};
+    (void)task_spawn(task_new_process("manager", false), manage, &all[index]);
 }
 
 bool node_is_ready(const struct node *node)

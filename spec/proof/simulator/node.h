@@ -23,12 +23,14 @@ struct node_worker {
     struct host *host; /* NULL until it is ready */
     int release;       /* of the scripts that it runs */
     unsigned moved;    /* marks that the supervisor has announced */
+    int64_t ready_at;  /* since when it runs that release */
     int64_t reload_at; /* the earliest retry of a refused reload */
 };
 
 struct node {
     const struct plan *plan;
-    int nworkers; /* 0: workers[0] runs without a supervisor */
+    const struct node *all; /* the plan's nodes */
+    int nworkers;           /* 0: workers[0] runs without a supervisor */
     struct node_worker *workers[PLAN_WORKERS];
     struct process *supervisor;
     struct task *listener; /* receives the database's notifications */
@@ -38,7 +40,7 @@ struct node {
     volatile sig_atomic_t stop; /* the host stops, and is then started again */
 };
 
-void node_start(struct node *node, const struct plan *plan, int nworkers);
+void node_start(struct node *all, int index, const struct plan *plan);
 
 /** Whether every worker runs the release on the node's disk. */
 bool node_is_ready(const struct node *node);

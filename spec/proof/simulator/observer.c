@@ -103,6 +103,8 @@ void observer_open(const struct plan *plan)
     if ((plan->parts & PLAN_KEYS) == 0)
         observer_record(
             "INSERT INTO undeclared VALUES ('rekeyed'), ('accepted')");
+    if ((plan->parts & PLAN_CHANGES) != 0)
+        load(plan, "changes.sql");
     if ((plan->parts & PLAN_ARCHIVES) != 0)
         load(plan, "archives.sql");
     if ((plan->parts & PLAN_PEOPLE) != 0)

@@ -141,6 +141,8 @@ static void deploy(struct node *node, int release)
         return;
     trace_log("DEPLOYMENT of release %d", release);
     node->release = release;
+    if ((node->plan->parts & PLAN_CHANGES) != 0)
+        observer_record("INSERT INTO upgrades DEFAULT VALUES");
     if (node->nworkers == 0 || chance_one_in(3))
         node_restart(node);
 }
@@ -192,16 +194,23 @@ static void run(void *arg)
 {
     struct operator_state *state = arg;
     const struct plan *plan = state->plan;
-    const int steps = plan->actions + 3 * plan->deploys;
+    const bool edits = (plan->parts & PLAN_CHANGES) != 0;
+    const int steps = plan->actions + 3 * plan->deploys + 3 * edits;
     bool used[COUNT(actions)] = {false};
 
+    /* Scripts that are first deployed later count as the newer ones. */
+    if (edits)
+        await_hosts(state);
     for (int step = 0; step < steps && !state->calm; step++) {
         struct node *node = &state->nodes[chance_below(plan->nodes)];
         int i = choose_action(plan);
         bool undoes = used[i] && actions[i].undo != NULL;
 
         task_sleep(chance_below(2 * plan->duration_us / steps));
-        if (chance_below(steps) >= plan->actions) {
+        if (edits && step % 2 == 1) {
+            node_restart(&state->nodes[state->nodes[1].release <
+                                       state->nodes[0].release]);
+        } else if (chance_below(steps) >= plan->actions) {
             deploy(node, node->release + (node->release < PLAN_RELEASES));
         } else if (chance_one_in(10)) {
             node_restart(node);

@@ -34,6 +34,9 @@ enum aim { AIM_MARKS, AIM_LEASES, AIM_CLAIMS, AIM_REBUILDS, AIM_OUTAGES, AIMS };
 /* These seeds, and every twentieth one after them, have a fatal event. */
 #define FATAL_SEEDS_FIRST 76
 #define FATAL_SEEDS_LAST  77
+/* These seeds, and every tenth one after them, edit listeners and sagas. */
+#define CHANGE_SEEDS_FIRST 78
+#define CHANGE_SEEDS_LAST  89
 
 static void take_aim(struct plan *plan, enum aim aim)
 {
@@ -81,6 +84,16 @@ static void change_keys(struct plan *plan)
     plan->actions = plan->failovers = 0;
     plan->deploys = true;
     plan->parts = PLAN_KEYS;
+}
+
+/* Two hosts run different releases, and restart at any time. */
+static void plan_changes(struct plan *plan)
+{
+    change_keys(plan);
+    plan->parts = PLAN_CHANGES;
+    plan->duration_us *= 3;
+    plan->faults.odds *= 4;
+    plan->faults.kinds &= (1U << FAULT_FREEZE) - 1;
 }
 
 /* Sagas and extras save their checkpoints too rarely to release a stream. */
@@ -142,7 +155,10 @@ void plan_draw(struct plan *plan, uint64_t seed)
     if (chance_one_in(4))
         plan->parts |= PLAN_EXTRAS;
     plan->faults.thaws = chance_one_in(2);
-    if (seed > AIMED_SEEDS && (seed <= AIMED_SEEDS + 5 || seed % 20 == 0))
+    if (seed >= CHANGE_SEEDS_FIRST &&
+        (seed <= CHANGE_SEEDS_LAST || seed % 10 == 3))
+        plan_changes(plan);
+    else if (seed > AIMED_SEEDS && (seed <= AIMED_SEEDS + 5 || seed % 20 == 0))
         change_keys(plan);
     else if (seed >= ARCHIVE_SEEDS_FIRST &&
              (seed <= ARCHIVE_SEEDS_LAST || seed % 20 == 10))

@@ -20,7 +20,8 @@ enum plan_part {
     PLAN_EXTRAS = 2,
     PLAN_KEYS = 4,
     PLAN_ARCHIVES = 8,
-    PLAN_PEOPLE = 16
+    PLAN_PEOPLE = 16,
+    PLAN_CHANGES = 32
 };
 
 struct plan {

@@ -1,7 +1,7 @@
 -- The consumers that no live instance runs, while a host waits for their owner.
 -- ?1 the earliest time that counts as waiting
--- Gives: consumer type, its name.
-SELECT c.consumer_type, c.consumer_name
+-- Gives: consumer type, its name, the reason or NULL.
+SELECT c.consumer_type, c.consumer_name, v.error
   FROM ${consumers_table} AS c
   JOIN ${script_versions_table} AS v ON v.id = c.id
  WHERE v.seen_at > v.loaded_at AND v.seen_at > ?1::timestamptz

@@ -1,5 +1,5 @@
--- How many hosts run other scripts than these.
+-- The other scripts that hosts run.
 -- ?1 version  ?2 the time before which a host counts as stopped
-SELECT COUNT(*)
+SELECT DISTINCT version
   FROM ${script_versions_table}
  WHERE outcome = 'LIVE' AND version <> ?1::text AND seen_at > ?2::timestamptz

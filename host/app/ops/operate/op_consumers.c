@@ -1,5 +1,6 @@
 #include "app/ops/operate/op_consumers.h"
 
+#include "app/deploy/consumer_rename.h"
 #include "app/deploy/plan_consumer.h"
 #include "app/ops/operate/op_seek.h"
 #include "app/rebuild/side_by_side.h"
@@ -226,6 +227,9 @@ static enum status run_unsubscribe(struct op_call *call, struct diag *diag)
     enum status status = side_by_side_check_unsubscribe(
         call->context.app, op_text(call, "consumer"), diag);
 
+    if (status == STATUS_OK && !how.force)
+        status = consumer_rename_check_unsubscribe(
+            call->context.app, op_text(call, "consumer"), diag);
     if (status != STATUS_OK)
         return status;
     return finish(call,

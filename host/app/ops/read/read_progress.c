@@ -1,9 +1,11 @@
 #include "app/ops/read/read_progress.h"
 
+#include "app/deploy/manifest.h"
 #include "app/key_progress.h"
 #include "base/hash.h"
 #include "base/memory.h"
 #include "base/refusal.h"
+#include "script/declare/fingerprint_compute.h"
 #include "sql_statements.h"
 #include "store/topic/event_page.h"
 #include "store/topic/high_water_mark.h"
@@ -13,6 +15,22 @@
 
 #define INTERVAL_MIN_US (INT64_C(1) << 10)
 #define INTERVAL_MAX_US (INT64_C(1) << 17)
+
+static void compare_declaration(struct read_progress *progress,
+                                struct text stored)
+{
+    const struct fingerprint_change change = fingerprint_compare(
+        stored, &progress->declaration->fingerprint);
+    const char *end = memchr(stored.data, ',', stored.len);
+
+    progress->other_key = change.part[FINGERPRINT_KEY];
+    progress->may_raise = progress->declaration->stable_key &&
+                          !progress->other_key;
+    if (end != NULL &&
+        (progress->other_key || change.part[FINGERPRINT_SOURCES]))
+        (void)snprintf(progress->other_sources, sizeof(progress->other_sources),
+                       "%.*s", (int)(end - stored.data), stored.data);
+}
 
 static enum status take_partition(void *arg, struct db_rows *row,
                                   struct diag *diag)
@@ -31,11 +49,8 @@ static enum status take_partition(void *arg, struct db_rows *row,
     progress->halted = !db_is_null(row, 2) &&
                        text_equal(db_get_text(row, 2), TEXT_LITERAL("HALTED"));
     progress->undelivered = db_get_bool(row, 4);
-    if (p == 0 && progress->declaration->stable_key && !db_is_null(row, 5))
-        progress->may_raise = !fingerprint_compare(
-                                   db_get_text(row, 5),
-                                   &progress->declaration->fingerprint)
-                                   .part[FINGERPRINT_KEY];
+    if (p == 0 && !db_is_null(row, 5))
+        compare_declaration(progress, db_get_text(row, 5));
     return STATUS_OK;
 }
 
@@ -146,6 +161,49 @@ static enum status probe(struct read_progress *progress, int64_t p,
     return status;
 }
 
+/* Clears *applied if the declaration takes the awaited message, and the one
+ * that wrote the read models may have passed it or given it another key. */
+static enum status check_former(const struct read_progress *progress,
+                                int64_t position, bool *applied,
+                                struct diag *diag)
+{
+    struct application *app = progress->app;
+    const struct declaration *d = progress->declaration;
+    struct event_filter filter = declaration_filter(d);
+    struct topic *topic = topics_find(&app->topics, d->source);
+    struct arena arena = ARENA_EMPTY;
+    struct state_table state;
+    char key[sizeof(MANIFEST_TYPES) + FINGERPRINT_PART_MAX];
+    const char *types = NULL;
+    int64_t wanted = 0, taken = 0;
+    enum status status = event_page_count(topic, app->db, &filter, position - 1,
+                                          position, 1, &wanted, diag);
+
+    (void)stpcpy(stpcpy(key, MANIFEST_TYPES), progress->other_sources);
+    if (status == STATUS_OK && wanted > 0 && !progress->other_key) {
+        status = state_table_open(&state, app->db, app->catalog,
+                                  &app->settings->names, diag);
+        if (status == STATUS_OK)
+            status = manifest_read_entry(&state, d->name, key, &arena, &types,
+                                         diag);
+    }
+    if (status == STATUS_OK && types != NULL) {
+        struct declaration was = *d;
+
+        /* Equal sources parts prove that nothing but the types has changed. */
+        was.stored = manifest_list_read(types, &arena, &was.nstored);
+        fingerprint_compute_sources(&was);
+        filter = declaration_filter(&was);
+        if (strcmp(was.fingerprint.part[FINGERPRINT_SOURCES],
+                   progress->other_sources) == 0)
+            status = event_page_count(topic, app->db, &filter, position - 1,
+                                      position, 1, &taken, diag);
+    }
+    *applied = taken == wanted;
+    arena_free(&arena);
+    return status;
+}
+
 static enum status take_undelivered(void *arg, struct db_rows *row,
                                     struct diag *diag)
 {
@@ -180,6 +238,8 @@ enum status read_progress_check(struct read_progress *progress, const char *key,
         status = probe(progress, p, position, diag);
         *applied = position <= progress->partitions[p].clear;
     }
+    if (status == STATUS_OK && *applied && progress->other_sources[0] != '\0')
+        status = check_former(progress, position, applied, diag);
     if (status == STATUS_OK && progress->undelivered) {
         const struct db_value params[] = {db_string(progress->consumer_id),
                                           db_string(d->source),

@@ -26,7 +26,12 @@ struct read_progress {
     char consumer_id[UUID_TEXT_LEN + 1];
     bool halted, undelivered;
     bool may_raise; /* app/key_progress.h applies, and has not run yet */
-    int64_t mark;   /* readable end of the topic; -1: not read yet */
+    /* The sources part of the stored fingerprint if the read models come from
+     * other types or another key, as during a side-by-side rebuild; otherwise
+     * empty. */
+    char other_sources[FINGERPRINT_PART_MAX + 1];
+    bool other_key;
+    int64_t mark; /* readable end of the topic; -1: not read yet */
     struct read_progress *next; /* progress in the next source topic, or NULL */
 };
 

@@ -138,7 +138,8 @@ static enum status run_application(struct cli *cli, struct application *app,
 static enum status run_here(struct cli *cli, int hangup_fd, struct diag *diag)
 {
     const struct settings *settings = &cli->settings;
-    struct start start = {.stop = stop_on_signals()};
+    struct start start = {.stop = stop_on_signals(),
+                          .levels = cli_given(cli, "until-idle")};
     const struct monitor_options monitor_options = {
         .log = {.out = stderr,
                 .level = settings->log_level,

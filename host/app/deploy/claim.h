@@ -1,0 +1,64 @@
+/*
+ * Claim -- makes scripts the owner of consumers, and settles what the former
+ * scripts have left: checkpoints, undelivered messages and the manifest.
+ */
+#ifndef HOST_APP_DEPLOY_CLAIM_H
+#define HOST_APP_DEPLOY_CLAIM_H
+
+#include "app/deploy/deployment.h"
+#include "app/deploy/predecessor.h"
+#include "app/deploy/release.h"
+
+/** In the manifest: "true" while a consumer's former scripts must bring its
+ * partitions to one position. */
+#define CLAIM_UNEVEN "uneven"
+
+struct claim {
+    const struct declaration *declaration;
+    struct predecessor former;
+    char version[DIGEST_LEN +
+                 1]; /* of the next owner; empty if the owner stays */
+    struct owner_awaited awaited; /* if the scripts become a stand-in */
+    bool must_fit; /* CONFLICT unless a projection can continue with other types
+                    */
+    bool uneven;   /* result: it stays with its former scripts */
+};
+
+/** The caller sets the first two members, and zeroes the rest. */
+struct claims {
+    const struct deployment *deployment;
+    bool whole; /* all declarations are claimed, and the whole manifest is
+                   written */
+    struct arena arena;
+    struct state_table state;
+    struct manifest manifest;
+    struct release release;
+    struct claim *list;
+    size_t count;
+    struct diag why; /* of the last uneven consumer */
+};
+
+/** Reads only `state`, `manifest` and `release`. Call claims_free, also after a
+ * failure. */
+enum status claims_read(struct claims *all, struct diag *diag) MUST_CHECK;
+
+/** Begins a transaction, and locks the checkpoints of those declarations that
+ * get another owner. The caller ends the transaction and calls claims_free,
+ * also after a failure. */
+enum status claims_begin(struct claims *all, const struct declaration *list,
+                         size_t count, struct diag *diag) MUST_CHECK;
+
+/** Changes the owners, and fences their hosts. REFUSED: see
+ * app/deploy/key_change.h. */
+enum status claims_take(struct claims *all, struct diag *diag) MUST_CHECK;
+
+void claims_free(struct claims *all);
+
+/** Claims a projection whose types changed harmlessly
+ * (app/deploy/type_change.h), in its own transaction. It must precede the
+ * projection's start, which would halt it. */
+enum status claim_types(const struct deployment *deployment,
+                        const struct declaration *declaration,
+                        struct diag *diag) MUST_CHECK;
+
+#endif

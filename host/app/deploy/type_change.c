@@ -1,0 +1,301 @@
+#include "app/deploy/type_change.h"
+
+#include "engine/rows/checkpoint.h"
+#include "script/declare/fingerprint_compute.h"
+#include "store/topic/events/archived_streams.h"
+#include "store/topic/topic_mark.h"
+
+/* One source of the consumer. */
+struct source {
+    const struct type_change *change;
+    const struct declaration *d;
+    struct checkpoints checkpoints;
+    struct high_water_mark mark;
+    bool subscribed;
+};
+
+bool type_change_handles(const struct declaration *d, struct text type)
+{
+    for (size_t i = 0; i < d->ndeadlines; i++)
+        if (text_equal(d->deadlines[i], type))
+            return true;
+    return d->nstored == 0 || declaration_reads(d, type);
+}
+
+bool type_change_applies(const struct type_change *change)
+{
+    const struct declaration *d = change->declaration;
+
+    for (size_t i = 0; i < d->nsources; i++)
+        if (strcmp(d->sources[i], TOPIC_EVENT_STORE) != 0 &&
+            strcmp(d->sources[i], TOPIC_EVENT_CAPTURE) != 0)
+            return false;
+    return predecessor_reads_same(change->former, d);
+}
+
+const struct text *type_change_dropped(const struct type_change *change,
+                                       bool only_awaited, size_t *count)
+{
+    const struct predecessor *former = change->former;
+    struct text *types = arena_alloc(change->arena,
+                                     (former->ntypes + 1) * sizeof(*types));
+
+    *count = 0;
+    for (size_t i = only_awaited ? former->nread : 0; i < former->ntypes; i++)
+        if (!type_change_handles(change->declaration, former->types[i]))
+            types[(*count)++] = former->types[i];
+    return types;
+}
+
+static bool adds_types(const struct type_change *change)
+{
+    const struct declaration *d = change->declaration;
+
+    for (size_t i = 0; i < d->nstored; i++)
+        if (!predecessor_takes(change->former, d->stored[i]))
+            return true;
+    return d->nstored == 0 &&
+           !predecessor_takes(change->former, DECLARATION_ANY_TYPE);
+}
+
+static struct event_filter filter_of(const struct source *s,
+                                     const struct text *types, size_t count)
+{
+    struct event_filter filter = {.types = types,
+                                  .ntypes = count,
+                                  .aggregates = s->d->aggregates,
+                                  .naggregates = s->d->naggregates};
+
+    for (size_t i = 0; i < count; i++)
+        if (text_equal(types[i], DECLARATION_ANY_TYPE))
+            filter.ntypes = 0;
+    return filter;
+}
+
+static enum status open_source(const struct type_change *change, size_t index,
+                               struct source *s, struct diag *diag)
+{
+    struct application *app = change->app;
+    const int partitions = app->settings->partitions;
+    struct checkpoint_lock lock;
+    enum status status;
+
+    *s = (struct source){
+        change,
+        declaration_source(change->declaration, index),
+        {partitions,
+         arena_alloc_zero(change->arena, (size_t)partitions * sizeof(int64_t))},
+        {.mark = 0},
+        false};
+    status = checkpoint_read(app->db, app->catalog,
+                             change->former->owner.consumer_id, s->d->source,
+                             &s->checkpoints, &lock, diag);
+    /* An unsubscribed source has no checkpoints, and so no range to examine. */
+    if (status != STATUS_OK)
+        return status == STATUS_REFUSED ? STATUS_OK : status;
+    status = topic_mark_read(&app->topics, app->db, app->catalog, s->d->source,
+                             &s->mark, diag);
+    s->subscribed = true;
+    s->mark.mark = high_water_mark_readable(app->db, &s->mark);
+    return status;
+}
+
+static int64_t highest_of(const struct source *s)
+{
+    int64_t highest = 0;
+
+    for (int p = 0; p < s->checkpoints.partitions; p++)
+        if (s->checkpoints.position[p] > highest)
+            highest = s->checkpoints.position[p];
+    return highest;
+}
+
+enum status type_change_added(const struct type_change *change,
+                              struct owner_awaited *added, struct diag *diag)
+{
+    const struct declaration *d = change->declaration;
+    struct text *types = arena_alloc(change->arena,
+                                     (d->nstored + 1) * sizeof(*types));
+    enum status status = STATUS_OK;
+
+    *added = (struct owner_awaited){.types = types, .after = INT64_MAX};
+    if (!type_change_applies(change))
+        return STATUS_OK;
+    for (size_t i = 0; i < d->nstored; i++)
+        if (!predecessor_takes(change->former, d->stored[i]) &&
+            !text_equal(d->stored[i], DECLARATION_ANY_TYPE))
+            types[added->count++] = d->stored[i];
+    for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++) {
+        struct source s;
+
+        status = open_source(change, i, &s, diag);
+        if (highest_of(&s) < added->after)
+            added->after = highest_of(&s);
+    }
+    return status;
+}
+
+/* Sets *position to that of the first message in (after, upto], or to upto + 1.
+ */
+static enum status find_first(const struct source *s,
+                              const struct event_filter *filter, int64_t after,
+                              int64_t upto, int64_t *position,
+                              struct diag *diag)
+{
+    struct application *app = s->change->app;
+    struct event_range range = {after > 0 ? after : 0, upto, 1, 1};
+    struct event_page page = {.count = 0};
+    enum status status = STATUS_OK;
+
+    while (status == STATUS_OK && page.count == 0 && range.after < upto) {
+        status = event_page_read(topics_find(&app->topics, s->d->source),
+                                 app->db, filter, &range, &page, diag);
+        range.after = page.through;
+    }
+    *position = status == STATUS_OK && page.count > 0
+                    ? page.messages[0].position
+                    : upto + 1;
+    event_page_free(&page);
+    return status;
+}
+
+/* The same after the checkpoint of a partition, among the messages that may
+ * belong to it. */
+static enum status find_unread(const struct source *s,
+                               struct event_filter filter, int64_t partition,
+                               int64_t upto, int64_t *position,
+                               struct diag *diag)
+{
+    filter.partitions = &partition;
+    filter.npartitions = s->change->former->own_key ? 0 : 1;
+    return find_first(s, &filter, s->checkpoints.position[partition], upto,
+                      position, diag);
+}
+
+enum status type_change_first_dropped(const struct type_change *change,
+                                      int64_t *position, struct diag *diag)
+{
+    size_t count;
+    const struct text *types = type_change_dropped(change, false, &count);
+    enum status status = STATUS_OK;
+
+    if (count == 0 || !type_change_applies(change))
+        return STATUS_OK;
+    for (size_t i = 0; status == STATUS_OK && i < change->declaration->nsources;
+         i++) {
+        struct source s;
+
+        status = open_source(change, i, &s, diag);
+        for (int p = 0; status == STATUS_OK && p < s.checkpoints.partitions;
+             p++) {
+            const int64_t upto = s.mark.mark < *position ? s.mark.mark
+                                                         : *position - 1;
+            int64_t first;
+
+            status = find_unread(&s, filter_of(&s, types, count), p, upto,
+                                 &first, diag);
+            if (first <= upto)
+                *position = first;
+        }
+    }
+    return status;
+}
+
+enum status type_change_settle(const struct type_change *change, int64_t limit,
+                               struct diag *diag)
+{
+    const struct predecessor *former = change->former;
+    struct application *app = change->app;
+    enum status status = STATUS_OK;
+
+    if (!type_change_applies(change) || !adds_types(change))
+        return STATUS_OK;
+    for (size_t i = 0; status == STATUS_OK && i < change->declaration->nsources;
+         i++) {
+        struct source s;
+
+        status = open_source(change, i, &s, diag);
+        for (int64_t p = 0; status == STATUS_OK && p < s.checkpoints.partitions;
+             p++) {
+            const int64_t at = s.checkpoints.position[p];
+            int64_t first;
+
+            /* A partition that has missed deleted messages must still detect
+             * the loss. */
+            if (s.mark.start > 0 && at < s.mark.start)
+                continue;
+            status = find_unread(
+                &s, filter_of(&s, former->types, former->ntypes), p,
+                s.mark.mark < limit ? s.mark.mark : limit - 1, &first, diag);
+            if (status == STATUS_OK && first - 1 > at && first > 1)
+                status = checkpoint_advance(
+                    app->db, app->catalog, former->owner.consumer_id,
+                    s.d->source, &p, 1, first - 1, diag);
+            if (status == STATUS_OK)
+                status = db_flush(app->db, NULL, diag);
+        }
+    }
+    return status;
+}
+
+/* Clears *harmless if an event of the types lies, or may have lain, below the
+ * highest checkpoint. */
+static enum status check_unseen(const struct source *s,
+                                const struct text *types, size_t count,
+                                bool *harmless, struct diag *diag)
+{
+    struct application *app = s->change->app;
+    const struct event_filter filter = filter_of(s, types, count);
+    struct archived_streams archived = {
+        .db = app->db, .catalog = app->catalog, .arena = s->change->arena};
+    const int64_t highest = highest_of(s);
+    int64_t first = 0;
+    enum status status = archived_streams_read(&archived, diag);
+
+    if (status == STATUS_OK && filter.ntypes > 0 && s->mark.start == 0 &&
+        !archived_streams_match(&archived, &filter, NULL))
+        status = find_first(s, &filter, 0, highest, &first, diag);
+    *harmless = s->subscribed && first > highest;
+    return status;
+}
+
+enum status type_change_is_harmless(const struct type_change *change,
+                                    const struct consumer_row *row,
+                                    struct fingerprint *before, bool *harmless,
+                                    struct diag *diag)
+{
+    const struct declaration *d = change->declaration;
+    struct declaration was = *d;
+    struct text *differ = arena_alloc(change->arena,
+                                      (d->nstored + change->former->nread + 1) *
+                                          sizeof(*differ));
+    size_t count = 0;
+    enum status status = STATUS_OK;
+
+    *harmless = false;
+    if (!type_change_applies(change) || row->state == CONSUMER_REBUILDING)
+        return STATUS_OK;
+    was.stored = change->former->types;
+    was.nstored = change->former->nread;
+    fingerprint_compute_sources(&was);
+    *before = was.fingerprint;
+    for (size_t i = 0; i < d->nstored + was.nstored; i++) {
+        const struct text type = i < d->nstored ? d->stored[i]
+                                                : was.stored[i - d->nstored];
+
+        if (declaration_reads(d, type) != declaration_reads(&was, type))
+            differ[count++] = type;
+    }
+    *harmless = count > 0 && row->has_fingerprint &&
+                fingerprint_compare(registry_fingerprint(row), before)
+                        .verdict != FINGERPRINT_CHANGED;
+    for (size_t i = 0; status == STATUS_OK && *harmless && i < d->nsources;
+         i++) {
+        struct source s;
+
+        status = open_source(change, i, &s, diag);
+        if (status == STATUS_OK)
+            status = check_unseen(&s, differ, count, harmless, diag);
+    }
+    return status;
+}

@@ -1,0 +1,29 @@
+/*
+ * Stand-in -- keeps older scripts from passing a message that only the absent
+ * owner of their consumer handles (engine/rows/owner.h).
+ */
+#ifndef HOST_ENGINE_CORE_STAND_IN_H
+#define HOST_ENGINE_CORE_STAND_IN_H
+
+#include "engine/core/consumer.h"
+#include "engine/rows/owner.h"
+
+/** Reads the awaited types in the caller's transaction, if the owner has any.
+ * REFUSED if the consumer has stopped before one. */
+enum status stand_in_load(struct consumer *consumer, const struct owner *owner,
+                          struct diag *diag) MUST_CHECK;
+
+/** Whether only the owner handles this type, or the deadline of this name. If
+ * so, it sets a failure that uses no attempt. */
+bool stand_in_awaits(const struct consumer *consumer, struct text name,
+                     struct failure *failure);
+
+/** Lowers *upto to the position before the next awaited message. */
+enum status stand_in_limit(struct consumer *consumer, int64_t *upto,
+                           struct diag *diag) MUST_CHECK;
+
+/** Call it when the consumer has reached a message that stand_in_limit has
+ * found. Returns REFUSED. */
+enum status stand_in_stop(struct consumer *consumer, struct diag *diag);
+
+#endif

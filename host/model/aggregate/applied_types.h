@@ -1,0 +1,29 @@
+/*
+ * Applied types -- the event types that the aggregates of the last deployment
+ * apply. Older scripts wait at an event that only those know, and a plan finds
+ * a lost `apply` function.
+ */
+#ifndef HOST_MODEL_AGGREGATE_APPLIED_TYPES_H
+#define HOST_MODEL_AGGREGATE_APPLIED_TYPES_H
+
+#include "model/declaration.h"
+#include "store/schema/state_table.h"
+
+/** The rows live in `arena`. Each has an aggregate as its name, and a type as
+ * its key. */
+enum status applied_types_read(const struct state_table *state,
+                               struct arena *arena, struct state_row **rows,
+                               size_t *count, struct diag *diag) MUST_CHECK;
+
+/** Replaces the types of these aggregates, in the caller's transaction. */
+enum status applied_types_write(const struct state_table *state,
+                                const struct declaration *aggregates,
+                                size_t count, struct diag *diag) MUST_CHECK;
+
+/** Sets *later if the last deployment applies the type. */
+enum status applied_types_is_later(const struct state_table *state,
+                                   const struct declaration *declaration,
+                                   struct text type, bool *later,
+                                   struct diag *diag) MUST_CHECK;
+
+#endif

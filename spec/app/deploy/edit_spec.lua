@@ -1,0 +1,238 @@
+-- Edits of listeners, sagas and aggregates between two runs: each effect happens once, or a remedy is printed.
+local application = require "spec.support.application"
+local dialect = require "spec.support.dialect"
+
+local PRELUDE = [[
+local m = require "moontide"
+local function note(ctx, what) ctx:execute("INSERT INTO seen VALUES (?)", what) end
+local function noted(e, ctx) note(ctx, e.key) end
+]]
+
+local function listener(name, fields)
+  return ('m.listener %q { start = "beginning", on = { Paid = noted }, %s }'):format(name, fields or "")
+end
+
+local function billing(name, fields)
+  return ([[m.saga %q { id = m.by "id", starts = { "Paid" }, %s
+    associations = { label = { value = m.by "id", events = { "Sent" } } },
+    on = { Paid = function(s, _, ctx) note(ctx, "paid") s:associate("label", s.id) s:deadline("late", "1h") end,
+      Sent = function(_, _, ctx) note(ctx, "sent") end },
+    deadlines = { late = function() end } }]]):format(name, fields or "")
+end
+
+local function helped(body, parameter)
+  return ("(function() local function help(%s) return %s end\nreturn %s end)()")
+    :format(parameter or "e", body, listener("c", "key = function(e) return help(e) end"))
+end
+
+dialect.each(function(database)
+  describe("an edit", function()
+    local app
+
+    local function write(declarations) app:write("handlers/c.lua", PRELUDE .. "return { " .. declarations .. " }") end
+
+    local function run(declarations, code)
+      write(declarations)
+      return app:expect(code or 0, "run", "--until-idle").err
+    end
+
+    local function append(event_type, payload)
+      local events = {}
+      for i = 1, 8 do
+        events[i] = { aggregate_id = "k" .. i, type = event_type, payload = (payload or '{"id":"K%d"}'):format(i) }
+      end
+      app:append(events)
+    end
+
+    -- As if the workers of three partitions had not run.
+    local function fall_behind()
+      app.db:execute "UPDATE CONSUMER_CHECKPOINTS SET position = 16 WHERE partition_no = 0"
+    end
+
+    before_each(function()
+      app = application.new { database = database, config = "partitions = 4" }
+      app.db:execute "CREATE TABLE seen (what VARCHAR(60))"
+      append "Paid"
+    end)
+
+    after_each(function() app:close() end)
+
+    it("moves a saga's instances, deadlines and associations to its new name, and back", function()
+      run(billing "a")
+      run(billing("b", 'renamed_from = "a",'))
+      append "Sent"
+      run(billing("b", 'renamed_from = "a",'))
+      assert.same({ 16, 8 }, { app:count "seen", app:count "SAGA_DEADLINES WHERE saga_type = 'b'" })
+      assert.matches("saga 'a' was renamed to 'b'", run(billing "a", 3))
+      assert.matches("continues the work of 'a'", app:fails(3, "unsubscribe", "b"))
+      append "Sent"
+      run(billing("a", 'renamed_from = "b",'))
+      assert.same({ 24, 1 }, { app:count "seen", app:count "CONSUMERS" })
+    end)
+
+    it("sends no message again through a renamed route", function()
+      local ROUTE = 'm.publisher "out" { to = "stdout:" }, m.route %q { to = "out", start = "beginning", %s }'
+      write(ROUTE:format("a", ""))
+      assert.matches("k8", app:ok("run", "--until-idle"))
+      write(ROUTE:format("b", ""))
+      assert.matches("likely%-rename", app:expect(3, "plan").out)
+      write(ROUTE:format("b", 'renamed_from = "a"'))
+      assert.not_matches("k8", app:ok("run", "--until-idle"))
+      append "Paid"
+      assert.matches('"/moontide/routes/a"', app:ok("run", "--until-idle"), 1, true)
+    end)
+
+    it("checks the key of a listener that is renamed at the same time", function()
+      run(helped "e.key")
+      append "Paid"
+      fall_behind()
+      assert.matches("has a new key function", run(listener("d", 'renamed_from = "c", key = m.by "id"'), 3))
+      assert.matches("has a new key", run(helped "e.type":gsub('"c" {', '"d" { renamed_from = "c",'):sub(1), 3))
+      assert.equal("c", app.db:value "SELECT consumer_name FROM CONSUMERS")
+    end)
+
+    for remedy, case in pairs {
+      renamed_from = { listener("d", 'renamed_from = "c"'), 16 },
+      ["a later start"] = { (listener "d":gsub("beginning", "now")), 8 },
+      ["resume --accept"] = { listener "d", 24 },
+    } do
+      it("halts a likely rename until " .. remedy, function()
+        run(listener "c")
+        append "Paid"
+        for _ = 1, 2 do run(listener "d", 1) end
+        assert.equal(8, app:count "seen")
+        assert.matches("set renamed_from", app:moontide("status").out)
+        app:expect(3, "resume", "d")
+        if remedy == "resume --accept" then app:ok("resume", "d", "--accept") end
+        run(case[1])
+        assert.equal(case[2], app:count "seen")
+      end)
+    end
+
+    it("suggests renamed_from only for a consumer of the same kind", function()
+      run(listener "c")
+      write(billing "a")
+      local out = app:expect(3, "plan").out
+      assert.matches("likely%-rename", out)
+      assert.not_matches("renamed_from", out)
+    end)
+
+    it("warns of a listener's other source", function()
+      run(listener "c")
+      assert.matches("reads other sources", run(listener("c", 'source = "event-capture"')))
+    end)
+
+    it("takes no other new listener for a rename", function()
+      local other = 'm.listener "x" { start = "beginning", on = { Sent = noted } }'
+      run(listener "c")
+      run(other)
+      run(other .. ", " .. listener "d")
+      assert.equal(16, app:count "seen")
+    end)
+
+    it("stops only a listener whose key's helper changed over uneven checkpoints", function()
+      local other = ', m.listener "x" { start = "beginning", on = { Sent = noted } }'
+      run(helped "e.key")
+      append "Paid"
+      fall_behind()
+      append "Sent"
+      assert.matches("%-%-until%-idle` with the previous scripts", run(helped "e.payload.id" .. other, 3))
+      assert.equal(16, app:count "seen")
+      assert.matches("this start changes nothing", run(helped "e.key"))
+      local before = app:count "seen"
+      append "Paid"
+      run(helped "e.payload.id" .. other)
+      assert.equal(before + 8, app:count "seen")
+    end)
+
+    it("keeps the previous scripts of that listener from passing a type that the new ones add", function()
+      local later = helped "e.payload.id":gsub("Paid = noted", "Paid = noted, Sent = function(_, c) note(c, 's') end")
+      run(helped "e.key")
+      append "Paid"
+      fall_behind()
+      run(later, 3)
+      append "Sent"
+      assert.matches("only later scripts handle", run(helped "e.key"))
+      run(later)
+      assert.equal(8, app:count "seen WHERE what = 's'")
+    end)
+
+    it("takes a renamed parameter for no change of the key", function()
+      run(helped "e.key")
+      append "Paid"
+      fall_behind()
+      write((helped("event.key", "event"):gsub("function%(e%) return help%(e%)", "function(it) return help(it)")))
+      assert.equal("code", app:json "plan".changes[1].change)
+      write(helped("event.type", "event"))
+      app:expect(3, "plan")
+    end)
+
+    it("levels a halted saga with its previous scripts, so that its corrected id can start", function()
+      local function saga(id)
+        return ([[m.saga "c" { id = function(e) return %s end, starts = { "Paid" }, retry = { attempts = 1 },
+          on = { Paid = function(s, _, ctx) note(ctx, s.id) end } }]]):format(id)
+      end
+      local wrong, right = saga "e.payload.id:lower()", saga '(e.payload.id or "guest"):lower()'
+      app:append { { type = "Paid" } }
+      run(wrong, 1)
+      app.db:execute "UPDATE CONSUMER_CHECKPOINTS SET position = 0 WHERE partition_no > 0"
+      app.db:execute "DELETE FROM CONSUMER_UNDELIVERED_MESSAGES WHERE partition_no > 0"
+      app:configure "partitions = 4, batch = 1"
+      run(right, 3)
+      run(wrong, 1)
+      run(right)
+      assert.equal(1, app:count "seen WHERE what = 'guest'")
+    end)
+
+    for name, types in pairs { plain = "", split = [[m.event_type "Paid" { revision = 1, into = { "Settled" },
+      upcast = { [0] = function(p) return m.split { m.event("Settled", p) } end } },]] } do
+      it("gives the dead letter of a " .. name .. " event its new key, and keeps its delivery id", function()
+        local function failing(key, ending)
+          return types .. ([[m.listener "c" { start = "beginning", on_error = "dead_letter", key = %s,
+            on = { %s = function(_, ctx) note(ctx, ctx.delivery_id) %s end } }]])
+            :format(key, name == "plain" and "Paid" or "Settled", ending)
+        end
+        write(failing("nil", "error(m.permanent(ctx.delivery_id))"))
+        app:moontide("run", "--until-idle")
+        write(failing('m.by "id"', ""))
+        app:moontide("run", "--until-idle")
+        assert.equal(8, app:count "CONSUMER_UNDELIVERED_MESSAGES WHERE resolved_key LIKE 'K_'")
+        local reasons = app:moontide("dead-letters", "--json").out
+        app:ok("dead-letters", "retry", "--consumer", "c")
+        app:ok("run", "--until-idle")
+        assert.equal(8, app:count "seen")
+        assert.matches(": " .. app.db:value "SELECT min(what) FROM seen", reasons, 1, true)
+      end)
+    end
+
+    it("lets no read pass an awaited event that only the next version of a projection applies", function()
+      local function orders(on)
+        return ('m.projection "p" { on_change = "side-by-side", on = { Paid = function(s) s.n = 1 end, %s } }')
+          :format(on)
+      end
+      run(orders "")
+      append "Sent"
+      run(orders "")
+      write(orders "Sent = function(s) s.n = 2 end")
+      app:ok("rebuild", "p", "--side-by-side")
+      assert.matches('"n":1', app:ok("read", "p", "k1", "--wait", "1", "--json"))
+      local result = app:moontide("read", "p", "k1", "--wait", "9", "--timeout", "10ms")
+      assert.matches("has not applied position 9", result.err)
+      app:ok("run", "--until-idle")
+      assert.matches('"n":2', app:ok("read", "p", "k1", "--wait", "9", "--json"))
+    end)
+
+    it("tells older scripts that later ones apply an event", function()
+      local function shipping(apply)
+        return ([[m.aggregate "parcel" { commands = { ship = function() return m.event "Shipped" end },
+            apply = { Shipped = function() end, %s } }]]):format(apply)
+      end
+      run(shipping "Wrapped = function() end")
+      app:append { { aggregate_type = "parcel", aggregate_id = "p", type = "Wrapped" } }
+      write(shipping "")
+      assert.matches("the scripts that were deployed last have one", app:fails(1, "command", "parcel", "p", "ship"))
+      assert.matches("lost its apply function", run(shipping ""))
+      assert.not_matches("deployed last", app:fails(1, "command", "parcel", "p", "ship"))
+    end)
+  end)
+end)

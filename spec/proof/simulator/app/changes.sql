@@ -1,0 +1,24 @@
+-- The rules of runs with handlers/changes.lua.
+
+-- Older scripts that start while no newer host runs are a rollback, which may pass the newer event type.
+CREATE TEMP TABLE rollbacks (place INTEGER PRIMARY KEY);
+CREATE TEMP TABLE upgrades (place INTEGER PRIMARY KEY);
+
+DROP VIEW extras_expected;
+CREATE TEMP VIEW extras_expected AS
+SELECT value, '' || n, n, place FROM events, json_each('["grown", "helped", "billing"]') WHERE events.type = 'Added'
+UNION ALL SELECT 'wrapped', '' || n, n, place FROM events WHERE type = 'Wrapped'
+  AND (NOT EXISTS (SELECT 1 FROM rollbacks) OR n IN (SELECT n FROM notes WHERE consumer = 'wrapped'));
+
+CREATE TEMP VIEW "always: an added event type uses no attempt" AS
+SELECT failure_reason FROM consumer_undelivered_messages
+WHERE failure_reason LIKE '%has no apply%' AND failure_count > 0 AND NOT EXISTS (SELECT 1 FROM rollbacks)
+  AND NOT EXISTS (SELECT 1 FROM faults WHERE kind LIKE 'kill%');
+
+-- A deployment settles or levels the checkpoints, and then fences their owners. The rules on events check those moves.
+CREATE TRIGGER excuse_settling AFTER UPDATE OF version ON script_versions BEGIN
+  DELETE FROM unleased_moves WHERE mover = current_instance()
+    AND consumer IN (SELECT consumer_name FROM consumers WHERE id = new.id AND consumer_name IN ('grown', 'helped'));
+  DELETE FROM outdated_moves WHERE mover = current_instance()
+    AND consumer IN (SELECT consumer_name FROM consumers WHERE id = new.id AND consumer_name IN ('grown', 'helped'));
+END;

@@ -1,0 +1,55 @@
+-- Everyday edits of declarations with effects. The second release adds an event type and changes the helper of a key.
+-- The third renames a saga.
+local moontide = require "moontide"
+local common = require "common"
+local RELEASE = require "release"
+
+local function nothing() end
+
+---@param name string
+---@return fun(event: table, ctx: table)
+local function note(name)
+  return function(event, ctx) common.note(ctx, name, event.payload.n, event.payload.n) end
+end
+
+---@param event_type string
+---@return fun(state: table, command: table): table
+local function records(event_type)
+  return function(_, command) return moontide.event(event_type, { n = command.n }) end
+end
+
+local MODULUS = RELEASE == 1 and 5 or 3
+
+---@param event { payload: table }
+---@return string
+local function group(event) return "g" .. event.payload.n % MODULUS end
+
+local added = RELEASE > 1
+
+return {
+  moontide.aggregate "gift" {
+    commands = { ship = records "Shipped", wrap = added and records "Wrapped" or nil },
+    apply = { Shipped = nothing, Wrapped = added and nothing or nil } },
+
+  moontide.listener "grown" { start = "beginning",
+    on = { Added = note "grown", Wrapped = added and note "wrapped" or nil } },
+
+  moontide.listener "helped" { start = "beginning", key = function(event) return group(event) end,
+    on = { Added = note "helped" } },
+
+  moontide.saga(RELEASE < 3 and "billing" or "invoicing") {
+    renamed_from = RELEASE == 3 and "billing" or nil,
+    id = moontide.by "n", starts = { "Added" }, start = "beginning",
+    on = { Added = function(saga, event, ctx)
+      ctx:dispatch("gift", event.key, "ship", { n = event.payload.n })
+      saga:deadline("due", "400ms")
+    end },
+    deadlines = { due = function(saga, _, ctx)
+      common.note(ctx, "billing", saga.id, tonumber(saga.id))
+      saga:complete()
+    end } },
+
+  added and moontide.listener "wrapper" { start = "now", on = { Added = function(event, ctx)
+    ctx:dispatch("gift", event.key, "wrap", { n = event.payload.n })
+  end } } or nil,
+}
