@@ -467,6 +467,7 @@ static void run(void *arg)
         (void)!high_water_mark_leave(maintenance->app.db,
                                      maintenance->app.catalog, maintenance->id,
                                      NULL);
+    cleanup_forget(&maintenance->cleanup);
     wake_close(maintenance->hearing);
     compactor_free(&maintenance->compactor);
     application_close(&maintenance->app);
