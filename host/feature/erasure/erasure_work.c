@@ -58,8 +58,17 @@ void erasure_work_add_key(struct erasure_work *work, struct text key,
 
 bool erasure_work_owns(const struct erasure_work *work, struct text id)
 {
-    return id.data != NULL && (event_rewrite_is_subject(work->subject, id) ||
-                               map_get(&work->links, id) == LINK_OWN);
+    const int64_t link = id.data != NULL ? map_get(&work->links, id)
+                                         : MAP_ABSENT;
+
+    return link == LINK_OWN || (link != LINK_AMBIGUOUS &&
+                                event_rewrite_is_subject(work->subject, id));
+}
+
+bool erasure_work_may_own(const struct erasure_work *work, struct text id)
+{
+    return erasure_work_owns(work, id) ||
+           (id.data != NULL && map_get(&work->links, id) == LINK_AMBIGUOUS);
 }
 
 void erasure_work_settle(struct erasure_work *work, struct text id)

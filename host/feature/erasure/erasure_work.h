@@ -32,8 +32,9 @@ struct erasure_names {
     size_t count;
 };
 
-/** Whether a link is the subject's alone. */
-enum erasure_link { LINK_OWN, LINK_SHARED };
+/** Whether a link is the subject's alone. An ambiguous key is a number that may
+ * also name something unrelated, as 7 names a customer and another's order. */
+enum erasure_link { LINK_OWN, LINK_SHARED, LINK_AMBIGUOUS };
 
 struct erasure_ids {
     struct text *items;
@@ -109,6 +110,15 @@ static inline bool erasure_work_erases(const struct erasure_work *work,
            text_equal(type->personal->subject, work->subject->tag);
 }
 
+static inline bool erasure_work_is_number(struct text id)
+{
+    size_t digits = 0;
+
+    while (digits < id.len && id.data[digits] >= '0' && id.data[digits] <= '9')
+        digits++;
+    return digits == id.len;
+}
+
 void erasure_work_free(struct erasure_work *work);
 
 /** Joins two texts to a key for a map. */
@@ -121,8 +131,12 @@ void erasure_work_add_link(struct erasure_work *work, struct text id,
 /** The same for the key of an event. */
 void erasure_work_add_key(struct erasure_work *work, struct text key,
                           enum erasure_link kind);
-/** Whether an id or key is the subject, or belongs to the subject alone. */
+/** Whether an id or key names only the subject, or something of the subject
+ * alone. The id of a stream may be paired with its type. */
 bool erasure_work_owns(const struct erasure_work *work, struct text id);
+/** Also accepts an ambiguous key. That suffices to report a row, but not to
+ * change it. */
+bool erasure_work_may_own(const struct erasure_work *work, struct text id);
 
 /** Keeps the final search from reporting a row again. */
 void erasure_work_settle(struct erasure_work *work, struct text id);

@@ -53,6 +53,13 @@ def append(rng: random.Random, customer: str, number: int) -> Step:
     return ["append", customer, "Named", payload, {"ip": f"ip-{marker(customer)}"}]
 
 
+def numbered() -> Iterator[Step]:
+    """Each number is the id of one customer's order, and of the next customer's parcel."""
+    for number, (customer, other) in enumerate(zip(CUSTOMERS[:2], CUSTOMERS[1:])):
+        yield ["pack", "order", str(number), {"customer": customer, "item": "a hat"}]
+        yield ["pack", "parcel", str(number), {"customer": other, "item": ITEMS[number]}]
+
+
 def action(rng: random.Random) -> Step:
     on_change: dict[str, Any] = {"on_change": rng.choice(("rebuild", "side-by-side"))}
     steps: list[Step] = [
@@ -72,7 +79,7 @@ def history(seed: str, length: int) -> list[Step]:
     """A customer gets no event after an erasure, because that would be new data."""
     rng, active = random.Random(seed), list(CUSTOMERS)
     erasures = rng.sample(range(length // 3, length), 2)
-    steps = []
+    steps = list(numbered())
     for number in range(length):
         if number in erasures:
             steps.append(["forget", active.pop(0), rng.random() < 0.4])

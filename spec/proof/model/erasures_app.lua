@@ -14,6 +14,7 @@ local all = {
     erase = { name = "(erased)", surname = "(erased)", city = moontide.null } } },
   moontide.event_type "Called" { store = "typed", fields = { customer = t.text(), name = t.text() },
     personal = { subject = "customer", erase = { name = "(erased)" } } },
+  moontide.event_type "Packed" { personal = { subject = "customer", erase = { address = "" } } },
   moontide.event_type "Noted" { personal = { subject = "customer", erase = { note = "" } } },
   moontide.event_type "Visited" { store = "typed", fields = { customer = t.text(), shop = t.text(), city = t.text() },
     personal = { subject = "customer", erase = { city = "" } } },
@@ -26,6 +27,9 @@ local all = {
       local call = { customer = event.payload.customer, name = event.payload.name }
       ctx:publish("mail", "Hello", { customer = call.customer, name = call.name, city = event.payload.city })
       ctx:emit("Called", call, { after = "1h" })
+    end,
+    Packed = function(event, ctx)
+      ctx:publish("mail", "Slip", { item = event.payload.item }, { ordering_key = event.key })
     end,
     -- Only its cause shows whose message this is.
     Paid = function(event, ctx) ctx:publish("mail", "Receipt", { item = event.payload.item }) end } },

@@ -84,6 +84,7 @@ function steps.append(stream, event_type, payload, metadata)
   host:append("customer", stream, { moontide.event(event_type, payload, { metadata = metadata }) })
 end
 
+function steps.pack(kind, id, payload) host:append(kind, id, { moontide.event("Packed", payload) }) end
 function steps.visit(payload) host:emit("Visited", payload) end
 function steps.run() host:run { failures = true } end
 function steps.relay() host:relay { failures = true } end

@@ -44,7 +44,7 @@ static enum status take_row(void *arg, const struct erasure_row *read,
     const struct erasure_table *t = s->table;
     const struct text tag = erasure_tables_tag(read, work->subject);
     const bool typed = t->layout->kind > KIND_MODEL;
-    struct row row = {*read, erasure_work_owns(work, tag)};
+    struct row row = {*read, event_rewrite_is_subject(work->subject, tag)};
 
     (void)diag;
     if (tag.data == NULL || erased_values_any(work->values, tag))

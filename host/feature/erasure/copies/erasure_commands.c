@@ -26,10 +26,9 @@ static enum status redact_rejections(struct erasure_work *work,
             types[ntypes++] = topic->changes[i].before.aggregate_type;
     status = db_execute(
         app->db, catalog_sql(app->catalog, SQL_ERASURE_REJECTIONS),
-        (struct db_value[]){
-            db_text_value(subject), db_string(ERASED_REJECTION),
-            db_texts(types, ntypes),
-            db_integer(strspn(subject.data, "0123456789") < subject.len)},
+        (struct db_value[]){db_text_value(subject), db_string(ERASED_REJECTION),
+                            db_texts(types, ntypes),
+                            db_integer(!erasure_work_is_number(subject))},
         4, &count, diag);
     erasure_work_erased(work, "command-results",
                         app->settings->names.table[TABLE_COMMAND_RESULTS], NULL,

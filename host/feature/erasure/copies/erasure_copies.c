@@ -107,9 +107,10 @@ struct copy {
     struct text columns[COLUMNS_MAX];
     /* set by find_owner */
     unsigned origin;
-    bool linked; /* the subject's data may have reached it */
-    bool own;    /* a part without an id is the subject's */
-    bool alone;  /* and no part is another person's */
+    bool linked;   /* the subject's data may have reached it */
+    bool own;      /* a part without an id is the subject's */
+    bool alone;    /* and no part is another person's */
+    bool doubtful; /* only an ambiguous key says that it is the subject's */
 };
 
 /* One table of a place. */
@@ -138,6 +139,8 @@ static void find_owner(const struct search *s, struct copy *copy,
         message_copy_read(copy->columns[1], arena, &message, &ignored) ==
             STATUS_OK)
         copy->links[1] = typed_store_id(arena, &message.id);
+    if (place->table == TABLE_COMMAND_RESULTS)
+        copy->links[1] = erasure_work_pair(arena, copy->name, copy->links[0]);
     for (size_t i = 0; i < LINKS_MAX; i++) {
         if (copy->links[i].data == NULL)
             continue;
@@ -151,6 +154,8 @@ static void find_owner(const struct search *s, struct copy *copy,
     copy->own = owns || ((copy->origin != 0 || named.as_whole) &&
                          !(copy->origin & ORIGIN_SHARED));
     copy->alone = copy->own && !named.others;
+    copy->doubtful = !copy->own && !named.others &&
+                     erasure_work_may_own(work, copy->links[0]);
     copy->linked |= copy->own || copy->origin != 0 || named.subject;
 }
 
@@ -281,12 +286,23 @@ static bool may_hold_data(const struct place *place, const struct copy *copy)
 /* Whether the row may stem from events whose values no run knows. */
 static bool is_blind(const struct search *s, const struct copy *copy)
 {
-    if (copy->origin != 0 || !copy->own || s->place->nlinks == 0)
+    if (copy->origin != 0 || !(copy->own || copy->doubtful) ||
+        s->place->nlinks == 0)
         return false;
     return s->place->owner == OF_MESSAGE
                ? s->work->blind_effects
                : s->place->owner == OF_SAGA &&
                      erasure_work_has_name(&s->work->blind, copy->name.data);
+}
+
+/* The final search finds only whole values. */
+static bool may_keep_word(const struct search *s, const struct copy *copy)
+{
+    struct erased_values values = *s->work->values;
+
+    values.words = true;
+    return copy->doubtful && s->place->columns[0].treatment == PAYLOAD &&
+           erased_values_any(&values, copy->columns[0]);
 }
 
 /* A row that still holds a value is left to the final search, unless `reason`
@@ -301,7 +317,11 @@ static void report_row(const struct search *s, const struct copy *copy,
 
     for (size_t i = 0; i < COLUMNS_MAX; i++)
         holds |= erased_values_any(work->values, copy->columns[i]);
-    if (reason == NULL && !holds && may_hold_data(s->place, copy)) {
+    if (reason == NULL && !holds && may_keep_word(s, copy)) {
+        entry.unclear = true;
+        entry.reason = "it holds a word of an erased value, but its key is a "
+                       "number that may be another person's; delete the row";
+    } else if (reason == NULL && !holds && may_hold_data(s->place, copy)) {
         entry.unclear = is_blind(s, copy);
         entry.advisory = (copy->origin & ORIGIN_PERSONAL) &&
                          s->place->owner != OF_NOTHING;

@@ -102,7 +102,7 @@ static void take_id(void *arg, struct text id, bool tagged)
     struct walk *w = arg;
 
     if (event_rewrite_is_subject(w->work->subject, id))
-        w->owner.subject = true;
+        w->owner.subject |= tagged || erasure_work_owns(w->work, id);
     else if (tagged && !erased_values_any(w->work->values, id)) /* a name */
         w->owner.tagged = true;
 }

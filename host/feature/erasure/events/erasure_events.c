@@ -587,6 +587,8 @@ enum status erasure_events_rewrite(struct erasure_work *work, struct diag *diag)
     if (!work->takes_new)
         erasure_due_report_lost(work, types);
     if (status == STATUS_OK)
+        status = erasure_search_numbers(work, diag);
+    if (status == STATUS_OK)
         status = find_blind(work, diag);
     erasure_checks_keys(work);
     erasure_checks_warn(work);

@@ -51,9 +51,15 @@ static void note_stream(struct search *s, const struct message *events,
                         size_t count, const struct erasure_census *people)
 {
     struct erasure_work *work = s->work;
+    const enum erasure_link link = people->other.data == NULL ? LINK_OWN
+                                                              : LINK_SHARED;
 
-    erasure_work_add_key(work, events->aggregate_id,
-                         people->other.data == NULL ? LINK_OWN : LINK_SHARED);
+    erasure_work_add_key(work, events->aggregate_id, link);
+    erasure_work_add_link(work,
+                          erasure_work_pair(&work->arena,
+                                            events->aggregate_type,
+                                            events->aggregate_id),
+                          link);
     for (size_t i = 0; !people->rival && i < count; i++) {
         const struct text id = typed_store_id(&work->arena, &events[i].id);
         bool added;
@@ -194,6 +200,50 @@ static enum status read_own_streams(struct search *s, struct diag *diag)
         for (size_t i = 0; status == STATUS_OK && i < subject->nspellings; i++)
             status = read_stream(s, text_of(types.items[t]),
                                  subject->spellings[i], diag);
+    return status;
+}
+
+static enum status check_number(struct erasure_work *work,
+                                const struct erasure_names *types,
+                                struct text key, struct diag *diag)
+{
+    struct arena scratch = ARENA_EMPTY;
+    size_t linked = 0, unrelated = 0;
+    enum status status = STATUS_OK;
+
+    for (size_t t = 0;
+         status == STATUS_OK && unrelated == 0 && t < types->count; t++) {
+        const struct text type = text_of(types->items[t]);
+        struct message *first;
+
+        if (map_get(&work->links, erasure_work_pair(&scratch, type, key)) !=
+            MAP_ABSENT)
+            linked++;
+        else
+            status = event_stream_read(work->app->store, work->app->db, type,
+                                       key, 0, 1, &scratch, &first, &unrelated,
+                                       diag);
+    }
+    if (linked == 0 || unrelated > 0)
+        erasure_work_add_link(work, key, LINK_AMBIGUOUS);
+    arena_free(&scratch);
+    return status;
+}
+
+enum status erasure_search_numbers(struct erasure_work *work, struct diag *diag)
+{
+    struct erasure_names types = {.count = 0};
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < work->nkeys; i++) {
+        if (!erasure_work_is_number(work->keys[i]) ||
+            !erasure_work_owns(work, work->keys[i]))
+            continue;
+        if (types.count == 0)
+            status = erasure_search_types(work, &types, diag);
+        if (status == STATUS_OK)
+            status = check_number(work, &types, work->keys[i], diag);
+    }
     return status;
 }
 

@@ -15,6 +15,11 @@ enum status erasure_search_store(struct erasure_work *work, bool with_archives,
                                  struct message **events, size_t *count,
                                  struct diag *diag) MUST_CHECK;
 
+/** Marks each of the subject's keys that is a number as ambiguous, unless it is
+ * the id of a stream and all such streams name the subject. */
+enum status erasure_search_numbers(struct erasure_work *work,
+                                   struct diag *diag) MUST_CHECK;
+
 /** Lists the aggregate types of all event tables, in the work's arena. */
 enum status erasure_search_types(struct erasure_work *work,
                                  struct erasure_names *types,

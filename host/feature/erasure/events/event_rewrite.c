@@ -79,6 +79,8 @@ static void replace_members(struct rewrite *r, struct json_splice *splice,
 bool event_rewrite_is_subject(const struct erasure_subject *subject,
                               struct text text)
 {
+    if (text.data == NULL)
+        return false;
     return text_equal(text, subject->value) ||
            tag_values_equal(&subject->as_tag, text) ||
            (subject->nspellings > 1 && text.len == subject->value.len &&

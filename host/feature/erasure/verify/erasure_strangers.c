@@ -48,6 +48,21 @@ static bool is_linked(const struct erasure_work *work, struct text saga,
                                erasure_origins_of(work, saga, id) != 0);
 }
 
+/* The type of a stream tells it from the subject's stream with the same number.
+ */
+static bool is_key_linked(const struct erasure_work *work, struct text saga,
+                          const struct erasure_clues *clues,
+                          struct arena *arena)
+{
+    const bool paired = clues->stream.data != NULL && clues->key.data != NULL &&
+                        map_get(&work->links, clues->key) == LINK_AMBIGUOUS;
+
+    return is_linked(work, saga,
+                     paired
+                         ? erasure_work_pair(arena, clues->stream, clues->key)
+                         : clues->key);
+}
+
 /* The column that names the person of a typed event or of a user's table. */
 static struct text person_of(const struct erasure_work *work,
                              const struct erasure_row *row)
@@ -90,8 +105,8 @@ enum erasure_verdict erasure_strangers_judge(const struct erasure_work *work,
         subject |= row->cells[i].data != NULL &&
                    t->columns[i].shape.kind <= DB_KIND_DOCUMENT &&
                    erasure_owners_named(work, row->cells[i]).subject;
-    if (subject ||
-        erasure_work_owns(work, erasure_tables_tag(row, work->subject)))
+    if (subject || event_rewrite_is_subject(
+                       work->subject, erasure_tables_tag(row, work->subject)))
         return VERDICT_SUBJECT;
     /* Other people's events may have the subject's keys. */
     if (people.other.data != NULL ||
@@ -99,16 +114,16 @@ enum erasure_verdict erasure_strangers_judge(const struct erasure_work *work,
         return VERDICT_STRANGER;
     if (kind == KIND_HANDLER &&
         row->table->columns[t->roles[ROLE_KEY]].shape.kind == DB_KIND_INTEGER &&
-        !erasure_work_owns(work, clues->key))
+        !erasure_work_may_own(work, clues->key))
         clues->key = TEXT_NONE; /* it may be a row number */
     /* A shared key, such as that of a course, is outweighed by a cause. */
     if (kind != KIND_SAGA && clues->cause.data != NULL &&
         clues->key.data != NULL && !erasure_work_owns(work, clues->key) &&
-        is_linked(work, TEXT_NONE, clues->key))
+        is_key_linked(work, TEXT_NONE, clues, arena))
         clues->key = TEXT_NONE;
-    return is_linked(work,
-                     kind == KIND_SAGA ? row->roles[ROLE_NAME] : TEXT_NONE,
-                     clues->key)
+    return is_key_linked(work,
+                         kind == KIND_SAGA ? row->roles[ROLE_NAME] : TEXT_NONE,
+                         clues, arena)
                ? VERDICT_SUBJECT
                : VERDICT_OPEN;
 }
@@ -181,7 +196,7 @@ static enum status follow_key(struct inquiry *q, struct text stream,
                               struct text key, bool *other, struct diag *diag)
 {
     struct erasure_names *types = &q->strangers->types;
-    const bool number = strspn(key.data, "0123456789") == key.len;
+    const bool number = erasure_work_is_number(key);
     bool exists, named = false, nobodys = false;
     enum status status = STATUS_OK;
 
@@ -278,7 +293,7 @@ enum status erasure_strangers_follow(struct erasure_strangers *strangers,
                        q.verdict == VERDICT_OPEN && step < CAUSES_MAX;
          step++) {
         if (q.clues.key.data != NULL &&
-            !is_linked(work, TEXT_NONE, q.clues.key))
+            !is_key_linked(work, TEXT_NONE, &q.clues, &q.arena))
             status = ask_key(&q, &q.clues, other, diag);
         if (status == STATUS_OK && !*other)
             status = read_cause(&q, q.clues.cause, diag);

@@ -185,7 +185,8 @@ static bool is_later(const struct matches *m, const struct erasure_row *row)
         return false;
     if (row->table->type != NULL)
         return erasure_work_erases(work, row->table->type) &&
-               erasure_work_owns(work, erasure_tables_tag(row, &subject));
+               event_rewrite_is_subject(&subject,
+                                        erasure_tables_tag(row, &subject));
     subject.adopts = map_get(&work->adopted, id) != MAP_ABSENT;
     return erasure_strangers_event(row, arena, &event) &&
            event_rewrite(work->app->script, &subject, &event, &after, &concerns,

@@ -1,0 +1,85 @@
+-- Sequences give the same number to unrelated things, so a number alone does not make a row the subject's.
+local dialect = require "spec.support.dialect"
+local erasure = require "spec.support.erasure"
+local moontide = require "moontide"
+
+local MAIL = [[add(moontide.publisher "mail" { to = "stdout:" })
+add(moontide.listener "mailer" { start = "beginning", on = { Added = function(event, ctx)
+  ctx:publish("mail", "Line", { event.payload.item }, { ordering_key = event.key })
+end } })]]
+
+local PACKING = [[add(moontide.saga "packing" { id = function(event) return event.key end, starts = { "Added" },
+  on = { Added = function(saga, event)
+    saga.state.order, saga.state.item = event.key, event.payload.item
+    saga:complete()
+  end } })]]
+
+dialect.each(function(database)
+  local rig
+  after_each(function() rig:close() end)
+
+  local function stream(kind, id, customer, name, item)
+    rig.host:append(kind, id, { moontide.event("Named", { customer = customer, name = name }),
+      item and moontide.event("Added", { item = item }) })
+    rig:run()
+    rig:relay()
+  end
+  local function unclear(report)
+    local entries = {}
+    for _, entry in ipairs(report.remaining) do entries[#entries + 1] = entry.unclear and entry or nil end
+    return erasure.summary(entries)
+  end
+
+  for owner, id in pairs { ["the subject"] = "7", ["the subject's order"] = "12" } do
+    it("keeps another customer's message whose key is the number of " .. owner, function()
+      rig = erasure.start(database, MAIL)
+      stream("order", "12", 7, "Brown")
+      stream("parcel", id, 8, "Other", "Brown boots")
+      local before = erasure.dump(rig).outbox
+      assert.same({}, unclear(rig.host:forget "7"))
+      assert.equal(before, erasure.dump(rig).outbox)
+    end)
+  end
+
+  for part, name in pairs { value = "Brown", word = "Ann Brown" } do
+    it("keeps and reports a saga that has only the subject's number and an erased " .. part, function()
+      rig = erasure.start(database, PACKING)
+      stream("customer", "7", 7, name)
+      stream("order", "7", 8, "Other", "Brown boots")
+      local before = erasure.dump(rig).saga_instances
+      assert.same({ "sagas packing 1" }, unclear(rig.host:forget "7"))
+      assert.is_false(rig.host:forget("7", { accept = true }).partial)
+      assert.equal(before, erasure.dump(rig).saga_instances)
+    end)
+  end
+
+  it("empties the rows that stem from the subject's stream, although another stream has its number", function()
+    rig = erasure.start(database, MAIL .. PACKING)
+    stream("order", "12", 7, "Ann Brown", "a mug for Brown")
+    stream("customer", "12", 12, "Other")
+    rig.host:forget "7"
+    assert.same({ "event_store" }, erasure.holders(rig, "Brown"))
+  end)
+
+  it("empties a retired saga by its number, if only the subject's stream has that number", function()
+    rig = erasure.start(database, PACKING)
+    stream("order", "12", 7, "Ann Brown", "a mug for Brown")
+    erasure.deploy(rig, "")
+    rig.host:forget "7"
+    assert.equal("{}", rig:value "SELECT state_json AS value FROM SAGA_INSTANCES")
+  end)
+
+  it("redacts the rejection of the subject's stream, but not that of another stream with its number", function()
+    rig = erasure.start(database, [[for _, kind in ipairs { "order", "parcel" } do
+      add(moontide.aggregate(kind) { apply = { Named = function() end },
+        commands = { Ship = function() return moontide.reject(kind .. " for Brown") end } })
+    end]])
+    for kind, customer in pairs { order = 7, parcel = 8 } do
+      stream(kind, "12", customer, "Brown")
+      rig.host:command(kind, "12", "Ship", {}, { id = "00000000-0000-7000-8000-00000000000" .. customer })
+    end
+    assert.same({}, unclear(rig.host:forget "7"))
+    assert.same({ {}, { "command_results" } },
+      { erasure.holders(rig, "order for Brown"), erasure.holders(rig, "parcel for Brown") })
+  end)
+end)
