@@ -6,6 +6,7 @@
 #include "app/deploy/plan_consumer.h"
 #include "app/deploy/plan_database.h"
 #include "app/deploy/plan_first_names.h"
+#include "app/deploy/plan_prefixes.h"
 #include "app/deploy/plan_sources.h"
 #include "app/deploy/plan_values.h"
 #include "app/deploy/undeclared.h"
@@ -306,6 +307,7 @@ static const struct {
     {.features = FEATURE_BEFORE_CONSUMERS},
     {.run = find_moves},
     {.run = plan_consumers},
+    {.run = plan_prefixes},
     {.run = undeclared_inspect},
     {.run = handover_inspect},
     {.run = plan_first_names},

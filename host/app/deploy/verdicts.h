@@ -30,6 +30,7 @@ enum verdict {
     X(NO_RENAME, "cannot-rename", REFUSE, REFUSE)                              \
     X(TABLE, "table", REFUSE, REFUSE)                                          \
     X(OLD_ROWS, "old-rows", REFUSE, REFUSE)                                    \
+    X(SHARED_TABLE, "shared-table", WARN, WARN)                                \
     X(UNSUBSCRIBED, "unsubscribed", REBUILD, REBUILD)                          \
     X(KEY, "key", REFUSE, REFUSE)                                              \
     X(KEY_CODE, "key-code", WARN, WARN)                                        \

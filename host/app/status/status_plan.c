@@ -10,11 +10,16 @@ static bool is_reported(const struct finding *f,
     case CHANGE_DECLARATION: /* the consumers' own problems and notes */
     case CHANGE_TOTALS:
     case CHANGE_STOPPED:
-    case CHANGE_TABLE:
     case CHANGE_STEP:
     case CHANGE_REMOVED:
     case CHANGE_NOT_CHECKED:
         return true;
+    case CHANGE_TABLE: /* a changed declaration alone would only halt */
+        for (size_t i = 0; i < report->nconsumers; i++)
+            if (report->consumers[i].table_problem != NULL &&
+                strcmp(report->consumers[i].name, f->name) == 0)
+                return true;
+        break;
     default:
         break;
     }

@@ -152,6 +152,9 @@ local CASES = {
   { "cannot-rename", PLAIN, 'totals("d", { renamed_from = "c", ' .. WIDER .. " })" },
   { "table", PLAIN, 'totals("c", { fields = { n = m.types.integer(), x = m.types.integer() } })', code = 78,
     status = "projection 'c' will be halted", unaccepted = { message = "projection 'c' would be halted" } },
+  { "table", PLAIN, 'totals("c", { fields = { n = m.types.integer(), x = m.types.text() } })', code = 78,
+    name = "the note of status", status = "the next start will be refused",
+    unaccepted = { message = "projection 'c' would be halted" } },
   { "old-rows", PLAIN, 'totals("d", { table = "c" })', code = 78 },
   { "unsubscribed", PLAIN .. ', totals("d", {})', PLAIN .. ', totals("d", { revision = 2 })',
     function(app) app:ok("unsubscribe", "d", "--force") end },
@@ -247,6 +250,7 @@ describe("the manual's table of changes", function()
     local covered = { routine = true, trigger = true, grants = true, ["optional-grants"] = true, spelling = true }
     covered["added-source"] = true -- spec/run/tenants_spec.lua has the databases for it
     covered.inputs = true -- inputs_spec.lua changes a setting and another file
+    covered["shared-table"] = true -- prefixes_spec.lua has two applications
     for _, case in ipairs(CASES) do
       covered[case[1]] = true
       if case.unchecked then covered["not-checked"] = true end
