@@ -93,7 +93,7 @@ dialect.each(function(database)
     end)
 
     it("run no handler of a listener whose leases were fenced, until it has checked them", function()
-      start()
+      start ', lease = { duration = "1h", rebalance = "10m" }' -- rebalancing would notice the fence first
       app.db:command "UPDATE PARTITION_OWNERSHIP SET generation = generation + 1 WHERE consumer_name = 'a'"
       local rows, ran = append()
       assert.same({ 4, 1 }, { rows, runs(ran, "a") })
