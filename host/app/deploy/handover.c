@@ -261,11 +261,28 @@ static enum status judge(struct taker *t, struct diag *diag)
     return status;
 }
 
+static bool may_be_rename(const struct move *move)
+{
+    return move->to->is_new && move->from->d == NULL &&
+           strcmp(move->from->name.type, move->to->name.type) == 0;
+}
+
+/* The giver with the obstacle may be another kind of consumer. */
+static const struct move *find_rename(const struct taker *t)
+{
+    if (may_be_rename(t->move))
+        return t->move;
+    for (size_t i = 0; i < t->moves->count; i++)
+        if (t->moves->list[i].to == t->party &&
+            may_be_rename(&t->moves->list[i]))
+            return &t->moves->list[i];
+    return NULL;
+}
+
 static const char *describe(const struct taker *t)
 {
     const struct party *from = t->move->from, *to = t->party;
-    const bool renames = to->is_new && from->d == NULL &&
-                         strcmp(from->name.type, to->name.type) == 0;
+    const struct move *renames = find_rename(t);
     struct buffer text = BUFFER_EMPTY;
     const char *result;
 
@@ -279,10 +296,10 @@ static const char *describe(const struct taker *t)
             : OBSTACLES[t->obstacle].reason);
     if (t->obstacle != NONE) {
         buffer_append_string(&text, t->may_halt ? ", so a start halts it" : "");
-        if (renames)
+        if (renames != NULL)
             buffer_printf(
                 &text, "; if it continues that work, set renamed_from = \"%s\"",
-                from->name.name);
+                renames->from->name.name);
         if (!t->may_halt || t->obstacle == REPEATS)
             buffer_printf(&text, "; %s", OBSTACLES[t->obstacle].remedy);
         if (t->obstacle == REPEATS && t->moves->release.newest == 0 &&

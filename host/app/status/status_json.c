@@ -300,7 +300,7 @@ static void parts_members(struct result *r, const struct status_report *report,
         const struct status_part *part = features[i]->status;
         void *zeros;
 
-        if (part == NULL || part->leads != leading)
+        if (part == NULL || part->members == NULL || part->leads != leading)
             continue;
         zeros = r->named != NULL ? mem_alloc(part->size) : NULL;
         part->members(r, zeros != NULL ? zeros : report->parts[i]);

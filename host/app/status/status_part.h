@@ -34,7 +34,8 @@ struct status_part {
     enum status (*read[STATUS_STAGES])(void *self,
                                        const struct status_reading *,
                                        struct diag *);
-    /** Adds members to the report's JSON. The context is the report. */
+    /** Adds members to the report's JSON, or is NULL. The context is the
+     * report. */
     void (*members)(struct result *r, const void *self);
     bool leads; /* its members precede `compaction` */
     void (*metrics)(const void *self, const struct status_report *,

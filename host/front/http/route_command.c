@@ -79,11 +79,11 @@ static void answer(void *arg, size_t index,
         else if (admin_problem_of_diag(diag) == PROBLEM_ID_REUSED &&
                  !admin_access_has(request, ADMIN_READ | ADMIN_EVENTS,
                                    TEXT_NONE))
-            admin_problem_as(
-                request, PROBLEM_ID_REUSED,
-                "the Idempotency-Key was used for another command "
-                "or aggregate; if this is a retry, the command has run and "
-                "must not be sent again; otherwise use a new key");
+            admin_problem_as(request, PROBLEM_ID_REUSED,
+                             "the Idempotency-Key was used for another command "
+                             "or aggregate, or with other arguments; if this "
+                             "is a retry, the command has run and "
+                             "must not be sent again; otherwise use a new key");
         else
             admin_fail(request, diag);
         return;

@@ -67,6 +67,13 @@ dialect.each(function(database)
       end)
     end
 
+    it("names the former name of each, if a listener and a saga of that type are renamed together", function()
+      apply('all("x", B), saga("s", "beginning")', "B")
+      local log = run('all("y", B), saga("t", "beginning")', 1)
+      assert.matches("listener 'y' takes [^\n]*renamed_from = %p+x%p", log)
+      assert.matches("saga 't' takes [^\n]*renamed_from = %p+s%p", log)
+    end)
+
     it("goes back to a listener that was unsubscribed", function()
       apply('now("x", A), now("y", B)', "B")
       apply('now("x", AB)', "B")

@@ -14,6 +14,15 @@ local PACKING = [[add(moontide.saga "packing" { id = function(event) return even
     saga:complete()
   end } })]]
 
+local CHASE = [[local function send(saga, _, ctx) ctx:publish("mail", "Line", { saga.state.name }) end
+add(moontide.saga %s id = function(event) return event.key end, starts = { "Named" }, deadlines = { late = send },
+  on = { Paid = send, Named = function(saga, event)
+    saga.state.name = event.payload.name
+    saga:deadline("late", "1m")
+  end } })]]
+
+local ID = "00000000-0000-7000-8000-00000000000"
+
 dialect.each(function(database)
   local rig
   after_each(function() rig:close() end)
@@ -47,7 +56,8 @@ dialect.each(function(database)
       stream("customer", "7", 7, name)
       stream("order", "7", 8, "Other", "Brown boots")
       local before = erasure.dump(rig).saga_instances
-      assert.same({ "sagas packing 1" }, unclear(rig.host:forget "7"))
+      local report = rig.host:forget "7"
+      assert.same({ { "sagas packing 1" }, part == "value" }, { erasure.summary(report.remaining), report.partial })
       assert.is_false(rig.host:forget("7", { accept = true }).partial)
       assert.equal(before, erasure.dump(rig).saga_instances)
     end)
@@ -59,6 +69,40 @@ dialect.each(function(database)
     stream("customer", "12", 12, "Other")
     rig.host:forget "7"
     assert.same({ "event_store" }, erasure.holders(rig, "Brown"))
+  end)
+
+  for case, renamed in pairs { ["its saga"] = '"chase" {', ["a renamed saga"] = '"dun" { renamed_from = "chase",' } do
+    it("empties the messages that " .. case .. " sent for a deadline or for another stream's event", function()
+      rig = erasure.start(database, MAIL .. CHASE:format '"chase" {')
+      for order, customer in pairs { ["1"] = 2, ["2"] = 1 } do
+        stream("order", order, customer, "Ann")
+        rig.host:advance(61)
+        rig:run()
+        rig:relay()
+        rig.host:append("payment", order, { moontide.event "Paid" })
+      end
+      erasure.deploy(rig, MAIL .. CHASE:format(renamed))
+      rig:relay()
+      rig.host:forget "2"
+      local payloads = {}
+      for i, row in ipairs(rig.host:query "SELECT payload FROM OUTBOX ORDER BY ordering_key") do
+        payloads[i] = row.payload
+      end
+      assert.same({ "{}", "{}", '["Ann"]', '["Ann"]' }, payloads)
+    end)
+  end
+
+  it("keeps the digest of another customer's command to an aggregate with the subject's number", function()
+    rig = erasure.start(database, [[add(moontide.aggregate "order" { apply = { Named = function() end },
+      commands = { Place = function(_, args) return moontide.event("Named", args) end } })]], { strict = true })
+    local function place(id, customer, name)
+      rig.host:command("order", id, "Place", { customer = customer, name = name }, { id = ID .. id })
+    end
+    place("1", 2, "Ann")
+    place("2", 1, "Bob")
+    rig.host:forget "2"
+    assert.equal(1, rig.app:count "MOONTIDE_COMMAND_DIGESTS")
+    assert.error_matches(function() place("2", 1, "Eve") end, "arguments")
   end)
 
   it("empties a retired saga by its number, if only the subject's stream has that number", function()
@@ -76,7 +120,7 @@ dialect.each(function(database)
     end]])
     for kind, customer in pairs { order = 7, parcel = 8 } do
       stream(kind, "12", customer, "Brown")
-      rig.host:command(kind, "12", "Ship", {}, { id = "00000000-0000-7000-8000-00000000000" .. customer })
+      rig.host:command(kind, "12", "Ship", {}, { id = ID .. customer })
     end
     assert.same({}, unclear(rig.host:forget "7"))
     assert.same({ {}, { "command_results" } },

@@ -6,30 +6,35 @@
 
 #define ERASED_REJECTION "{\"rejected\":{\"reason\":\"(erased)\"}}"
 
-/* A rejected command may quote data that never reached an event. A number is
- * often the id of unrelated aggregates too, so it needs the subject's events.
- */
-static enum status redact_rejections(struct erasure_work *work,
-                                     struct text subject, struct diag *diag)
+/* A number is often the id of unrelated aggregates too, so it names only the
+ * types that have an event of the subject. */
+static struct db_value own_types(struct erasure_work *work, struct text subject)
 {
-    struct application *app = work->app;
     const struct erasure_topic *topic = erasure_work_topic(work,
                                                            TOPIC_EVENT_STORE);
     struct text *types = arena_alloc(&work->arena,
                                      topic->count * sizeof(*types) + 1);
     size_t ntypes = 0;
-    int64_t count = 0;
-    enum status status;
 
     for (size_t i = 0; i < topic->count; i++)
         if (text_equal(topic->changes[i].before.aggregate_id, subject))
             types[ntypes++] = topic->changes[i].before.aggregate_type;
-    status = db_execute(
+    return db_texts(types, ntypes);
+}
+
+/* A rejected command may quote data that never reached an event. */
+static enum status redact_rejections(struct erasure_work *work,
+                                     struct text subject, struct diag *diag)
+{
+    struct application *app = work->app;
+    int64_t count = 0;
+    const enum status status = db_execute(
         app->db, catalog_sql(app->catalog, SQL_ERASURE_REJECTIONS),
         (struct db_value[]){db_text_value(subject), db_string(ERASED_REJECTION),
-                            db_texts(types, ntypes),
+                            own_types(work, subject),
                             db_integer(!erasure_work_is_number(subject))},
         4, &count, diag);
+
     erasure_work_erased(work, "command-results",
                         app->settings->names.table[TABLE_COMMAND_RESULTS], NULL,
                         count);
@@ -80,10 +85,13 @@ static enum status delete_digests(struct erasure_work *work,
         events[i] = arena_copy(&work->arena, buffer_text(&event));
     }
     buffer_free(&event);
-    status = db_execute(app->db, catalog_sql(app->catalog, SQL_ERASURE_DIGESTS),
-                        (struct db_value[]){db_text_value(subject),
-                                            db_texts(events, topic->count)},
-                        2, &count, diag);
+    status = db_execute(
+        app->db, catalog_sql(app->catalog, SQL_ERASURE_DIGESTS),
+        (struct db_value[]){db_text_value(subject),
+                            db_texts(events, topic->count),
+                            own_types(work, subject),
+                            db_integer(!erasure_work_is_number(subject))},
+        4, &count, diag);
     erasure_work_erased(work, "command-results", table, NULL, count);
     return status;
 }

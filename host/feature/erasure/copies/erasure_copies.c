@@ -150,6 +150,10 @@ static void find_owner(const struct search *s, struct copy *copy,
             work, place->owner == OF_SAGA ? copy->name : TEXT_NONE,
             copy->links[i]);
     }
+    /* A message of a deadline or a reply has no cause of the subject's. */
+    if (!owns && copy->origin == 0 &&
+        (place->table == TABLE_OUTBOX || place->table == TABLE_OUTBOX_DELAYS))
+        copy->origin = erasure_origins_of_sender(work, copy->columns[1]);
     named = erasure_owners_named(work, message.payload);
     copy->own = owns || ((copy->origin != 0 || named.as_whole) &&
                          !(copy->origin & ORIGIN_SHARED));
@@ -317,17 +321,18 @@ static void report_row(const struct search *s, const struct copy *copy,
 
     for (size_t i = 0; i < COLUMNS_MAX; i++)
         holds |= erased_values_any(work->values, copy->columns[i]);
-    if (reason == NULL && !holds && may_keep_word(s, copy)) {
-        entry.unclear = true;
-        entry.reason = "it holds a word of an erased value, but its key is a "
-                       "number that may be another person's; delete the row";
-    } else if (reason == NULL && !holds && may_hold_data(s->place, copy)) {
+    if (reason == NULL && !holds && may_hold_data(s->place, copy)) {
         entry.unclear = is_blind(s, copy);
         entry.advisory = (copy->origin & ORIGIN_PERSONAL) &&
                          s->place->owner != OF_NOTHING;
         if (entry.unclear || entry.advisory)
             entry.reason = entry.unclear ? ERASURE_BLIND "; delete the row"
                                          : DERIVED;
+    }
+    if (entry.reason == NULL && !holds && may_keep_word(s, copy)) {
+        entry.advisory = true;
+        entry.reason = "it holds a word of an erased value, but its key is a "
+                       "number that may be another person's";
     }
     if (reason == NULL && !holds && s->place->table == TABLE_OUTBOX &&
         (copy->origin & ORIGIN_PERSONAL) && !may_hold_data(s->place, copy)) {

@@ -253,3 +253,43 @@ unsigned erasure_origins_of(const struct erasure_work *work,
     arena_free(&scratch);
     return found == MAP_ABSENT ? 0 : (unsigned)found;
 }
+
+static bool read_member(struct text json, const char *name, struct buffer *out)
+{
+    struct text raw;
+
+    if (json.len == 0 || !json_find_scalar(json, text_of(name), &raw) ||
+        raw.data[0] != '"')
+        return false;
+    json_decode_string(json_first(raw), out);
+    return true;
+}
+
+static struct text current_name(const struct script *script, struct text saga)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(script, &count);
+
+    for (const struct declaration *d = list; d < list + count; d++)
+        for (size_t i = 0; d->kind == DECLARATION_SAGA && i < d->nrenamed_from;
+             i++)
+            if (text_equal(d->renamed_from[i], saga))
+                return text_of(d->name);
+    return saga;
+}
+
+unsigned erasure_origins_of_sender(const struct erasure_work *work,
+                                   struct text metadata)
+{
+    struct buffer type = BUFFER_EMPTY, id = BUFFER_EMPTY;
+    unsigned origin = 0;
+
+    if (read_member(metadata, "saga_type", &type) &&
+        read_member(metadata, "saga_id", &id))
+        origin = erasure_origins_of(
+            work, current_name(work->app->script, buffer_text(&type)),
+            buffer_text(&id));
+    buffer_free(&id);
+    buffer_free(&type);
+    return origin & ORIGIN_SHARED ? 0 : origin;
+}

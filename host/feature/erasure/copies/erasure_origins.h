@@ -27,4 +27,9 @@ unsigned erasure_origins_of(const struct erasure_work *work,
 /** Adds a typed event that stems from the subject's events. */
 void erasure_origins_add(struct erasure_work *work, struct text id);
 
+/** Returns the origin of the saga that a message's metadata names, unless other
+ * people share that saga. */
+unsigned erasure_origins_of_sender(const struct erasure_work *work,
+                                   struct text metadata);
+
 #endif

@@ -61,7 +61,7 @@ static const struct erasure_layout LAYOUTS[] = {
      {NULL, "saga_type", "saga_id"}, " value ", "delete the saga"},
     {"sagas", TABLE_SAGA_INSTANCES, KIND_SAGA,
      {"id", "saga_type", "saga_id", NULL, "state_json"}, " saga_id ",
-     "let the saga complete, or " DELETE},
+     "let an active saga complete, or " DELETE},
     {"delayed-messages", TABLE_OUTBOX_DELAYS, KIND_WORK,
      {"id", "outbox_route", "ordering_key", "causation_id", "payload",
       "metadata"}, " ordering_key ", DELETE},
