@@ -13,7 +13,7 @@ import time
 import uuid
 
 from campaigns import BUSY, UNAVAILABLE, Host, end_well
-from databases import DEADLINE, comes_true
+from databases import DEADLINE, comes_true, fail
 
 IDS = 40          # two of them tell one message
 WAIT = 0.8        # seconds from the start of a wave until its deadlines are due

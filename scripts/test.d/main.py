@@ -4,6 +4,7 @@ import argparse
 import concurrent.futures
 import contextlib
 import dataclasses
+import math
 import os
 import queue
 import signal
@@ -140,14 +141,18 @@ def run_job(free: queue.SimpleQueue[Lane], job: Job) -> Outcome:
 
 def run_together(pool: concurrent.futures.Executor, free: queue.SimpleQueue[Lane],
                  jobs: list[Job]) -> list[tuple[Job, Outcome]]:
-    """Runs one campaign per core at most. More would starve their hosts, whose leases are short."""
     lanes, cores = free.qsize(), len(os.sched_getaffinity(0))
+
+    def width(job: Job) -> int:
+        """A campaign takes all lanes of a core, or its hosts would keep losing their leases."""
+        return math.ceil(lanes / cores) if job.is_campaign else 1
+
     waiting, results = list(jobs), []
     running: dict[concurrent.futures.Future[Outcome], Job] = {}
     while waiting or running:
-        crowded = sum(job.is_campaign for job in running.values()) >= cores
-        job = next((job for job in waiting if not (crowded and job.is_campaign)), None)
-        if job is not None and len(running) < lanes:
+        room = lanes - sum(map(width, running.values()))
+        job = next((job for job in waiting if width(job) <= room), None)
+        if job is not None:
             waiting.remove(job)
             running[pool.submit(run_job, free, job)] = job
         else:
