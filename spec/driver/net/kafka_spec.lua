@@ -54,17 +54,21 @@ describe("Kafka", function()
     assert.equal("3 4 5", t.inbox:payloads())
   end)
 
-  it("reads a topic that is created long after its deletion #slow", function()
-    t.inbox:declare(t.inbox.BY_POSITION)
-    t.inbox:send(1, 2)
-    local host = t.inbox:start()
-    t.inbox:await("stored", 2)
-    t.server:delete(t.topic)
-    process.wait_until(function() return host:err():find "cannot receive" end, 60, "the outage")
-    t.server:topic(t.topic)
-    t.inbox:send(3, 4)
-    t.inbox:await("stored", 4)
-  end)
+  -- The client learns of a partition's end only when a fetch has waited in vain.
+  for state, wait in pairs { idle = 10, ["catching up"] = 2000 } do
+    it("reads a topic that is created long after its deletion, which found the inbox " .. state .. " #slow", function()
+      t.app:configure(t.server:config(nil, '["fetch.wait.max.ms"] = ' .. wait))
+      t.inbox:declare(t.inbox.BY_POSITION)
+      t.inbox:send(1, 2)
+      local host = t.inbox:start()
+      t.inbox:await("stored", 2)
+      t.server:delete(t.topic)
+      process.wait_until(function() return host:err():find "cannot receive" end, 60, "the outage")
+      t.server:topic(t.topic)
+      t.inbox:send(3, 4)
+      t.inbox:await("stored", 4)
+    end)
+  end
 
   for _, strategy in ipairs { "range", "cooperative-sticky" } do
     it("shares a topic among workers that come and go, with the strategy " .. strategy .. " #slow", function()

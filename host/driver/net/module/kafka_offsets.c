@@ -116,6 +116,10 @@ static rd_kafka_topic_partition_list_t *all_partitions(struct kafka *kafka)
 
     if (rd_kafka_metadata(kafka->probe, 0, kafka->topic, &metadata, ASK_MS))
         return NULL;
+    /* Only a new subscription reliably reports that its topic is missing. */
+    if (metadata->topic_cnt == 1 && kafka->partition_count > 0 &&
+        metadata->topics->err == RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART)
+        kafka->stale = true;
     if (metadata->topic_cnt == 1 && metadata->topics->partition_cnt > 0) {
         list = rd_kafka_topic_partition_list_new(1);
         rd_kafka_topic_partition_list_add_range(

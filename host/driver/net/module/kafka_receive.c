@@ -149,10 +149,14 @@ enum status kafka_receive(void *session, struct transport_receipt *receipt,
     if (status == STATUS_OK && receipt->count == 0)
         status = kafka_acknowledge(
             kafka, clock_monotonic() + CONNECTOR_CONNECT_US, diag);
-    receipt->restart = kafka->stale;
     receipt->catching_up = !kafka->assigned;
     for (size_t i = 0; i < kafka->partition_count; i++)
         receipt->catching_up |= !kafka->partitions[i].at_end;
+    /* A deleted partition never reaches its end, so no measurement follows. */
+    if (status == STATUS_OK && receipt->count == 0 && receipt->catching_up &&
+        kafka->assigned)
+        status = kafka_confirm(kafka, diag);
+    receipt->restart = kafka->stale;
     return status;
 }
 
