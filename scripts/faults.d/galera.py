@@ -18,7 +18,8 @@ import proxy
 from campaigns import Host, Readiness, end_well, kill
 from databases import DEADLINE, ROOT, Mysql, Session, comes_true, wait_until
 from failover import TABLES, WITNESSES, Clients, Rule, judge_data, port_in
-from replicas import Node, free_port
+from ports import free_port
+from replicas import Node
 
 NODES = 3
 # The lease outlasts the five seconds in which the cluster waits for a dead node.

@@ -11,7 +11,8 @@ from typing import Any
 import proxy
 from databases import DEADLINE, ROOT, Mysql, wait_until
 from processes import Tracked
-from replicas import Node, Pair, PostgresPair, free_port
+from ports import free_port
+from replicas import Node, Pair, PostgresPair
 
 
 class PatroniNode(Node):

@@ -5,19 +5,14 @@ import os
 import pathlib
 import shutil
 import signal
-import socket
 import subprocess
 import tempfile
 from typing import Any
 
 import proxy
 from databases import Mysql, Postgres, Session, fail, wait_until
+from ports import free_port
 from processes import Tracked
-
-
-def free_port() -> int:
-    with socket.create_server(("127.0.0.1", 0)) as probe:
-        return int(probe.getsockname()[1])
 
 
 class Node:

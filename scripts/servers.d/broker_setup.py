@@ -4,13 +4,15 @@ Every broker listens on loopback only. NAME_URL is not encrypted. NAME_TLS_URL u
 a certificate that is valid for `localhost` only, and the user `asked` with the password `secret`.
 """
 import os
-import socket
 import subprocess
 import sys
 from dataclasses import dataclass, field
 from pathlib import Path
 
 from downloads import fetch
+
+sys.path.append(str(Path(__file__).resolve().parent.parent / "lib"))
+from ports import free_ports  # noqa: E402
 
 LOGIN = "asked:secret@localhost"
 
@@ -23,14 +25,6 @@ class Setup:
     tls_url: str
     environment: dict[str, str] = field(default_factory=dict)
     finish: list[str] = field(default_factory=list)  # a command to run after each start
-
-
-def free_ports(count: int) -> list[int]:
-    listeners = [socket.create_server(("127.0.0.1", 0)) for _ in range(count)]
-    ports = [listener.getsockname()[1] for listener in listeners]
-    for listener in listeners:
-        listener.close()
-    return ports
 
 
 def write(path: Path, text: str) -> str:

@@ -5,7 +5,6 @@ import os
 import pathlib
 import re
 import shutil
-import socket
 import subprocess
 import tempfile
 import time
@@ -83,9 +82,7 @@ class Pooler:
 
     def __init__(self, folder, server_url):
         server = urllib.parse.urlsplit(server_url)
-        with socket.socket() as free:
-            free.bind(("127.0.0.1", 0))
-            port = free.getsockname()[1]
+        port = int(subprocess.check_output(["python3", ROOT / "scripts/lib/ports.py"]))
         self.url = f"postgresql://moontide@127.0.0.1:{port}/postgres"
         self.folder, self.process = pathlib.Path(folder), None
         (self.folder / "pgbouncer.ini").write_text(f"""[databases]

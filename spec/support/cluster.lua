@@ -52,10 +52,7 @@ local function place(folder, user, name)
 end
 
 function cluster.free_port()
-  return tonumber(command [[python3 -c 'import socket
-s = socket.socket()
-s.bind(("127.0.0.1", 0))
-print(s.getsockname()[1])']])
+  return tonumber(command("python3 " .. process.quote(source "scripts/lib/ports.py")))
 end
 
 local Server = {}

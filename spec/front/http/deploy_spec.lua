@@ -2,11 +2,11 @@
 -- Tags: #wide
 local application = require "spec.support.application"
 local await = require "spec.support.await"
+local cluster = require "spec.support.cluster"
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"
 local http = require "spec.support.http"
 local process = require "spec.support.process"
-local socket = require "socket"
 local yaml = require "lyaml"
 
 local function example(name) return process.read_file(folder.source("examples/deploy/" .. name)) end
@@ -50,9 +50,7 @@ describe("the deployment example", function()
     app = application.new { database = dialect.sqlite(), config = 'admin = { token = "example-token" }',
       handlers = { ["a.lua"] = http.HANDLERS } }
     local api = http.serve(app)
-    local free = assert(socket.bind("127.0.0.1", 0))
-    local address = "127.0.0.1:" .. select(2, free:getsockname())
-    free:close()
+    local address = "127.0.0.1:" .. cluster.free_port()
     assert.equal(0, app:shell([[openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=spec \
       -addext subjectAltName=IP:127.0.0.1 -keyout key.pem -out certificate.pem]]).code)
     local site = example("nginx.conf"):gsub("7780", api.port):gsub("443", address):gsub("/etc/moontide/", "")
