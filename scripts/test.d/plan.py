@@ -98,6 +98,10 @@ def check(full: bool, log: Log) -> Outcome:
     return count_summary(*log.run(["scripts/check", *["--quick"] * (not full)], limit=LONG_LIMIT))
 
 
+def package(full: bool, log: Log) -> Outcome:
+    return script("scripts/package --check", log) if full else log.succeeds("scripts/package")
+
+
 def mutants(log: Log) -> Outcome:
     return count_summary(*log.run(["scripts/mutants"], limit=MUTANTS_SECONDS))
 
@@ -198,7 +202,7 @@ def jobs(full: bool) -> Iterator[Job]:
     yield quick("simulate", "", partial(script, "scripts/simulate"),
                 targets=("product", "simulator"))
     yield wide("every-file", "", specs.every_file_runs)
-    yield Job("package", "", partial(script, "scripts/package --check"))
+    yield wide("package", "", partial(package, full), alone=not full)
     for name in ("debian13", "arm64"):
         yield Job("platforms", name, partial(platform, name), alone=True, tools=("roots",))
     if not WITHOUT_CONDA:
