@@ -105,6 +105,21 @@ dialect.each(function(database)
     assert.error_matches(function() place("2", 1, "Eve") end, "arguments")
   end)
 
+  for place, entry in pairs { key = "saga.state[id] = { name = p.name }",
+    member = "saga.state.all = saga.state.all or {}; table.insert(saga.state.all, { buyer = id, name = p.name })" } do
+    it("stays open for a shared saga that has the subject's ambiguous number only as a " .. place, function()
+      rig = erasure.start(database, ([[add(moontide.saga "round" { id = function() return "all" end,
+        starts = { "Named" }, on = { Named = function(saga, event)
+          local p, id = event.payload, tostring(event.payload.customer)
+          %s
+          if id == "8" then saga:complete() end
+        end } })]]):format(entry))
+      stream("customer", "7", 7, "Ann")
+      stream("order", "7", 8, "Ann")
+      assert.same({ "sagas round 1" }, unclear(rig.host:forget "7"))
+    end)
+  end
+
   it("empties a retired saga by its number, if only the subject's stream has that number", function()
     rig = erasure.start(database, PACKING)
     stream("order", "12", 7, "Ann Brown", "a mug for Brown")
