@@ -205,6 +205,23 @@ dialect.only("postgres", function()
       assert.equal(0, app:count "CONSUMERS WHERE consumer_name = 'other'")
     end)
 
+    it("a host repeats a rename before it gives the former table's name to a new projection", function()
+      local EMPTY = 'return require("moontide").projection %s on = { Unused = function() end } }'
+      app:write("handlers/other.lua", EMPTY:format '"prior" {')
+      app:ok("run", "--until-idle")
+      local copy = outage.copy(app)
+      function restore()
+        app.db:execute "DROP TABLE prior; CREATE TABLE prior (n INT PRIMARY KEY)" -- the copy drops its key by name
+        copy()
+      end
+      app:write("handlers/other.lua", EMPTY:format '"other" { renamed_from = "prior",')
+      app:ok("run", "--until-idle")
+      deploy("handlers/heir.lua", EMPTY:format '"heir" { table = "prior",')
+      fail_over()
+      await(host, function() return app:count "CONSUMERS WHERE consumer_name IN ('heir', 'other')" == 2 end)
+      assert.same({ 0, 0 }, { app:count "prior", app:count "other" })
+    end)
+
     it("a host repeats the rename of a listener instead of its effects", function()
       local function named(head)
         return ([[return require("moontide").listener %s start = "beginning",
