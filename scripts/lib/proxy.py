@@ -363,7 +363,8 @@ class Proxy:
         self.away = False # the server is gone, as it looks from here
         self.listener = socket.create_server(("127.0.0.1", 0))
         self.port = self.listener.getsockname()[1]
-        threading.Thread(target=self.accept, daemon=True).start()
+        self.acceptor = threading.Thread(target=self.accept, daemon=True)
+        self.acceptor.start()
 
     def accept(self):
         while True:
@@ -421,6 +422,10 @@ class Proxy:
         self.cut_all()
 
     def close(self):
+        # A waiting accept() would survive close(), and could resume on the next proxy's socket.
+        if self.acceptor.is_alive():
+            self.listener.shutdown(socket.SHUT_RDWR)
+            self.acceptor.join()
         self.listener.close()
         self.cut_all()
 
