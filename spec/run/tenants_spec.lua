@@ -66,6 +66,10 @@ dialect.servers(function(database)
       declare()
       host = await.running(report, "run")
       await_total(3)
+      if database.name == "postgres" then -- a host that has just started has few connections too
+        await.value(host, report.db, [[SELECT least(count(*), 1) FROM pg_stat_activity
+          WHERE query ~ '(t[.]high_water_mark.*){3}']], 1)
+      end
       await.few_connections(host, tenants[1].url, 2 + 4) -- with those to its own database
       for i, app in ipairs(tenants) do
         order(app)
