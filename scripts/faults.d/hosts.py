@@ -452,8 +452,14 @@ class Campaign:
             self.proxy.close()
 
     def is_drained(self):
+        """Each consumer has its own leases and retries, so any of them may finish last."""
         return comes_true(lambda: applied(self.database) >= self.writer.count,
-                          DRAIN_DEADLINE)
+                          DRAIN_DEADLINE) and comes_true(self.models_caught_up, DRAIN_DEADLINE)
+
+    def models_caught_up(self) -> bool:
+        """Looks only at each key's last event, so that a wrong count fails without a wait."""
+        return dict(self.database.query("SELECT read_model_id, last FROM things")) == dict(
+            self.writer.last)
 
     # --- the proof -------------------------------------------------------------------
 
@@ -533,13 +539,12 @@ class Campaign:
         self.judge_models(rule)
 
     def judge_models(self, rule):
-        wrong = self.database.query(
-            "SELECT read_model_id FROM things WHERE disorder <> 0")
-        models = {key: (count, last) for key, count, last in self.database.query(
-            "SELECT read_model_id, count, last FROM things")}
-        rule("read models equal a serial run",
-             not wrong and models == {key: (n, n) for key, n in self.writer.last.items()},
-             str(wrong[:3]))
+        found = {key: state for key, *state in self.database.query(
+            "SELECT read_model_id, count, last, disorder FROM things")}
+        wanted = {key: [n, n, 0] for key, n in self.writer.last.items()}
+        wrong = [f"{key} is {found.get(key)}, not {wanted.get(key)}"
+                 for key in sorted(found | wanted) if found.get(key) != wanted.get(key)]
+        rule("read models equal a serial run", not wrong, "; ".join(wrong[:3]))
 
 
 def run(rule, program, folder, database, chance, count):

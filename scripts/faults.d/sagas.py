@@ -34,12 +34,13 @@ class Campaign(hosts.Campaign):
     def missing(self):
         return super().missing() or self.races.missing()
 
+    def models_caught_up(self) -> bool:
+        """No deadline waits: each is due at once."""
+        return not self.database.query("SELECT 1 FROM SAGA_DEADLINES LIMIT 1")
+
     def is_drained(self):
-        """Applied, and no deadline waits: each is due at once."""
-        return super().is_drained() and comes_true(
-            lambda: self.database.query("SELECT count(*) FROM SAGA_DEADLINES")[0][0] == 0,
-            DRAIN_DEADLINE) and self.races.is_over() and comes_true(
-                self.shipments.is_over, DRAIN_DEADLINE)
+        return super().is_drained() and self.races.is_over() and comes_true(
+            self.shipments.is_over, DRAIN_DEADLINE)
 
     def captured(self, event_type):
         rows = self.database.query(
