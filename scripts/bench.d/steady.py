@@ -6,7 +6,6 @@ import json
 import os
 import pathlib
 import shutil
-import socket
 import statistics
 import subprocess
 import tempfile
@@ -17,6 +16,7 @@ from live import Running
 from steady_clients import STREAMS, TYPES
 
 CLIENTS = ["/usr/bin/python3", pathlib.Path(__file__).with_name("steady_clients.py")]
+FREE_PORT = ["python3", str(pathlib.Path(__file__).parents[1] / "lib/ports.py")]
 PROJECTIONS, FAST, SLOW = 50, 200, 20  # the rates are events per second
 WARM_UP, WINDOW = 4, 8  # seconds
 HISTORY = 100_000  # older events that only p0 reads, to make its rebuild long
@@ -114,8 +114,7 @@ def warmed_up(bench: Any, db: Any, name: str, command: list[Any] | None = None) 
 def recording_server(bench: Any, statements: bool = True) -> Iterator[tuple[Any, int]]:
     """Yields a durable server that records commit times and statements, and its pid."""
     programs = pathlib.Path(bench.must(["pg_config", "--bindir"]).strip())
-    with socket.create_server(("127.0.0.1", 0)) as free:
-        port = free.getsockname()[1]
+    port = int(subprocess.check_output(FREE_PORT))
     with tempfile.TemporaryDirectory(prefix="moontide-steady.") as folder:
         how: dict[str, Any] = {"cwd": folder, "env": {**os.environ, "PGDATA": f"{folder}/data"}}
         if os.geteuid() == 0:

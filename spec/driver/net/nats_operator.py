@@ -14,6 +14,7 @@ from pathlib import Path
 # The first five bits of an NKey's text say what it is.
 OPERATOR, ACCOUNT, USER, SEED = 14, 0, 20, 18
 PKCS8_ED25519 = bytes.fromhex("302e020100300506032b657004220420")
+FREE_PORT = ["python3", Path(__file__).resolve().parents[3] / "scripts/lib/ports.py"]
 UNLIMITED = {"subs": -1, "data": -1, "payload": -1}
 
 
@@ -58,8 +59,7 @@ def main():
     refusing = socket.socket()
     refusing.bind(("127.0.0.1", 0))
     refusing.set_inheritable(True)
-    with socket.create_server(("127.0.0.1", 0)) as free:
-        port = free.getsockname()[1]
+    port = int(subprocess.check_output(FREE_PORT))
     limits = {"conn": -1, "wildcards": True, **UNLIMITED}
     Path("operator.conf").write_text(json.dumps({
         "listen": f"127.0.0.1:{port}", "operator": operator.issue(operator, type="operator"),
