@@ -120,6 +120,38 @@ dialect.each(function(database)
     end)
   end
 
+  describe("a shared read model, in the members of older code,", function()
+    local SALES = [[add(moontide.projection "sales" { key = function() return "all" end, topic = true,
+      on = { Named = function(state, event)
+        local p = event.payload
+        state.all = state.all or {}
+        table.insert(state.all, { order = event.key, %s })
+      end } })]]
+
+    -- Customers 7 and 8 each name an order, and 7 is forgotten.
+    local function forget(members, own, other)
+      rig = erasure.start(database, SALES:format(members .. "name = p.name"))
+      stream("order", own, 7, "Ann")
+      stream("order", other, 8, "Ann")
+      erasure.deploy(rig, SALES:format(members))
+      local partial = rig.host:forget("7").partial
+      local all = moontide.json.decode(rig:value "SELECT state AS value FROM sales").all
+      return { all[1].name, all[2].name, partial }
+    end
+
+    it("keeps the name in a namesake's order that has the subject's number", function()
+      assert.same({ "Ann", "Ann", true }, forget("", "12", "7"))
+    end)
+
+    it("stays open for the subject's name in a joint order that has the namesake's number", function()
+      assert.same({ "Ann", "Ann", true }, forget("", "8", "8"))
+    end)
+
+    it("tells the two apart by the customer's member", function()
+      assert.same({ "***", "Ann", false }, forget("customer = p.customer, ", "12", "13"))
+    end)
+  end)
+
   it("empties a retired saga by its number, if only the subject's stream has that number", function()
     rig = erasure.start(database, PACKING)
     stream("order", "12", 7, "Ann Brown", "a mug for Brown")

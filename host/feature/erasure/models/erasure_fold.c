@@ -427,7 +427,9 @@ static void free_merges(struct folding *f)
 static enum status run_once(struct folding *f, struct diag *diag)
 {
     const size_t count = f->fold->count;
-    struct arena *arena = &f->fold->work->arena;
+    struct erasure_work *work = f->fold->work;
+    struct arena *arena = &work->arena;
+    const bool owns_id = erasure_work_owns(work, work->subject->value);
     struct failure ignored;
     bool settled;
     enum status status;
@@ -436,8 +438,9 @@ static enum status run_once(struct folding *f, struct diag *diag)
     f->merges = mem_alloc(count * sizeof(*f->merges));
     for (size_t i = 0; i < count; i++)
         f->merges[i] = (struct erasure_merge){.arena = arena,
-                                              .subject = f->fold->work->subject,
-                                              .values = f->fold->work->values,
+                                              .subject = work->subject,
+                                              .values = work->values,
+                                              .owns_id = owns_id,
                                               .own.arena = arena,
                                               .shared.arena = arena,
                                               .sole = true,

@@ -15,6 +15,7 @@ struct member {
 struct scope {
     const struct erasure_merge *merge;
     bool subject, other;
+    bool sure;   /* one id is more than a number that anything could have */
     bool peer;   /* it appears to be another person's */
     bool nested; /* an id at the top may be only that of the latest person */
 };
@@ -104,11 +105,14 @@ static void take_id(void *arg, struct text id, bool tagged)
 {
     struct scope *s = arg;
 
-    if (event_rewrite_is_subject(s->merge->subject, id))
+    if (event_rewrite_is_subject(s->merge->subject, id)) {
         s->subject = true;
-    else
-        s->other |= (tagged && !erased_values_any(s->merge->values, id)) ||
-                    map_get(&s->merge->people, id) != MAP_ABSENT;
+        s->sure |= tagged || s->merge->owns_id;
+    } else if ((tagged && !erased_values_any(s->merge->values, id)) ||
+               map_get(&s->merge->people, id) != MAP_ABSENT) {
+        s->other = true;
+        s->sure |= tagged || !erasure_work_is_number(id);
+    }
 }
 
 static void narrow(struct merging *m, struct text name, struct json_value part,
@@ -129,6 +133,12 @@ static bool in_own_part(const struct merging *m)
     return m->scope.subject && !m->scope.other && !m->scope.peer;
 }
 
+/* Whether the ids alone, without a fold, make the part the subject's. */
+static bool is_surely_own(const struct merging *m)
+{
+    return in_own_part(m) && m->scope.nested && m->scope.sure;
+}
+
 static bool in_other_part(const struct merging *m)
 {
     return m->scope.other && !m->scope.subject && m->scope.nested;
@@ -138,9 +148,8 @@ static bool in_other_part(const struct merging *m)
 static struct text redact(const struct merging *m, struct json_value stored)
 {
     const struct erasure_merge *merge = m->merge;
-    const struct erased_values *own = in_own_part(m) && m->scope.nested
-                                          ? merge->values
-                                          : &merge->own;
+    const struct erased_values *own = is_surely_own(m) ? merge->values
+                                                       : &merge->own;
 
     if (in_other_part(m) || m->scope.peer)
         return stored.raw;
@@ -272,7 +281,7 @@ static bool may_derive(const struct erasure_merge *merge, struct member v,
 /* Whether a member that no fold explains owes nothing to an erased value. */
 static bool is_unrelated(const struct merging *m, struct json_value stored)
 {
-    if (in_other_part(m) && (m->earlier || !m->merge->blind))
+    if (in_other_part(m) && m->scope.sure && (m->earlier || !m->merge->blind))
         return !erased_values_any(&m->merge->own, stored.raw);
     return stored.kind == JSON_STRING &&
            event_rewrite_is_subject(
@@ -292,8 +301,8 @@ static struct text merge_leaf(struct merging *m, struct member v)
     struct text out;
 
     if (!is_same(v.original, v.erased)) {
-        if (is_copy(merge, v) || (in_own_part(m) && m->scope.nested &&
-                                  erased_values_is(&merge->shared, v.stored)))
+        if (is_copy(merge, v) ||
+            (is_surely_own(m) && erased_values_is(&merge->shared, v.stored)))
             return v.erased.raw;
         conflict(m);
         return v.stored.raw;
@@ -500,7 +509,6 @@ struct erasure_merged erasure_merge_state(struct erasure_merge *merge,
 
 void erasure_merge_free(struct erasure_merge *merge)
 {
-
     map_free(&merge->steps);
     map_free(&merge->people);
 }

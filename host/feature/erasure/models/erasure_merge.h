@@ -18,12 +18,13 @@ struct erasure_step {
     bool varies; /* it also had another result, as another person's value */
 };
 
-/** What the folds of one read model have shown. Set the arenas, `subject` and
- * `values`, and zero the rest. */
+/** What the folds of one read model have shown. Set the arenas, `subject`,
+ * `values` and `owns_id`, and zero the rest. */
 struct erasure_merge {
     struct arena *arena;
     const struct erasure_subject *subject;
     const struct erased_values *values;
+    bool owns_id;      /* the subject's id is not an ambiguous number */
     struct map people; /* the ids of the others whose events were folded */
     /* The erased values, divided by whether other data of the row has them. */
     struct erased_values own, shared;
