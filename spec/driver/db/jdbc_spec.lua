@@ -89,6 +89,19 @@ dialect.jdbc(function(database)
     end)
   end
 
+  it("keeps its connection while the table of a rarely used statement is missing", function()
+    local COUNT = "SELECT count(*) FROM rare"
+    app.db:execute "CREATE TABLE rare (id INTEGER)"
+    local session = jdbc_session.open(app.db.url)
+    finally(function() session:close() end)
+    session:run(COUNT)
+    for n = 1, 100 do session:run("VALUES " .. n) end -- H2's server remembers only 64 statements
+    app.db:execute "ALTER TABLE rare RENAME TO away"
+    for _ = 1, 2 do assert.error_matches(function() session:run(COUNT) end, "not found") end
+    app.db:execute "ALTER TABLE away RENAME TO rare"
+    assert.equal("0", session:run(COUNT)[1][1])
+  end)
+
   local function refusal(url)
     local refused = app:moontide("schema", "upgrade", "--database", url)
     assert.equal(78, refused.code, refused.err)

@@ -161,6 +161,18 @@ final class Statements {
         T run(Plan plan) throws SQLException;
     }
 
+    /** H2's driver silently prepares an old statement again. If that fails, its next use looks like a lost connection. */
+    private void discard(Key key) {
+        Plan plan = plans.remove(key);
+
+        try {
+            if (plan != null)
+                plan.statement.close();
+        } catch (SQLException lost) {
+            // The caller reports the statement's own failure.
+        }
+    }
+
     private <T> T attempt(Sql sql, String[] types, Action<T> action) throws SQLException, Failure {
         for (boolean again = false;; again = true) {
             try {
@@ -169,6 +181,7 @@ final class Statements {
                 running = plan.statement;
                 return action.run(plan);
             } catch (SQLException failure) {
+                discard(new Key(sql, Arrays.asList(types)));
                 if (again || !INVALID.equals(failure.getSQLState()))
                     throw failure;
                 clear();
