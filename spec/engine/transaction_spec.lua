@@ -7,9 +7,11 @@ local process = require "spec.support.process"
 
 local SIZES = { 255, 0, 65536, 7, 1048576, 1, 256, 65535, 8, 3145728, 9 }
 
--- Compares its input and the table's content with the expected values.
+-- Compares its input and the table's content with the expected values. It retries, because a halt would leave
+-- out the messages that a slow batch has not reached.
 local READER = kit.LEDGER .. [[
-return moontide.sql_projection "reads" { tables = "sql/ledger.sql", on = {
+return moontide.sql_projection "reads" { tables = "sql/ledger.sql",
+  retry = { attempts = 2, delay = "1h", max_delay = "1h", jitter = 0 }, on = {
   ["spec.Put"] = function(event, ctx)
     local p = event.payload
     assert(p.text == p.c:rep(p.n), "the payload is another one")
@@ -48,6 +50,7 @@ dialect.each(function(database)
       for _, row in ipairs(rows) do assert.matches("read it again", row.reason, 1, true) end
       rig:script(READER:format "")
       rig:reopen()
+      rig.host:advance "2h"
       rig:run()
       assert.same({}, rig:undelivered())
       assert.same(wanted, rig:ledger())
