@@ -6,6 +6,7 @@ local folder = require "spec.support.folder"
 local jdbc_session = require "spec.support.jdbc_session"
 local lfs = require "lfs"
 local process = require "spec.support.process"
+local testing = require "moontide.testing"
 
 local HANDLER = [[
 local moontide = require "moontide"
@@ -100,6 +101,21 @@ dialect.jdbc(function(database)
     for _ = 1, 2 do assert.error_matches(function() session:run(COUNT) end, "not found") end
     app.db:execute "ALTER TABLE away RENAME TO rare"
     assert.equal("0", session:run(COUNT)[1][1])
+  end)
+
+  it("applies each run's own order and limit to a branch of a union", function()
+    app.db:execute "CREATE TABLE numbers (n INTEGER PRIMARY KEY); INSERT INTO numbers VALUES (1), (2), (3)"
+    local host = testing.host { app = app.path, database = app.db.url }
+    finally(function() host:close() end)
+    for tail, wanted in pairs { ["n LIMIT ?"] = { "1", "12" }, ["n LIMIT 1 OFFSET ?"] = { "2", "3" },
+      ["abs(n - ?) LIMIT 1"] = { "1", "2" } } do
+      local sql = ("(SELECT n FROM numbers ORDER BY %s) UNION ALL SELECT n FROM numbers WHERE n < 0"):format(tail)
+      local found = { "", "" }
+      for value = 1, 2 do
+        for _, row in ipairs(host:query(sql, value)) do found[value] = found[value] .. row.n end
+      end
+      assert.same(wanted, found, tail)
+    end
   end)
 
   local function refusal(url)

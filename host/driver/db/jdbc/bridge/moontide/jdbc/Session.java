@@ -180,7 +180,7 @@ final class Session {
             throw new Failure(Kind.CONFIG, "an embedded database works only in specs, because each process would open "
                 + "its own; start a server and use jdbc:h2:tcp://HOST/NAME or jdbc:hsqldb:hsql://HOST/NAME");
         Connection opened = address.connect(jar, Math.max(1, lockWaitUs / 1000));
-        statements = new Statements(opened, clock, engine.canceller(opened, () -> address.connect(jar, 1)));
+        statements = new Statements(engine, opened, clock, engine.canceller(opened, () -> address.connect(jar, 1)));
         lock = new WriteLock(address, opened, statements, clock);
         db = opened;
         List<String> unsafe = (flags & FOREIGN) != 0 ? List.of() : engine.corrections(db, !address.embedded);

@@ -28,6 +28,8 @@ final class Sql {
     private static final Set<String> TYPING = Set.of("=", "<", ">", "<=", ">=", "<>", "!=", "LIKE", "LIMIT", "OFFSET");
     private static final Set<String> AFTER_COLUMNS = Set.of("FROM", ")", "WHERE", "UNION", "EXCEPT", "INTERSECT",
         "ORDER", "LIMIT");
+    private static final Set<String> SET_OPERATORS = Set.of("UNION", "EXCEPT", "MINUS", "INTERSECT");
+    private static final Set<String> TAILS = Set.of("ORDER", "LIMIT", "OFFSET", "FETCH");
     private static final Set<String> ARITHMETIC = Set.of("+", "-", "*", "/", "||");
     private static final Set<String> NUMERIC = Set.of("+", "-", "*", "/");
     private static final Pattern DECIMAL = Pattern.compile("[-+]?\\d+(\\.\\d+)?");
@@ -186,6 +188,19 @@ final class Sql {
             if (writesAt(i))
                 return true;
         return false;
+    }
+
+    /** Whether a parameter may order or limit one branch of a UNION or a similar operation. */
+    boolean limitsBranch() {
+        boolean combines = false, inTail = false, found = false;
+
+        for (int i = 0, depth = 0; i < size(); i++) {
+            depth += word(i).equals("(") ? 1 : word(i).equals(")") ? -1 : 0;
+            combines |= SET_OPERATORS.contains(word(i));
+            inTail = depth > 0 && (inTail || TAILS.contains(word(i)));
+            found |= inTail && parameter(i) > 0;
+        }
+        return combines && found;
     }
 
     /** Whether it is DDL or another command that can commit. */

@@ -32,6 +32,7 @@ final class Statements {
 
     private record Plan(PreparedStatement statement, int[] order, Target[] targets) {}
 
+    private final Engine engine;
     private final Connection db;
     private final Clock clock;
     private final Engine.Canceller canceller;
@@ -39,7 +40,8 @@ final class Statements {
     private volatile Statement running;
     private long prepared;
 
-    Statements(Connection db, Clock clock, Engine.Canceller canceller) {
+    Statements(Engine engine, Connection db, Clock clock, Engine.Canceller canceller) {
+        this.engine = engine;
         this.db = db;
         this.clock = clock;
         this.canceller = canceller;
@@ -161,15 +163,14 @@ final class Statements {
         T run(Plan plan) throws SQLException;
     }
 
-    /** H2's driver silently prepares an old statement again. If that fails, its next use looks like a lost connection. */
-    private void discard(Key key) {
-        Plan plan = plans.remove(key);
+    private void discard(Sql sql, String[] types) {
+        Plan plan = plans.remove(new Key(sql, Arrays.asList(types)));
 
         try {
             if (plan != null)
                 plan.statement.close();
         } catch (SQLException lost) {
-            // The caller reports the statement's own failure.
+            // The next use of the connection reports that.
         }
     }
 
@@ -181,7 +182,8 @@ final class Statements {
                 running = plan.statement;
                 return action.run(plan);
             } catch (SQLException failure) {
-                discard(new Key(sql, Arrays.asList(types)));
+                // H2's driver silently prepares an old statement again. If that failed, another use would hang.
+                discard(sql, types);
                 if (again || !INVALID.equals(failure.getSQLState()))
                     throw failure;
                 clear();
@@ -210,12 +212,19 @@ final class Statements {
         return true;
     }
 
+    /** H2 repeats a branch's last rows if only the parameters of its order or limit have changed. */
+    private boolean runsOnce(Sql sql) {
+        return engine == Engine.H2 && sql.limitsBranch();
+    }
+
     /** Returns the statement, which holds the result. */
     Statement run(Sql sql, Object... given) throws SQLException, Failure {
         Object[] row = sql.withDecimals(given).clone();
-        String[] types = typesOf(row);
+        String[] types = typesOf(row), own = attempt(sql, types, plan -> keepNumbers(plan, types, row));
 
-        return attempt(sql, attempt(sql, types, plan -> keepNumbers(plan, types, row)), plan -> {
+        if (runsOnce(sql))
+            discard(sql, own);
+        return attempt(sql, own, plan -> {
             bind(plan, row);
             plan.statement.execute();
             return plan.statement;
@@ -244,7 +253,8 @@ final class Statements {
 
     private void runBatch(Sql sql, String[] types, List<Object[]> rows, List<Object[]> missed)
         throws SQLException, Failure {
-        if (attempt(sql, types, plan -> rows.stream().anyMatch(row -> keepNumbers(plan, types, row.clone()) != types))) {
+        if (runsOnce(sql) || attempt(sql, types,
+                plan -> rows.stream().anyMatch(row -> keepNumbers(plan, types, row.clone()) != types))) {
             for (Object[] row : rows)
                 if (run(sql, row).getUpdateCount() == 0)
                     missed.add(row);
