@@ -27,7 +27,9 @@ LATER = 1.5       # ... and until those that take their ids end
 MET_LEFT = "deadlines of sagas deleted by hand that met others"
 
 # Old enough for retention, whatever sagas.keep says.
-AGE = ("UPDATE SAGA_INSTANCES SET completed_at = '2001-01-01 00:00:00'"
+LONG_AGO = {"sqlite": "2001-01-01T00:00:00.000000Z", "postgres": "2001-01-01 00:00:00",
+            "mysql": "2001-01-01 00:00:00"}
+AGE = ("UPDATE SAGA_INSTANCES SET completed_at = '{}'"
        " WHERE saga_type = 'race' AND completed_at IS NOT NULL")
 
 DELETE = "DELETE FROM SAGA_INSTANCES WHERE saga_id IN ({}) AND completed_at IS NULL"
@@ -139,7 +141,7 @@ class Races:
             self.waves += 1
             sweeper = self.campaign.members[-1]
             if second:
-                self.write(AGE)
+                self.write(AGE.format(LONG_AGO[self.database.name]))
                 sweeper.start()
             self.answer(*self.start_wave())
             if second:
