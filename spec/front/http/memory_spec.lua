@@ -32,27 +32,42 @@ describe("the HTTP server", function()
   it("stops decoding arguments at limits.time", function()
     serve 'limits = { time = "250ms", memory = "2GiB", payload = "64MiB" }, admin = { max_body = "64MiB" }'
     local response = api:post("/v1/commands/counter/A/add", '{"by":[' .. ("{},"):rep(20000000) .. "{}]}")
-    assert.equal(400, response.code)
+    assert.equal(400, response.code, api.host:err())
     assert.matches("limits.time", response.json.detail)
     assert.equal(200, api:get("/livez").code)
   end)
 
-  it("refuses large responses while slow readers hold its memory, and then drops those readers", function()
-    serve 'admin = { timeout = "3s" }'
+  -- Opens readers until one is refused, or until the server may have dropped the first one as idle.
+  local function fill_memory(readers, timeout)
+    serve(('admin = { timeout = "%ds" }'):format(timeout))
     local large = http.added("A", { by = 1, text = ("x"):rep(900000) })
     assert.equal(200, api:post("/v1/events", { large, large, large, large, large, large, large, large, large }).code)
     process.wait_until(function() return #api:get("/v1/events?after=8").json.events == 1 end, 30, "the events")
-    local readers, refused = {}, false
-    finally(function() for _, reader in ipairs(readers) do reader.tcp:close() end end)
-    while not refused do
-      assert.is_true(#readers < 200, "no response was refused")
+    local refused, began = false, os.time()
+    for _ = 1, 20 do
       for _ = 1, 10 do readers[#readers + 1] = api:send("GET", "/v1/events") end
       for i = #readers - 9, #readers do refused = readers[i].tcp:receive():find " 503 " or refused end
+      if refused or os.time() - began > timeout then return refused end
+    end
+    error "no response was refused"
+  end
+
+  it("refuses large responses while slow readers hold its memory, and then drops those readers", function()
+    local readers, timeout = {}, 3
+    local function close_readers()
+      while readers[1] do table.remove(readers).tcp:close() end
+    end
+    finally(close_readers)
+    while not fill_memory(readers, timeout) do -- a slow machine needs a longer timeout
+      close_readers()
+      api:stop()
+      app:close()
+      timeout = timeout * 3
     end
     assert.equal(200, api:get("/v1/events?after=9").code)
     process.wait_until(function()
       for _, reader in ipairs(readers) do reader.tcp:receive(1) end
       return api:get("/v1/events").code == 200
-    end, 30, "memory for a large response")
+    end, timeout + 30, "memory for a large response")
   end)
 end)
