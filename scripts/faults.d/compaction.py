@@ -152,7 +152,7 @@ class Campaign(hosts.Campaign):
         super().judge_models(rule)
         self.watch.end.set()
         self.watch.join(DEADLINE)
-        self.members[0].host.run("run", "--until-idle")
+        self.members[1].host.run("run", "--until-idle")  # the first one's proxy is closed
         wanted = {key: last for key, last in self.writer.last.items() if last % 5}
         models = self.models("models")
         rule("the read model with the topic equals a serial run", models == wanted,
