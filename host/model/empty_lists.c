@@ -8,21 +8,6 @@ struct fix {
     char *copy; /* NULL until a list is found */
 };
 
-static bool is_list(const struct declaration_field *field)
-{
-    return field->type == FIELD_LIST || field->type == FIELD_SET;
-}
-
-static bool has_list(const struct declaration_field *fields, size_t count)
-{
-    for (size_t i = 0; i < count; i++)
-        if (is_list(&fields[i]) ||
-            (fields[i].type == FIELD_RECORD &&
-             has_list(fields[i].inner, fields[i].ninner)))
-            return true;
-    return false;
-}
-
 static void visit(struct fix *fix, const struct declaration_field *field,
                   struct json_value value);
 
@@ -45,14 +30,16 @@ static void visit_members(struct fix *fix,
 static void visit(struct fix *fix, const struct declaration_field *field,
                   struct json_value value)
 {
+    const bool is_list = field->type == FIELD_LIST || field->type == FIELD_SET;
+
     if (field->type == FIELD_RECORD && value.kind == JSON_OBJECT) {
         visit_members(fix, field->inner, field->ninner, value);
-    } else if (is_list(field) && value.kind == JSON_ARRAY) {
+    } else if (is_list && value.kind == JSON_ARRAY) {
         struct json_members items = json_members_of(value);
 
         while (json_items_next(&items, &value))
             visit(fix, field->inner, value);
-    } else if (is_list(field) && text_equal(value.raw, TEXT_LITERAL("{}"))) {
+    } else if (is_list && text_equal(value.raw, TEXT_LITERAL("{}"))) {
         const ptrdiff_t at = value.raw.data - fix->json.data;
 
         if (fix->copy == NULL)
@@ -68,7 +55,7 @@ struct text empty_lists_fix(const struct declaration_field *fields,
 {
     struct fix fix = {json, arena, NULL};
 
-    if (has_list(fields, count) && json.len > 2 &&
+    if (count > 0 && json.len > 2 &&
         memmem(json.data, json.len, "{}", 2) != NULL &&
         json_check(json, NULL, NULL) == STATUS_OK &&
         json_first(json).kind == JSON_OBJECT)

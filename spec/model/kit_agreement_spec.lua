@@ -14,6 +14,14 @@ return {
     end } } },
   moontide.saga "noter" { id = moontide.by "id", starts = { "Go" }, restart = true,
     on = { Go = function(saga, _, ctx) assert(ctx:dispatch("note", saga.id, "add", { tags = {} })) end } },
+  moontide.event_type "Counted" { tags = { "id" } },
+  moontide.decision "count" { args = { tags = t.list(t.text()) },
+    query = function(args) return { { tags = { id = "n" .. #args.tags } } } end,
+    apply = { Counted = function(state, _, args) state.seen = #args.tags end },
+    run = function(state)
+      if state.seen then return moontide.reject("seen with " .. state.seen) end
+      return moontide.event("Counted", { id = "n0" }, { aggregate_type = "count", aggregate_id = "a" })
+    end },
 }]]
 local NOW = "2027-01-31T12:00:00.000000Z"
 
@@ -34,6 +42,13 @@ describe("the testing kit", function()
     added():accepts()
   end)
 
+  it("takes {} for a declared list in each function of a decision, as the host does", function()
+    local count = dofile(rig.app:file "handlers/spec.lua")[5]
+    rig.host:decide("count", { tags = {} })
+    assert.equal("seen with 0", rig.host:decide("count", { tags = {} }).reason)
+    testing.given(count, { moontide.event("Counted", { id = "n0" }) }):when { tags = {} }:rejects "seen with 0"
+  end)
+
   it("gives a command the time of `now`", function()
     added():emits(moontide.event("Noted", { at = NOW, tags = {} })):leaves { at = NOW }
       :when("add", { tags = {} }, { now = "2028-01-01T01:00:00+01:00" }):leaves { at = "2028-01-01T00:00:00.000000Z" }
@@ -49,7 +64,8 @@ describe("the testing kit", function()
 
   it("warns of an unknown option", function()
     rig.app:write("spec/a_spec.lua", [[it("passes", function()
-      require("moontide.testing").given(require "handlers.spec", {}, { nwo = 1 }):when("add", { tags = {} }):accepts()
+      local note = require("handlers.spec")[2]
+      require("moontide.testing").given(note, {}, { nwo = 1 }):when("add", { tags = {} }):accepts()
     end)]])
     assert.matches("warning: .*nwo", rig.app:expect(0, "test").err)
   end)

@@ -484,14 +484,13 @@ bool aggregate_call_push_arguments(lua_State *L, struct handler_job *job)
 {
     const struct declaration *d = job->call->declaration;
     const struct declaration_field *record = declared_arguments(job);
-    struct text args = job->command->args;
+    const struct text args = job->command->args;
     struct diag diag;
 
     if (record == NULL) {
-        push_json(L, job->command->args, "args");
+        push_json(L, args, "args");
         return true;
     }
-    args = empty_lists_fix(record->inner, record->ninner, args, job->arena);
     if (event_check_record(job->code->state, record, args, &diag) !=
         STATUS_OK) {
         failure_set(job->failure, true, "error", "%s '%s': %s",
@@ -534,6 +533,20 @@ int aggregate_call_enter_command(lua_State *L)
     return take_decision(L, job, first);
 }
 
+/* The search for empty lists cannot be interrupted, so it comes before the
+ * timed call. A decision's query passes the result on to `apply`. */
+static enum status run_command(void *self, struct handler_job job)
+{
+    const struct declaration_field *record = declared_arguments(&job);
+    struct handler_command command = *job.command;
+
+    if (record != NULL)
+        command.args = empty_lists_fix(record->inner, record->ninner,
+                                       command.args, job.arena);
+    job.command = &command;
+    return handler_run(self, ENTRY_COMMAND, &job, NULL);
+}
+
 enum status aggregate_call_query(void *self, const struct handler_call *call,
                                  const struct handler_command *command,
                                  struct arena *arena,
@@ -549,7 +562,7 @@ enum status aggregate_call_query(void *self, const struct handler_call *call,
         .arena = arena,
     };
 
-    return handler_run(self, ENTRY_COMMAND, &job, NULL);
+    return run_command(self, job);
 }
 
 enum status aggregate_call_command(void *self, const struct handler_call *call,
@@ -568,5 +581,5 @@ enum status aggregate_call_command(void *self, const struct handler_call *call,
         .arena = arena,
     };
 
-    return handler_run(self, ENTRY_COMMAND, &job, NULL);
+    return run_command(self, job);
 }
