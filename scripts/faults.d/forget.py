@@ -241,10 +241,12 @@ class Campaign:
 
     def judge_copies(self, rule: Rule) -> None:
         holders = self.holders()
+        (self.host.folder / "reports.json").write_text(json.dumps(self.reports, indent=2))
         unreported = {
             subject: sorted(tables) for subject, report in self.reports.items()
             if (tables := [name for name in holders[subject] if not any(
-                fnmatch.fnmatch(name, entry["table"].lower()) for entry in report["remaining"])])}
+                fnmatch.fnmatch(name, entry["table"].lower())
+                for entry in report["remaining"] if entry["table"])])}
         rule("the dump has a marker only where the report says so", not unreported,
              str(unreported or sorted(set().union(*holders.values()))))
         places = {e["place"] for report in self.reports.values() for e in report["erased"]}
