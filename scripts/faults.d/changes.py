@@ -445,21 +445,24 @@ class Campaign:
         return True
 
     def go_back(self) -> bool:
-        """Returns to the outdated host's scripts, unless that could be refused or halt."""
+        """Returns to the outdated host's scripts. After most edits, that could be refused or halt,
+        so it may first deploy an edit that allows it."""
         def is_blocked(kind: Kind, old: Version) -> bool:
             new = self.release[kind]
             return (old.key, old.name) != (new.key, new.name) or kind.rebuilds and (
                 (old.structure, old.revision) != (new.structure, new.revision)
                 or (old != new and kind in self.kept))
 
-        for host in self.outdated():
-            if not any(is_blocked(*pair) for pair in host.release.items()):
-                host.stop(self.chance.random() < 0.5)
-                self.attempt("start", host, host.launch, False)
-                # A start alone displaces no later release that is alive.
-                self.deploy(host, host.release, "reload --accept")
-                return True
-        return False
+        while not (hosts := [host for host in self.outdated()
+                             if not any(is_blocked(*pair) for pair in host.release.items())]):
+            self.align()
+            self.chance.choice([self.edit_code, self.edit_listener])()
+            self.judge()
+        host = hosts[0]
+        host.stop(self.chance.random() < 0.5)
+        self.attempt("start", host, host.launch, False)
+        # A start alone displaces no later release that is alive.
+        return self.deploy(host, host.release, "reload --accept")
 
     def upgrade(self) -> bool:
         return any([self.deploy(host, self.release) for host in self.outdated()])
