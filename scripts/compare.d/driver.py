@@ -1,0 +1,154 @@
+"""The command line of scripts/compare."""
+
+import argparse
+import concurrent.futures
+import contextlib
+import dataclasses
+import importlib
+import json
+import os
+import pathlib
+import shlex
+import shutil
+import signal
+import sys
+import tempfile
+import time
+import traceback
+
+import intended
+import prepare
+from case import CannotRun, Case, Difference, Observation, Trial, Workload
+
+# Each part is a module with `cases(workload: Workload) -> Iterable[Case]`.
+PARTS: list[str] = [
+]
+INTENDED = "scripts/compare.d/intended.txt"
+SHOWN = 12  # differences of one case
+
+
+def parse(description: str | None) -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=description)
+    option = parser.add_argument
+    option("cases", nargs="*", metavar="CASE",
+           help=f"a part ({', '.join(PARTS)}), a case, or a pattern with *; default all")
+    option("--former", default=os.environ.get("MOONTIDE_FORMER", ""), metavar="COMMIT|PROGRAM",
+           help="default MOONTIDE_FORMER, or else the last release")
+    option("--new", metavar="COMMIT|PROGRAM", help="default a build of the working tree")
+    option("--seed", type=int, default=1, help="default 1")
+    option("--size", type=int, default=1, metavar="N",
+           help="generate N times as many cases; default 1")
+    option("--jobs", type=int, default=2, metavar="N", help="run N cases at once; default 2")
+    option("--list", action="store_true", help="only print the names of the cases")
+    option("--keep", type=pathlib.Path, metavar="FOLDER",
+           help="keep the files and observations of each case, and print all differences")
+    arguments = parser.parse_args()
+    if min(arguments.size, arguments.jobs) < 1:
+        parser.error("--size and --jobs must be at least 1")
+    return arguments
+
+
+def select(cases: list[Case], patterns: list[str]) -> list[Case]:
+    def selects(pattern: str, case: Case) -> bool:
+        return intended.matches(pattern.rstrip("/") + "/*", case.name + "/")
+
+    for pattern in patterns:
+        if not any(selects(pattern, case) for case in cases):
+            sys.exit(f"compare: no case matches '{pattern}'; --list prints the names")
+    return [case for case in cases if any(selects(pattern, case) for pattern in patterns or ["*"])]
+
+
+@dataclasses.dataclass
+class Result:
+    differences: list[Difference]
+    error: str = ""
+    seconds: float = 0
+
+
+@dataclasses.dataclass(frozen=True)
+class Comparison:
+    former: str
+    new: str
+    keep: pathlib.Path | None = None
+
+    def observe(self, case: Case, side: str, program: str) -> Observation:
+        with contextlib.ExitStack() as cleanup:
+            folder = pathlib.Path(
+                cleanup.enter_context(tempfile.TemporaryDirectory(prefix="moontide-compare-")))
+            if self.keep:
+                cleanup.callback(shutil.copytree, folder, self.keep / case.name / side,
+                                 dirs_exist_ok=True)
+            seen = case.observe(Trial(program, self.former, folder, case.dialect, cleanup))
+            if self.keep:
+                (folder / "observed.json").write_text(json.dumps(seen, indent=1, default=str))
+        if not seen:
+            raise CannotRun("the case observed nothing")
+        return seen
+
+    def run(self, case: Case) -> Result:
+        start, seen = time.monotonic(), []
+        try:
+            for side, program in ("former", self.former), ("new", self.new):
+                seen.append(self.observe(case, side, program))
+            return Result(case.worse(*seen), "", time.monotonic() - start)
+        except Exception as error:
+            reason = str(error) if isinstance(error, CannotRun) else traceback.format_exc()
+            return Result([], f"with the {side} program: {reason}", time.monotonic() - start)
+
+
+def repeat_command(arguments: argparse.Namespace, case: Case) -> str:
+    words = ["scripts/compare", case.name]
+    for name in "former", "new", "seed", "size":
+        if getattr(arguments, name) not in (None, "", 1):
+            words += [f"--{name}", str(getattr(arguments, name))]
+    return shlex.join(words)
+
+
+def report(arguments: argparse.Namespace, allowances: list[intended.Allowance], case: Case,
+           result: Result) -> bool:
+    lines = [str(item) for item in result.differences
+             if not intended.allow(allowances, case.name, item)]
+    allowed = len(result.differences) - len(lines)
+    if len(lines) > SHOWN and not arguments.keep:
+        lines[SHOWN:] = [f"and {len(lines) - SHOWN} more; --keep FOLDER prints all"]
+    if result.error:
+        lines.append(result.error)
+    if lines:
+        lines.append("repeat: " + repeat_command(arguments, case))
+    note = f"{result.seconds:.1f} s" + f", {allowed} intended" * bool(allowed)
+    print(f"{'FAIL' if lines else 'pass'} {case.name} ({note})", *"\n".join(lines).splitlines(),
+          sep="\n  ", flush=True)
+    return not lines
+
+
+def report_unused(allowances: list[intended.Allowance]) -> list[bool]:
+    unused = [item for item in allowances if not item.used]
+    for item in unused:
+        print(f"FAIL {INTENDED}:{item.line} matches no difference; remove the line")
+    return [False] * len(unused)
+
+
+def main(description: str | None) -> None:
+    arguments = parse(description)
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit("compare: terminated"))
+    try:
+        allowances = intended.parse((prepare.ROOT / INTENDED).read_text())
+    except ValueError as error:
+        sys.exit(f"compare: {INTENDED}, {error}")
+    prepare.packages()
+    workload = Workload(arguments.seed, arguments.size, prepare.source(arguments.former))
+    cases = select([case for part in PARTS
+                    for case in importlib.import_module(part).cases(workload)], arguments.cases)
+    if arguments.list:
+        print(*(case.name for case in cases), sep="\n")
+        return
+    new = prepare.program(arguments.new) if arguments.new else prepare.working_tree()
+    comparison = Comparison(prepare.program(arguments.former), new, arguments.keep)
+    with prepare.servers({case.dialect for case in cases}), \
+            concurrent.futures.ThreadPoolExecutor(arguments.jobs) as pool:
+        passes = [report(arguments, allowances, case, result)
+                  for case, result in zip(cases, pool.map(comparison.run, cases))]
+    if not (arguments.cases or arguments.former or arguments.new) and arguments.seed == 1:
+        passes += report_unused(allowances)
+    print(f"{passes.count(True)} passed, {passes.count(False)} failed")
+    sys.exit(0 if passes and all(passes) else 1)
