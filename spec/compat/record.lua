@@ -1,4 +1,5 @@
 -- Writes the dumps and recorded answers of the version that MOONTIDE names. See README.md.
+local await = require "spec.support.await"
 local broker = require "spec.support.broker"
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"
@@ -39,6 +40,11 @@ local QUESTIONS_OF_3 = {
 local QUESTIONS_OF_4 = {
   "events", "events --tag at=2020-02-01T09:00:00Z", "tags", "read tills", "read moments", "state till T-2",
   "state till T-3", "status",
+}
+
+local QUESTIONS_OF_5 = {
+  "events", "read bands", "read days", "query spent", "state card K-1", "jobs list", "outbox list", "forget --export",
+  "sagas show invoice O-1", "sagas show invoice O-2", "sagas show purchase O-0", "status",
 }
 
 local DETAIL = [[{"label":"Zoë's \\ 茶 🍵","ratio":0.25,"price":"12.5","good":true,"day":"2019-02-28",]]
@@ -190,6 +196,35 @@ local function write_history_of_4(app, database)
   sell("T-3", 300) -- left unprocessed
 end
 
+local function write_history_of_5(app, database)
+  local function run() app:ok("run", "--until-idle") end
+  local function use(cents) app:ok("command", "card", "K-1", "use", json.encode { cents = cents }) end
+  local current = app:read "handlers/orders.lua"
+  app:write("handlers/orders.lua", process.read_file(scenario.fixture(5, "previous/orders.lua")))
+  run()
+  scenario.order(app, "order.Placed", "O-0", "O-1", "O-2")
+  scenario.order(app, "order.Closed", "O-0", "O-2")
+  run()
+  app:write("handlers/orders.lua", current)
+  -- Only a long-running host records its script version.
+  local host = await.running(app, "run", "--workers", "1")
+  await.state(host, "the version", function() return app:count "SCRIPT_VERSIONS WHERE outcome = 'LIVE'" > 0 end)
+  host:signal "TERM"
+  host:wait(30)
+
+  scenario.order(app, "order.Placed", "O-2", "O-3")
+  app:ok("emit", { stdin = json.encode { id = scenario.COMMAND_ID, type = "fee.Due", payload = { n = 8 } } })
+  scenario.enqueue(app, database, "fee.Due", 9)
+  scenario.happen(app, { "customer.Joined", "C-1", { customer = "C-1", email = "ada@example.com" } },
+    { "customer.Joined", "C-2", { customer = "C-2", email = "grace@example.com" } })
+  use(110)
+  use(120)
+  run()
+  app:ok("forget", "customer=C-2")
+  run()
+  use(130) -- left unprocessed
+end
+
 -- Each writes a version's history, and returns the questions about it.
 local HISTORIES = {
   function(app)
@@ -211,6 +246,10 @@ local HISTORIES = {
   function(app, database)
     write_history_of_4(app, database)
     return QUESTIONS_OF_4
+  end,
+  function(app, database)
+    write_history_of_5(app, database)
+    return QUESTIONS_OF_5
   end,
 }
 

@@ -4,7 +4,7 @@ local folder = require "spec.support.folder"
 local process = require "spec.support.process"
 
 local scenario = {
-  VERSIONS = { 1, 2, 3, 4 },
+  VERSIONS = { 1, 2, 3, 4, 5 },
   COMMAND_ID = "00000000-0000-4000-8000-0000000000c1",
   WEBHOOK_KEY = ("abc"):rep(8),
 }
@@ -13,7 +13,8 @@ local START = 1577880000 -- 2020-01-01T12:00:00Z
 
 -- The folders of each version's application. Version 2 extends version 1, and later ones have only their new features.
 local FIRST = "v1/bank/handlers v1/bank/sql v1/orders/handlers v1/handlers"
-local PARTS = { FIRST, FIRST .. " v2/handlers v2/sql", "v3/courses/handlers v3/handlers v3/sql", "v4/handlers" }
+local PARTS = { FIRST, FIRST .. " v2/handlers v2/sql", "v3/courses/handlers v3/handlers v3/sql", "v4/handlers",
+  "v5/handlers" }
 
 --- The path of a file that was recorded for a version.
 function scenario.fixture(version, name)
@@ -53,6 +54,7 @@ function scenario.configure(app, seconds, create, more)
     settings = ('outbox = { relay = true }, inbox = { keep = "none" }, secrets = { letters = "whsec_%s" },')
       :format(("YWJj"):rep(8))
   end
+  if app.version == 5 then settings = 'installation = "shop",' end
   app:configure(([[partitions = 2, workers = 0, lease = {}, clock_offset = %d,
     compaction = { schedule = "none" }, schema = { create = %s, %s }, %s %s]])
     :format(seconds and START + seconds - os.time() or 0, tostring(create), schema, settings, more or ""))
@@ -117,6 +119,15 @@ end
 --- The sale of version 4 that is only in the archive file.
 scenario.ARCHIVED = { id = "00000000-0000-4000-8000-0000000000a4", aggregate_type = "till", aggregate_id = "T-1",
   type = "till.Sold", payload = '{"cents":2,"at":"2020-01-01T12:00:00Z"}', metadata = '{"by":"Zoë"}' }
+
+--- Appends an event of version 5 to each of the orders. An order costs as many euros as its number.
+function scenario.order(app, event_type, ...)
+  local events = {}
+  for i, order in ipairs { ... } do
+    events[i] = { event_type, order, { order = order, euros = tonumber(order:match "%d+") } }
+  end
+  scenario.happen(app, unpack(events))
+end
 
 --- Runs a command line with --json. Returns the exit status and the printed documents.
 function scenario.ask(app, line)

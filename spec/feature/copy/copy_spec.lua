@@ -107,7 +107,7 @@ dialect.each(function(database)
         assert.equal("2501", target:value "SELECT max(id) FROM tree")
       end)
 
-      for _, version in ipairs(database.oracle and {} or { 1, 2, 3, 4 }) do -- the dumps are MariaDB's
+      for _, version in ipairs(database.oracle and {} or scenario.VERSIONS) do -- the dumps are MariaDB's
         it(("%s takes a database of version %d #wide"):format(name, version), function()
           local function states()
             app:moontide("run", "--until-idle")
@@ -119,7 +119,7 @@ dialect.each(function(database)
           move(route[2], "--leave-behind")
           assert.same(consumers, states())
           assert.same(before, app:events())
-          if version < 4 then return end
+          if version ~= 4 then return end
           assert.matches("is closed", app:fails(3, "command", "till", "T-1", "sell", '{"cents":1}'))
           app:fails(3, "decide", "book", '{"at":"2020-02-01T09:00:00Z","guest":"Ada"}')
           app:ok("archive", "--restore", scenario.fixture(4, route[1].name .. ".archive"))
