@@ -140,14 +140,21 @@ dialect.each(function(database)
     place()
     app:write("handlers/a.lua", SAGA:format("", "old"))
     app:exec(OLD, "reload", "--accept")
-    await.logged(old, "need Moontide 0.5.0")
+    -- 0.4.0 is locked out of the saga. Later releases know revisions, and let the instance wait.
+    local locked_out = app:exec(OLD, "--version").out:find " 0%.4%."
+    if locked_out then
+      await.logged(old, "need Moontide 0.5.0")
+    else
+      await.value(old, app.db, "SELECT failure_count FROM CONSUMER_UNDELIVERED_MESSAGES", "0")
+    end
     old:signal "TERM"
     old:wait(60)
     local start = app:exec(OLD, "run", "--until-idle")
     assert.not_equal(0, start.code)
-    assert.matches("need Moontide 0.5.0", start.err)
+    if locked_out then assert.matches("need Moontide 0.5.0", start.err) end
     assert.equal(1, seen "old")
     app:write("handlers/a.lua", REVISED)
+    app:configure(CONFIG .. ' clock_offset = "10m"') -- the waiting message is due
     app:ok("run", "--until-idle")
     assert.equal(2, seen "new")
   end)
