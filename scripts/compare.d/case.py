@@ -10,6 +10,7 @@ from typing import Any
 
 import scratch
 
+HERE = pathlib.Path(__file__).resolve().parent
 TIME_LIMIT = 300  # seconds; ends a command that hangs
 
 # JSON values by subject. Subjects are stable, because intended.txt refers to them.
@@ -46,6 +47,13 @@ class Trial:
     folder: pathlib.Path  # starts empty
     dialect: str
     cleanup: contextlib.ExitStack  # closed after the observation
+    baseline: Observation | None = None  # in the new program's turn, the former's observation
+    variables: dict[str, str] = dataclasses.field(default_factory=dict)  # for each `run`
+
+    def write(self, files: Mapping[str, str]) -> None:
+        for name, text in files.items():
+            (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
+            (self.folder / name).write_text(text)
 
     def database(self) -> scratch.Database:
         """Creates an empty database, which is dropped after the observation."""
@@ -53,8 +61,10 @@ class Trial:
 
     def run(self, *command: str, check: bool = True,
             **variables: str) -> subprocess.CompletedProcess[str]:
-        done = subprocess.run(command, cwd=self.folder, env=environment(**variables), text=True,
-                              stdin=subprocess.DEVNULL, capture_output=True, timeout=TIME_LIMIT)
+        done = subprocess.run(command, cwd=self.folder,
+                              env=environment(**self.variables | variables),
+                              stdin=subprocess.DEVNULL, capture_output=True, text=True,
+                              timeout=TIME_LIMIT)
         if check and done.returncode != 0:
             raise CannotRun(f"{' '.join(command)} exited with status {done.returncode}:\n"
                             f"{done.stdout[-1500:]}{done.stderr[-1500:]}")
@@ -78,3 +88,10 @@ class Case:
     dialect: str  # sqlite, postgres or mysql
     observe: Callable[[Trial], Observation]  # runs in a thread, beside other cases
     worse: Callable[[Observation, Observation], list[Difference]] = unequal  # former, new
+    real_time: bool = False  # load may change an observation, so a difference must recur
+
+
+def numbered(workload: Workload, **counts: int) -> list[tuple[int, str]]:
+    """Returns the number and dialect of each generated case, given the counts for size 1."""
+    dialects = [dialect for dialect, count in counts.items() for _ in range(count)]
+    return list(enumerate(dialects * workload.size, 1))

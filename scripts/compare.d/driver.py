@@ -22,9 +22,12 @@ from case import CannotRun, Case, Difference, Observation, Trial, Workload
 
 # Each part is a module with `cases(workload: Workload) -> Iterable[Case]`.
 PARTS: list[str] = [
+    "results",
+    "verdicts",
 ]
 INTENDED = "scripts/compare.d/intended.txt"
 SHOWN = 12  # differences of one case
+RUNS = 3  # of a case in real time, all of which must differ
 
 
 def parse(description: str | None) -> argparse.Namespace:
@@ -63,37 +66,54 @@ class Result:
     differences: list[Difference]
     error: str = ""
     seconds: float = 0
+    allowed: int = 0
+    unconfirmed: list[Difference] = dataclasses.field(default_factory=list)
 
 
 @dataclasses.dataclass(frozen=True)
 class Comparison:
     former: str
     new: str
+    allowances: list[intended.Allowance]
     keep: pathlib.Path | None = None
 
-    def observe(self, case: Case, side: str, program: str) -> Observation:
+    def observe(self, case: Case, baseline: Observation | None) -> Observation:
+        side, program = ("new", self.new) if baseline else ("former", self.former)
         with contextlib.ExitStack() as cleanup:
             folder = pathlib.Path(
                 cleanup.enter_context(tempfile.TemporaryDirectory(prefix="moontide-compare-")))
             if self.keep:
+                shutil.rmtree(self.keep / case.name / side, ignore_errors=True)
                 cleanup.callback(shutil.copytree, folder, self.keep / case.name / side,
-                                 dirs_exist_ok=True)
-            seen = case.observe(Trial(program, self.former, folder, case.dialect, cleanup))
+                                 symlinks=True)
+            seen = case.observe(
+                Trial(program, self.former, folder, case.dialect, cleanup, baseline))
             if self.keep:
                 (folder / "observed.json").write_text(json.dumps(seen, indent=1, default=str))
         if not seen:
             raise CannotRun("the case observed nothing")
         return seen
 
-    def run(self, case: Case) -> Result:
-        start, seen = time.monotonic(), []
+    def run_once(self, case: Case) -> Result:
+        former = None
         try:
-            for side, program in ("former", self.former), ("new", self.new):
-                seen.append(self.observe(case, side, program))
-            return Result(case.worse(*seen), "", time.monotonic() - start)
+            former = self.observe(case, None)
+            found = case.worse(former, self.observe(case, former))
         except Exception as error:
             reason = str(error) if isinstance(error, CannotRun) else traceback.format_exc()
-            return Result([], f"with the {side} program: {reason}", time.monotonic() - start)
+            return Result([], f"with the {'new' if former else 'former'} program: {reason}")
+        rest = [item for item in found if not intended.allow(self.allowances, case.name, item)]
+        return Result(rest, allowed=len(found) - len(rest))
+
+    def run(self, case: Case) -> Result:
+        start = time.monotonic()
+        first = result = self.run_once(case)
+        for _ in range(RUNS - 1):
+            if case.real_time and result.differences:
+                result = self.run_once(case)
+        result.unconfirmed = [] if result.differences else first.differences
+        result.seconds = time.monotonic() - start
+        return result
 
 
 def repeat_command(arguments: argparse.Namespace, case: Case) -> str:
@@ -104,18 +124,17 @@ def repeat_command(arguments: argparse.Namespace, case: Case) -> str:
     return shlex.join(words)
 
 
-def report(arguments: argparse.Namespace, allowances: list[intended.Allowance], case: Case,
-           result: Result) -> bool:
-    lines = [str(item) for item in result.differences
-             if not intended.allow(allowances, case.name, item)]
-    allowed = len(result.differences) - len(lines)
+def report(arguments: argparse.Namespace, case: Case, result: Result) -> bool:
+    lines = [str(item) for item in result.differences]
     if len(lines) > SHOWN and not arguments.keep:
         lines[SHOWN:] = [f"and {len(lines) - SHOWN} more; --keep FOLDER prints all"]
     if result.error:
         lines.append(result.error)
     if lines:
         lines.append("repeat: " + repeat_command(arguments, case))
-    note = f"{result.seconds:.1f} s" + f", {allowed} intended" * bool(allowed)
+    note = f"{result.seconds:.1f} s" + f", {result.allowed} intended" * bool(result.allowed)
+    if result.unconfirmed:
+        note += f", did not recur: {result.unconfirmed[0]}"
     print(f"{'FAIL' if lines else 'pass'} {case.name} ({note})", *"\n".join(lines).splitlines(),
           sep="\n  ", flush=True)
     return not lines
@@ -143,10 +162,10 @@ def main(description: str | None) -> None:
         print(*(case.name for case in cases), sep="\n")
         return
     new = prepare.program(arguments.new) if arguments.new else prepare.working_tree()
-    comparison = Comparison(prepare.program(arguments.former), new, arguments.keep)
+    comparison = Comparison(prepare.program(arguments.former), new, allowances, arguments.keep)
     with prepare.servers({case.dialect for case in cases}), \
             concurrent.futures.ThreadPoolExecutor(arguments.jobs) as pool:
-        passes = [report(arguments, allowances, case, result)
+        passes = [report(arguments, case, result)
                   for case, result in zip(cases, pool.map(comparison.run, cases))]
     if not (arguments.cases or arguments.former or arguments.new) and arguments.seed == 1:
         passes += report_unused(allowances)

@@ -30,7 +30,7 @@ def source(side: str) -> pathlib.Path:
     """A program outside a build folder gets the files of the last release."""
     if os.path.isfile(side):
         tree = pathlib.Path(side).resolve().parent.parent.parent
-        if (tree / "spec/proof/model").is_dir():
+        if (tree / "spec/manual").is_dir():
             return tree
         side = ""
     return pathlib.Path(output("scripts/lib/release", "source", side))

@@ -1,0 +1,11 @@
+"""The part that compares stored rows and outgoing ids."""
+
+import results_effects
+import results_model
+import results_specs
+from case import Case, Workload
+
+
+def cases(workload: Workload) -> list[Case]:
+    return [*results_specs.cases(workload), *results_model.cases(workload),
+            *results_effects.cases(workload)]
