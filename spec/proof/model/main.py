@@ -43,6 +43,7 @@ def parse(description: str | None) -> argparse.Namespace:
            help="check only these histories with many rows: N, or FIRST LAST")
     option("--erasures", type=int, nargs="+", metavar="N",
            help="check only these histories with erasures: N, or FIRST LAST")
+    option("--list", action="store_true", help="print the options of each part of the default run")
     option("--jobs", type=int, default=1, metavar="N",
            help="check N applications at once; default 1")
     option("--program", metavar="FILE", help="default build/release/moontide; runs FILE-model")
@@ -220,9 +221,23 @@ def check_consumers(session: Session) -> None:
           f"the manual leaves the end of {session.undefined} cases open")
 
 
+def list_parts(session: Session) -> None:
+    number = consumers = 0
+    while consumers < session.arguments.consumers:
+        consumers += len(session.application(number).consumers())
+        print("--application", number)
+        number += 1
+    for model, count in {"streams": STREAMS, "backlogs": BACKLOGS, "erasures": ERASURES}.items():
+        for number in range(1, count + 1):
+            print(f"--{model}", number)
+
+
 def main(description: str | None) -> None:
     arguments = parse(description)
     session = Session(arguments)
+    if arguments.list:
+        list_parts(session)
+        return
     if arguments.streams:
         session.check_steps("streams", arguments.streams[0], arguments.streams[-1])
     elif arguments.backlogs:

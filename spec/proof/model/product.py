@@ -14,7 +14,7 @@ from application import Application
 from facts import Facts, Tables
 
 HERE = pathlib.Path(__file__).resolve().parent
-TIME_LIMIT = 300  # seconds; ends a driver that hangs
+TIME_LIMIT = int(os.environ.get("MODEL_TIME_LIMIT", 300))  # seconds; ends a driver that hangs
 # A slow server must not change a result, and completed sagas must outlast the history.
 SETTINGS = ('limits = { time = "1m" }, lease = { duration = "1h" }, reload = { watch = false }, '
             'http = { allow = { "service.test" } }')

@@ -9,6 +9,9 @@
 #include <stdio.h>
 #include <unistd.h>
 
+/* Only the build of scripts/mutants that counts lines has it. */
+void write_line_counts(void) __asm__("__gcov_dump") __attribute__((weak));
+
 #define COUNTERS 64
 
 static struct {
@@ -86,6 +89,8 @@ static _Noreturn void finish(struct text failure)
         printf(",\"%s\":%d", trace.counters[i].name, trace.counters[i].count);
     printf("}}\n");
     (void)fflush(NULL);
+    if (write_line_counts != NULL)
+        write_line_counts();
     _exit(failure.len > 0);
 }
 
