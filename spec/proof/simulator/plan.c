@@ -205,7 +205,6 @@ const struct settings *plan_settings(const struct plan *plan, int release)
 
     if (settings->database != NULL)
         return settings;
-    (void)clearenv();
     set_number("MOONTIDE_BATCH", plan->batch, "");
     set_number("MOONTIDE_INBOX_BATCH", plan->batch, "");
     set_number("MOONTIDE_OUTBOX_BATCH", plan->batch, "");
