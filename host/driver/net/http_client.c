@@ -36,7 +36,8 @@ struct http_client {
     struct http_options options;
     struct connector_thread *thread;
     CURLM *multi;
-    pthread_mutex_t mutex; /* protects the fields below */
+    struct curl_once_pool pool; /* used only by the background thread */
+    pthread_mutex_t mutex;      /* protects the fields below */
     pthread_cond_t changed;
     struct http_transfer *running;
     bool stops;
@@ -139,6 +140,7 @@ static void serve(void *arg)
         curl_multi_poll(client->multi, NULL, 0, 60000, NULL);
         curl_multi_perform(client->multi, &unused);
         while ((done = curl_multi_info_read(client->multi, &unused)) != NULL) {
+            const CURLcode code = done->data.result;
             struct http_transfer *t;
             long status = 0;
             char *owner;
@@ -147,12 +149,13 @@ static void serve(void *arg)
             curl_easy_getinfo(done->easy_handle, CURLINFO_RESPONSE_CODE,
                               &status);
             t = (void *)owner;
+            if (curl_once_restart(&t->once, client->multi))
+                continue;
+            curl_once_keep(&client->pool, t->curl);
             t->response.status = (int)status;
             if (t->once.stopped)
                 end(t, CURL_ONCE_ERROR);
-            end(t, done->data.result != CURLE_OK
-                       ? curl_easy_strerror(done->data.result)
-                       : "");
+            end(t, code != CURLE_OK ? curl_easy_strerror(code) : "");
         }
     }
 }
@@ -270,7 +273,7 @@ static void configure(struct http_transfer *t,
     curl_easy_setopt(curl, CURLOPT_HEADERDATA, t);
     if (strcmp(request->method, "GET") != 0 &&
         strcmp(request->method, "HEAD") != 0)
-        curl_once_arm(&t->once, curl,
+        curl_once_arm(&t->once, &t->client->pool, curl,
                       strncasecmp(request->url, "https", 5) == 0);
     if (ca != NULL && *ca != '\0') {
         curl_easy_setopt(curl, CURLOPT_CAINFO, ca);
@@ -459,5 +462,6 @@ void http_client_free(struct http_client *client)
     }
     pthread_cond_destroy(&client->changed);
     pthread_mutex_destroy(&client->mutex);
+    mem_free(client->pool.items);
     mem_free(client);
 }

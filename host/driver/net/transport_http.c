@@ -32,6 +32,7 @@ struct request {
 struct http {
     const struct endpoint *endpoint;
     CURLM *multi;
+    struct curl_once_pool pool;
     struct request *requests;
     long slots;
     long active;
@@ -134,6 +135,7 @@ static void http_close(void *session)
         curl_easy_cleanup(http->requests[i].curl);
     }
     curl_multi_cleanup(http->multi);
+    mem_free(http->pool.items);
     mem_free(http->requests);
 }
 
@@ -197,7 +199,7 @@ static void start(struct http *http, struct transport_batch *batch,
                      wire->body.len > 0 ? wire->body.data : "");
     curl_easy_setopt(request->curl, CURLOPT_TIMEOUT_MS,
                      transport_left_ms(endpoint, batch->deadline) + 1L);
-    curl_once_arm(&request->once, request->curl, endpoint->tls);
+    curl_once_arm(&request->once, &http->pool, request->curl, endpoint->tls);
     curl_multi_add_handle(http->multi, request->curl);
     http->active++;
 }
@@ -249,6 +251,9 @@ static bool finish(struct http *http, struct transport_batch *batch, CURL *curl,
     curl_easy_getinfo(curl, CURLINFO_REQUEST_SIZE, &sent);
     curl_easy_getinfo(curl, CURLINFO_RETRY_AFTER, &retry_after);
     request = (void *)slot;
+    if (curl_once_restart(&request->once, http->multi))
+        return true;
+    curl_once_keep(&http->pool, curl);
     if (status >= 200) {
         outcome = outcome_of(status);
         (void)snprintf(request->error, sizeof(request->error), "HTTP %ld%s",
