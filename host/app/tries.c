@@ -5,7 +5,6 @@
 #include "base/system.h"
 #include "driver/db/db_yield.h"
 #include "engine/operate/operation.h"
-#include "sql_statements.h"
 
 #define TRY_FOR (10 * CLOCK_SECOND)
 /* Retry time for a read-only server. It is short, because the server may stay
@@ -65,38 +64,5 @@ enum status tries_schema(tries_fn *once, void *arg, struct diag *diag)
     while ((status = once(arg, diag)) == STATUS_CONFLICT &&
            db_is_lock_timeout(diag) && clock_monotonic() < end)
         system_sleep(DB_DDL_PAUSE_US);
-    return status;
-}
-
-static enum status confirm(struct db *db, const struct db_sql *sql,
-                           struct diag *diag)
-{
-    const struct db_value up = db_integer(1), down = db_integer(-1);
-    const bool counts = (db_abilities(db) & DB_CAN_SEQUENCE) == 0;
-    enum status status = db_begin(db, diag);
-
-    if (status == STATUS_OK)
-        status = db_queue(db, sql, &up, counts ? 1 : 0, DB_ANY_ROWS, -1, diag);
-    if (status == STATUS_OK && counts)
-        status = db_queue(db, sql, &down, 1, DB_ANY_ROWS, -1, diag);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
-    return status;
-}
-
-enum status tries_confirm(struct db *db, const struct catalog *catalog,
-                          struct diag *diag)
-{
-    enum status status = catalog_raw(db_dialect(db), SQL_REPEAT_CONFIRM).len > 0
-                             ? confirm(db,
-                                       catalog_sql(catalog, SQL_REPEAT_CONFIRM),
-                                       diag)
-                             : STATUS_OK;
-
-    /* Another server may lack the write, so the client must ask again. */
-    if (status == STATUS_LOST)
-        diag_wrap(diag, "the write was stored before, but its replication is "
-                        "not confirmed");
     return status;
 }

@@ -10,7 +10,6 @@
 #define HOST_APP_TRIES_H
 
 #include "base/status.h"
-#include "driver/db/catalog.h"
 
 struct db;
 
@@ -38,11 +37,5 @@ enum status tries_change(struct db *db, tries_fn *once, void *arg,
 /** Repeats a schema change for at most five seconds while a table is locked. */
 enum status tries_schema(tries_fn *once, void *arg,
                          struct diag *diag) MUST_CHECK;
-
-/** Call it outside a transaction, before a repeated write is acknowledged. It
- * waits for the replicas as a first write does: the first one may be visible on
- * a restarted primary although no replica has it. It tries once. */
-enum status tries_confirm(struct db *db, const struct catalog *catalog,
-                          struct diag *diag) MUST_CHECK;
 
 #endif

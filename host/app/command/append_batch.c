@@ -1,6 +1,7 @@
 #include "app/command/append_batch.h"
 
 #include "app/command/emit.h"
+#include "app/command/repeat.h"
 #include "app/tries.h"
 #include "base/memory.h"
 #include "base/sizes.h"
@@ -120,7 +121,7 @@ static enum status write_once(void *arg, struct diag *diag)
         w->batch->unknown = false;
     }
     return status == STATUS_OK && only_repeats(w->batch)
-               ? tries_confirm(db, w->app->catalog, diag)
+               ? repeat_confirm(w->app, diag)
                : status;
 }
 

@@ -1,5 +1,6 @@
 #include "app/command/command_group.h"
 
+#include "app/command/repeat.h"
 #include "app/tries.h"
 #include "base/backoff.h"
 #include "base/map.h"
@@ -85,10 +86,8 @@ static enum status try_alone(void *arg, struct diag *diag)
     if (status == STATUS_OK && !member->outcome.repeated)
         return commit(member->group->app, &dispatch, 1, diag);
     db_rollback(member->group->app->db);
-    return status == STATUS_OK
-               ? tries_confirm(member->group->app->db,
-                               member->group->app->catalog, diag)
-               : status;
+    return status == STATUS_OK ? repeat_confirm(member->group->app, diag)
+                               : status;
 }
 
 static void run_alone(struct member *member)
@@ -233,8 +232,7 @@ static bool finish_repeats(struct group *group, bool decided, bool committed)
     struct diag diag;
     const bool confirmed = decided &&
                            (committed ||
-                            tries_confirm(group->app->db, group->app->catalog,
-                                          &diag) == STATUS_OK);
+                            repeat_confirm(group->app, &diag) == STATUS_OK);
 
     for (struct member *m = group->members; m < group->members + group->count;
          m++) {

@@ -1,5 +1,6 @@
 #include "app/command/command_run.h"
 
+#include "app/command/repeat.h"
 #include "app/declared_consumer.h"
 #include "app/tries.h"
 #include "model/aggregate/command_digest.h"
@@ -63,7 +64,7 @@ static enum status run_once(void *arg, struct diag *diag)
         status = db_commit(app->db, NULL, diag);
     db_rollback(app->db);
     return status == STATUS_OK && running->outcome->repeated
-               ? tries_confirm(app->db, app->catalog, diag)
+               ? repeat_confirm(app, diag)
                : status;
 }
 
