@@ -1,5 +1,6 @@
 #include "app/running_hosts.h"
 
+#include "app/typed_events.h"
 #include "model/typed/job_routes.h"
 #include "sql_statements.h"
 #include "store/schema/state_table.h"
@@ -65,10 +66,12 @@ static enum status take_host(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-/* A host without a record is older than any `release`. */
+/* A host without a record is older than any `release`. It may also have just
+ * stopped, so only a record makes the result `certain`. */
 static enum status find_older(struct application *app,
                               const struct state_table *state,
-                              const char *release, bool *has, struct diag *diag)
+                              const char *release, bool *has, bool *certain,
+                              struct diag *diag)
 {
     struct hosts hosts = {.arena = ARENA_EMPTY};
     int64_t now = 0;
@@ -80,13 +83,14 @@ static enum status find_older(struct application *app,
         status = db_rows_each(
             app->db, catalog_sql(app->catalog, SQL_SCRIPT_VERSION_HOSTS),
             &since, 1, take_host, &hosts, diag);
-    *has = false;
+    *has = *certain = false;
     for (size_t i = 0; status == STATUS_OK && !*has && i < hosts.count; i++) {
         const char *its = NULL;
 
         status = state_table_get(state, KIND, hosts.ids[i].data, "",
                                  &hosts.arena, &its, diag);
         *has = its == NULL || strverscmp(its, release) < 0;
+        *certain = *has && its != NULL;
     }
     arena_free(&hosts.arena);
     return status;
@@ -96,24 +100,48 @@ enum status running_hosts_has_older(struct application *app, bool *has,
                                     struct diag *diag)
 {
     struct state_table state;
+    bool certain;
     enum status status = open_state(app, &state, diag);
 
-    return status == STATUS_OK ? find_older(app, &state, "0.4.0", has, diag)
-                               : status;
+    return status == STATUS_OK
+               ? find_older(app, &state, "0.4.0", has, &certain, diag)
+               : status;
 }
 
 enum status running_hosts_review(struct application *app,
                                  const struct state_table *state,
                                  const struct script *script, struct diag *diag)
 {
-    bool older = true;
+    bool older = true, certain;
     enum status status;
 
     if (!state->writable || script_event_types(script)->nlisteners == 0)
         return STATUS_OK;
-    status = find_older(app, state, "0.5.0", &older, diag);
+    status = find_older(app, state, "0.5.0", &older, &certain, diag);
+    if (status == STATUS_OK && certain)
+        status = job_routes_defer_marks(state, diag);
     return status == STATUS_OK ? job_routes_set_marks(state, !older, diag)
                                : status;
+}
+
+enum status running_hosts_note_former(struct application *app,
+                                      const struct state_table *state,
+                                      const struct script *script,
+                                      bool upgrades, struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    const struct typed_env env = typed_events_env(app, script, &arena);
+    struct job_routes routes = {.count = 0};
+    int64_t now;
+    enum status status = app->job_routes.usable
+                             ? job_routes_read(&env, &routes, &now, diag)
+                             : STATUS_OK;
+
+    arena_free(&arena);
+    return status == STATUS_OK && state->writable &&
+                   (upgrades || routes.by_older)
+               ? job_routes_defer_marks(state, diag)
+               : status;
 }
 
 enum status running_hosts_confirm(struct application *app, struct diag *diag)

@@ -39,6 +39,15 @@ enum status running_hosts_review(struct application *app,
 enum status running_hosts_confirm(struct application *app,
                                   struct diag *diag) MUST_CHECK;
 
+/** Defers the marks of jobs if 0.4.0 has deployed last. Call it before a
+ * deployment replaces the evidence. `upgrades`: no later release has deployed.
+ */
+enum status running_hosts_note_former(struct application *app,
+                                      const struct state_table *state,
+                                      const struct script *script,
+                                      bool upgrades,
+                                      struct diag *diag) MUST_CHECK;
+
 /** Whether any host or worker runs. A killed one counts until it has expired.
  */
 enum status running_hosts_any(struct application *app, bool *any,

@@ -134,5 +134,13 @@ describe("the ids that receivers see", function()
     app:append { { type = "Placed", aggregate_id = "B" } }
     sent(app)
     assert.equal(2, own())
+    -- A host of 0.4.0 may come back after it has stopped.
+    app.db:execute "INSERT INTO MOONTIDE_STATE SELECT 'host-release', host_id, '', '0.4.0' FROM SCRIPT_VERSIONS \z
+      WHERE host_name = 'old'"
+    sent(app)
+    app.db:execute "DELETE FROM SCRIPT_VERSIONS WHERE host_name = 'old'"
+    app:append { { type = "Placed", aggregate_id = "C" } }
+    sent(app)
+    assert.equal(4, own())
   end)
 end)

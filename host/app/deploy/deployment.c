@@ -84,6 +84,10 @@ enum status deployment_claim(const struct deployment *deployment,
         status = diag_set(diag, STATUS_CONFLICT,
                           "later scripts were deployed during this start");
     if (status == STATUS_OK)
+        status = running_hosts_note_former(
+            deployment->app, &claims.state, script,
+            claims.manifest.count > 0 && claims.release.count == 0, diag);
+    if (status == STATUS_OK)
         status = release_write(&claims.state, &claims.manifest, script,
                                script != deployment->app->script,
                                &claims.release, diag);
@@ -114,6 +118,9 @@ enum status deployment_claim_features(const struct deployment *deployment,
 
     if (status == STATUS_OK)
         status = db_begin(app->db, diag);
+    if (status == STATUS_OK)
+        status = running_hosts_note_former(app, &state, deployment->script,
+                                           false, diag);
     if (status == STATUS_OK)
         status = record_features(deployment, &state, diag);
     return finish(deployment, status, diag);

@@ -1,6 +1,7 @@
 #include "feature/jobs/job_view.h"
 
 #include "base/sizes.h"
+#include "feature/jobs/job_lookup.h"
 #include "feature/jobs/job_upkeep.h"
 #include "model/typed/job_unique.h"
 #include "sql_statements.h"
@@ -139,21 +140,25 @@ enum status job_view_each(const struct typed_env *env,
                           const struct job_filter *filter, job_view_fn fn,
                           void *arg, struct diag *diag)
 {
-    struct walk w = {.env = *env, .filter = filter, .fn = fn, .arg = arg};
-    const struct text id = text_of(filter->id != NULL ? filter->id
-                                                      : filter->event);
+    struct job_filter by_row = *filter;
+    struct walk w = {.env = *env, .filter = &by_row, .fn = fn, .arg = arg};
     int last = filter->status != NULL ? JOB_DONE : JOB_FAILED;
     struct arena arena = ARENA_EMPTY;
     struct job_heads heads;
     enum status status = job_view_heads(env, &heads, diag);
 
+    if (status == STATUS_OK && heads.count > 0 && filter->id != NULL)
+        status = job_lookup_row_id(env, &by_row.id, diag);
     if (status == STATUS_OK && heads.count > 0 && filter->unique != NULL) {
         struct jobs jobs = {.count = 0};
 
         status = job_unique_find(env, text_of(filter->unique), &jobs, diag);
         return status == STATUS_OK ? offer(&w, &jobs, diag) : status;
     }
-    if (status == STATUS_OK && heads.count > 0 && id.data != NULL) {
+    if (status == STATUS_OK && heads.count > 0 &&
+        (filter->id != NULL || filter->event != NULL)) {
+        const struct text id = text_of(filter->id != NULL ? by_row.id
+                                                          : filter->event);
         const struct db_value ids = db_texts(&id, 1);
         struct jobs jobs = {.count = 0};
 

@@ -19,7 +19,8 @@ static const char *const statuses[] = {"pending", "running",   "done", "failed",
 /* clang-format off */
 #define FILTER(member) .role = OP_FILTER, OP_INTO(struct job_filter, member)
 #define ID_PARAM(required_)                                                    \
-    {.name = "id", .type = OP_UUID, .no_option = true, .doc = "the job's id",  \
+    {.name = "id", .type = OP_UUID, .no_option = true,                         \
+     .doc = "the job's id or delivery id",                                     \
      .required = (required_), .role = OP_FILTER_ONE,                           \
      OP_INTO(struct job_filter, id)}
 #define EVENT_PARAMS                                                           \

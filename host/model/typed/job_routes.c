@@ -3,14 +3,20 @@
 #include "model/typed/job_store.h"
 #include "sql_statements.h"
 
-#define KIND     "job-route"
-#define MARKS    "marks"
-#define RETRY_US (2 * CLOCK_SECOND)
+#include <inttypes.h>
+#include <stdlib.h>
+
+#define KIND        "job-route"
+#define MARKS       "marks"
+#define DEFERRAL    "unmarked-until"
+#define DEFERRAL_US (INT64_C(7) * 86400 * CLOCK_SECOND)
+#define SIGNATURE   '+'
+#define RETRY_US    (2 * CLOCK_SECOND)
 
 struct reading {
     const struct typed_env *env;
     struct job_routes *routes;
-    int64_t now;
+    int64_t now, unmarked_until;
 };
 
 static bool has_routes(const struct typed_env *env)
@@ -46,6 +52,19 @@ static void read_former(struct arena *arena, const char *value,
     rule->former = names;
 }
 
+static bool is_signed(struct text value)
+{
+    return value.len > 0 && value.data[value.len - 1] == SIGNATURE;
+}
+
+static void take_setting(struct reading *r, struct text key, struct text value)
+{
+    r->routes->marks |= text_equal(value, TEXT_LITERAL(MARKS));
+    if (text_equal(key, TEXT_LITERAL(DEFERRAL)))
+        r->unmarked_until = strtoll(arena_string(r->env->arena, value), NULL,
+                                    10);
+}
+
 static enum status take_route(void *arg, struct db_rows *row, struct diag *diag)
 {
     struct reading *r = arg;
@@ -55,11 +74,15 @@ static enum status take_route(void *arg, struct db_rows *row, struct diag *diag)
 
     (void)diag;
     r->now = db_get_timestamp(row, 0);
-    routes->marks |= !db_is_null(row, 3) &&
-                     text_equal(db_get_text(row, 3), TEXT_LITERAL(MARKS));
-    if (db_is_null(row, 1) ||
-        typed_find(r->env->types, db_get_text(row, 1)) == NULL)
+    if (db_is_null(row, 1))
         return STATUS_OK;
+    if (db_get_text(row, 1).len == 0)
+        take_setting(r, db_get_text(row, 2), db_get_text(row, 3));
+    if (typed_find(r->env->types, db_get_text(row, 1)) == NULL)
+        return STATUS_OK;
+    if (!is_signed(db_get_text(row, 3)))
+        routes->by_older |= db_is_null(row, 4) ||
+                            is_signed(db_get_text(row, 4));
     route.type = arena_string(arena, db_get_text(row, 1));
     route.listener.name = arena_string(arena, db_get_text(row, 2));
     read_former(arena, arena_string(arena, db_get_text(row, 3)),
@@ -107,8 +130,8 @@ enum status job_routes_read(const struct typed_env *env,
                             struct job_routes *routes, int64_t *now,
                             struct diag *diag)
 {
-    struct reading reading = {env, routes, 0};
-    char pattern[DIGEST_LEN + 2];
+    struct reading reading = {.env = env, .routes = routes};
+    char pattern[DIGEST_LEN + 3];
     struct db_value param;
     enum status status = regain(env, diag);
 
@@ -117,7 +140,7 @@ enum status job_routes_read(const struct typed_env *env,
         return status;
     if (!has_routes(env))
         return db_now(env->db, now, diag);
-    (void)snprintf(pattern, sizeof(pattern), "%s%%", env->version);
+    (void)snprintf(pattern, sizeof(pattern), "%s%%%c", env->version, SIGNATURE);
     param = db_string(pattern);
     status = db_rows_each(env->db,
                           catalog_sql(env->catalog, SQL_JOB_ROUTES_READ),
@@ -125,6 +148,7 @@ enum status job_routes_read(const struct typed_env *env,
     if (status == STATUS_PERMANENT)
         return lose(env, diag);
     *now = reading.now;
+    routes->marks &= !routes->by_older && *now >= reading.unmarked_until;
     /* In SQL, an embedded database's clock has only milliseconds. */
     if (status == STATUS_OK && (db_abilities(env->db) & DB_CAN_MANY_HOSTS) == 0)
         status = db_now(env->db, now, diag);
@@ -142,6 +166,7 @@ static enum status put(const struct typed_env *env,
     for (size_t i = 0; i < d->delivery.nformer; i++)
         buffer_printf(&value, TEXT_FORMAT "\n",
                       TEXT_ARGS(d->delivery.former[i]));
+    buffer_append_char(&value, SIGNATURE);
     kept = arena_string(env->arena, buffer_text(&value));
     buffer_free(&value);
     return state_table_put(state, KIND, type, d->name, kept, diag);
@@ -166,6 +191,15 @@ enum status job_routes_deploy(const struct typed_env *env, struct diag *diag)
                 declaration_reads(&types->listeners[i], text_of(type)))
                 status = put(env, &state, type, &types->listeners[i], diag);
     }
+    for (size_t i = 0;
+         status == STATUS_OK && has_routes(env) && i < types->nlisteners; i++) {
+        const struct db_value name = db_string(types->listeners[i].name);
+
+        if (types->listeners[i].delivery.mode == DELIVERY_DEFERRED)
+            status = db_queue(env->db,
+                              catalog_sql(env->catalog, SQL_JOB_ROUTES_SIGN),
+                              &name, 1, DB_ANY_ROWS, -1, diag);
+    }
     return status;
 }
 
@@ -182,4 +216,17 @@ enum status job_routes_set_marks(const struct state_table *state, bool marks,
                        : state_table_delete(state, KIND, "", "", diag);
     arena_free(&arena);
     return status;
+}
+
+enum status job_routes_defer_marks(const struct state_table *state,
+                                   struct diag *diag)
+{
+    char until[24];
+    int64_t now = 0;
+    enum status status = db_now(state->db, &now, diag);
+
+    (void)snprintf(until, sizeof(until), "%" PRId64, now + DEFERRAL_US);
+    return status == STATUS_OK
+               ? state_table_put(state, KIND, "", DEFERRAL, until, diag)
+               : status;
 }

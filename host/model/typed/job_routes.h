@@ -6,6 +6,11 @@
  * A route is a row of MOONTIDE_STATE, named by the event type and keyed by the
  * listener. Its value has the scripts' version and the listener's former names,
  * each followed by a newline. Without that table, there are no routes.
+ *
+ * The routes also reveal a start of 0.4.0, which leaves no other record without
+ * a supervisor. A deployment signs each route, and its listener's release
+ * number in the manifest, with a final "+" that all readers ignore. Version
+ * 0.5.0 rewrites both values without it, and 0.4.0 rewrites only the route.
  */
 #ifndef HOST_MODEL_TYPED_JOB_ROUTES_H
 #define HOST_MODEL_TYPED_JOB_ROUTES_H
@@ -21,7 +26,8 @@ struct job_route {
 struct job_routes {
     struct job_route *items; /* in env->arena */
     size_t count;
-    bool marks; /* see job_routes_set_marks */
+    bool marks;    /* see job_routes_set_marks and job_routes_defer_marks */
+    bool by_older; /* 0.4.0 has deployed a route of these event types */
 };
 
 /** Reads the routes of these scripts' typed events to listeners that the
@@ -41,5 +47,10 @@ enum status job_routes_deploy(const struct typed_env *env,
  * without a type, and only if it changes. */
 enum status job_routes_set_marks(const struct state_table *state, bool marks,
                                  struct diag *diag) MUST_CHECK;
+
+/** Keeps new jobs unmarked for seven days from now, because a host of 0.4.0 may
+ * still run or come back. The end is stored as another route without a type. */
+enum status job_routes_defer_marks(const struct state_table *state,
+                                   struct diag *diag) MUST_CHECK;
 
 #endif

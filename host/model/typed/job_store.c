@@ -50,16 +50,21 @@ struct job job_make(const struct typed_env *env, const char *listener,
     };
 }
 
-/* XOR keeps the listeners of one event distinct. */
+/* XOR keeps the listeners of one event distinct. A writer may give one id to
+ * events of several types, whereas a cause already includes the type. */
 void job_mark(struct job *job, const struct typed_event *event)
 {
     const struct uuid listener = uuid_v5(&(struct uuid){{0}},
                                          text_of(job->listener));
+    const bool has_cause = event->stamped || event->cause_bits != 0;
+    const struct uuid handler = has_cause
+                                    ? listener
+                                    : uuid_v5(&listener, text_of(job->type));
     const struct uuid context = event->stamped ? cause_of_stamp(&job->event_id)
                                                : job->event_id;
 
     job->id = cause_mark(job->id, &context,
-                         cause_bits(&listener) ^ event->cause_bits);
+                         cause_bits(&handler) ^ event->cause_bits);
 }
 
 /* Unlike `created_at`, the time in a job's id never changes. */
