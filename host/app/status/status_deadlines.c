@@ -1,5 +1,6 @@
 #include "app/status/status_deadlines.h"
 
+#include "app/status/status_problem.h"
 #include "app/status/status_word.h"
 #include "engine/rows/deadline.h"
 #include "sql_statements.h"
@@ -139,6 +140,11 @@ static void overdue_problem(const struct status_report *report,
     else if (consumer->nowners == 0)
         buffer_append_string(sentence, "; no host runs it: they fire when one "
                                        "starts");
+    else if (status_problem_held_mark(report, consumer) != NULL)
+        buffer_printf(
+            sentence,
+            "; none fires before the messages that are already stored, and %s",
+            status_problem_held_mark(report, consumer));
     else
         buffer_append_string(sentence,
                              "; it is still processing them, or messages that "

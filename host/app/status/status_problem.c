@@ -10,6 +10,7 @@
 #include "engine/rows/failure.h"
 #include "engine/rows/registry.h"
 #include "engine/rows/undelivered.h"
+#include "store/topic/high_water_mark.h"
 
 #include <inttypes.h>
 
@@ -315,16 +316,22 @@ static void rebuilding_problem(const struct status_consumer *consumer,
                   consumer->name);
 }
 
-static bool is_behind_a_mark(const struct status_report *report,
-                             const struct status_consumer *consumer)
+static bool is_mark_of(const struct status_topic *topic, const char *source)
+{
+    return strcmp(topic->name, source) == 0 ||
+           (strcmp(topic->name, HIGH_WATER_MARK_READ_MODELS) == 0 &&
+            high_water_mark_kind_of(source) == HIGH_WATER_MARK_MODELS);
+}
+
+const char *status_problem_held_mark(const struct status_report *report,
+                                     const struct status_consumer *consumer)
 {
     for (size_t i = 0; i < report->ntopics; i++)
         for (size_t s = 0; s < consumer->nsources; s++)
-            if (strcmp(report->topics[i].name, consumer->sources[s].name) ==
-                    0 &&
-                report->topics[i].blocked != NULL)
-                return true;
-    return false;
+            if (report->topics[i].blocked != NULL &&
+                is_mark_of(&report->topics[i], consumer->sources[s].name))
+                return report->topics[i].blocked;
+    return NULL;
 }
 
 bool status_problem_stalled(const struct status_report *report,
@@ -333,7 +340,7 @@ bool status_problem_stalled(const struct status_report *report,
     return (consumer->stalled_polls >= STATUS_POLLS ||
             status_owner_missing(consumer)) &&
            consumer->blocking == 0 && consumer->table_problem == NULL &&
-           !is_behind_a_mark(report, consumer);
+           status_problem_held_mark(report, consumer) == NULL;
 }
 
 static const char *stall_cause(const struct status_report *report,

@@ -15,4 +15,9 @@ void status_problem_find(const struct status_request *request,
 bool status_problem_stalled(const struct status_report *report,
                             const struct status_consumer *consumer);
 
+/** Describes what holds the mark of one of the consumer's sources, or returns
+ * NULL. */
+const char *status_problem_held_mark(const struct status_report *report,
+                                     const struct status_consumer *consumer);
+
 #endif

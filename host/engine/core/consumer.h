@@ -89,16 +89,19 @@ struct consumer_fire {
                         known; INT64_MIN: poll now */
     int64_t not_before; /* no poll before this consumer_time; limits the cost of
                            empty polls */
-    int64_t
-        pages_first_until; /* consumer_time until which pages take priority */
     bool yields; /* the last step fired, so the next step applies a page */
-    /* Messages up to this position are applied before deadlines fire.
-     * CHECKPOINT_NONE until a deadline is found due. */
-    int64_t through;
-    int64_t noticed_at; /* clock_monotonic when `through` was set */
-    size_t limit;       /* deadlines per transaction; adapts to keep it short */
-    size_t one_by_one;  /* deadlines left to fire in a transaction each */
-    int conflicts;      /* number of consecutive conflicts */
+    /* For each source: the deadline_clock before its end was last read, or 0,
+     * and whether a thread is reading it again. */
+    int64_t end_at;
+    bool end_asked;
+    /* The turn (fire_schedule.h): the deadlines up to `until` fire once each
+     * source is applied up to its `through`. */
+    bool has_turn;
+    int64_t until, through;
+    int64_t turn_at;   /* clock_monotonic at its start */
+    size_t limit;      /* deadlines per transaction; adapts to keep it short */
+    size_t one_by_one; /* deadlines left to fire in a transaction each */
+    int conflicts;     /* number of consecutive conflicts */
     /* Number of due deadlines that are still suspect after a crash. */
     size_t recovering;
     /* The id of the deadline whose attempt was counted in advance, and its

@@ -32,7 +32,7 @@ struct batch {
     size_t count; /* rows of this transaction */
     size_t units; /* before the batch was cut */
     int64_t now;  /* deadline_clock */
-    bool whole;   /* no other deadline is due */
+    bool whole;   /* the turn has no other deadline */
     bool counts;  /* the batch only counts the attempt of the next batch */
     /* the attempt of the batch's single row is already counted */
     bool counted;
@@ -351,8 +351,7 @@ static enum status read_due(struct consumer *c, struct batch *batch,
 static enum status take_rows(struct consumer *c, struct batch *batch,
                              struct diag *diag)
 {
-    int64_t until = fire_is_allowed(c, batch->now) ? batch->now
-                                                   : c->fire.allowed_until;
+    int64_t until = c->fire.until < batch->now ? c->fire.until : batch->now;
     enum status status = read_due(c, batch, until, diag);
     struct text *sagas = arena_alloc(&c->arena,
                                      batch->count * sizeof(*sagas) + 1);
@@ -471,7 +470,7 @@ static void batch_committed(struct consumer *c, const struct batch *batch)
     f->next_at = INT64_MIN; /* more deadlines may be due */
     f->not_before = 0;
     if (batch->whole)
-        f->through = CHECKPOINT_NONE;
+        f->has_turn = false;
     for (size_t i = 0; i < batch->count; i++) {
         if (!batch->fails[i]) {
             c->counters.fired++;
@@ -497,7 +496,7 @@ enum status fire_due(struct consumer *c, bool *worked, struct diag *diag)
     case TRANSACTION_NONE:
         break;
     case TRANSACTION_EMPTY:
-        fire_found_none(c, t.pass.began);
+        fire_found_none(c, t.pass.began, batch.now);
         break;
     case TRANSACTION_COMMITTED:
         *worked = true;

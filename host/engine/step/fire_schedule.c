@@ -1,17 +1,14 @@
 #include "engine/step/fire_schedule.h"
 
 #include "base/sizes.h"
+#include "engine/core/sources.h"
 #include "engine/step/poll_rest.h"
-
-/* Maximum time that deadlines wait for the high-water mark to reach the end of
- * the topic. */
-#define MARK_FOR_US (CLOCK_SECOND / 2)
 
 void fire_poll_now(struct consumer *c)
 {
     c->fire.next_at = INT64_MIN;
     c->fire.not_before = 0;
-    c->fire.through = CHECKPOINT_NONE;
+    sources_first(c)->fire.has_turn = false;
 }
 
 void fire_begin_recovery(struct consumer *c)
@@ -47,10 +44,12 @@ void fire_allow(struct consumer *c, int64_t until)
         return;
     c->fire.allowed_until = until;
     c->fire.not_before = 0;
-    c->fire.through = CHECKPOINT_NONE;
+    c->fire.has_turn = false;
+    for (; c != NULL; c = c->sources.next)
+        c->fire.end_at = 0;
 }
 
-bool fire_is_allowed(const struct consumer *c, int64_t due_at)
+static bool is_allowed(const struct consumer *c, int64_t due_at)
 {
     return c->fire.allowed_until == 0 || due_at <= c->fire.allowed_until;
 }
@@ -70,63 +69,132 @@ static int64_t time_left(const struct consumer *c)
 
 bool fire_is_held(const struct consumer *c)
 {
-    return !fire_is_allowed(c, c->fire.next_at) && time_left(c) <= 0;
+    return !is_allowed(c, c->fire.next_at) && time_left(c) <= 0;
 }
 
-int64_t fire_left(const struct consumer *c)
+static int64_t due_in(const struct consumer *c)
 {
     int64_t left = time_left(c);
     int64_t pause = c->fire.not_before - consumer_time(c->env);
 
-    if (left <= 0 && !fire_is_allowed(c, c->fire.next_at))
+    if (left <= 0 && !is_allowed(c, c->fire.next_at))
         return INT64_MAX;
     return left > pause ? left : pause;
 }
 
-static bool has_caught_up(struct consumer *c,
-                          const struct high_water_mark *mark, bool *waits)
+/* --- the ends of the sources ---------------------------------------------- */
+
+static bool lacks_end(const struct consumer *c, const struct consumer *source)
+{
+    return !c->fire.has_turn && source->fire.end_at < c->fire.next_at;
+}
+
+bool fire_needs_end(struct consumer *source)
+{
+    const struct consumer *c = sources_first(source);
+
+    return fire_can(c) && lacks_end(c, source) && due_in(c) <= 0;
+}
+
+void fire_end_asked(struct consumer *source)
+{
+    source->fire.end_asked = true;
+}
+
+void fire_end_read(struct consumer *source, int64_t at)
+{
+    source->fire.end_at = at;
+    source->fire.end_asked = false;
+}
+
+static int64_t end_of(const struct consumer *source)
+{
+    const struct high_water_mark *mark = source->sources.mark;
+
+    return mark->end > mark->mark ? mark->end : mark->mark;
+}
+
+/* The end of another program's table falls if its last rows are deleted. */
+static int64_t goal_of(const struct consumer *source)
+{
+    return source->fire.through < end_of(source) ? source->fire.through
+                                                 : end_of(source);
+}
+
+/* --- turns ---------------------------------------------------------------- */
+
+/* Whether no step can help until a mark moves or an end arrives. */
+static bool awaits_source(const struct consumer *c)
+{
+    for (const struct consumer *s = c; s != NULL; s = s->sources.next)
+        if (c->fire.has_turn ? goal_of(s) > s->sources.mark->mark
+                             : s->fire.end_asked && lacks_end(c, s))
+            return true;
+    return false;
+}
+
+int64_t fire_left(const struct consumer *c)
+{
+    const int64_t left = due_in(c);
+
+    return left <= 0 && awaits_source(c) ? INT64_MAX : left;
+}
+
+int64_t fire_mark_wait(const struct consumer *source)
+{
+    const struct consumer *c = source->sources.first != NULL
+                                   ? source->sources.first
+                                   : source;
+
+    return c->fire.has_turn && goal_of(source) > source->sources.mark->mark
+               ? clock_monotonic() - c->fire.turn_at
+               : -1;
+}
+
+static void begin_turn(struct consumer *c)
 {
     struct consumer_fire *f = &c->fire;
-    int64_t now = clock_monotonic();
+    bool only_polls = false;
 
-    if (f->through == CHECKPOINT_NONE) {
-        f->through = mark->end > mark->mark ? mark->end : mark->mark;
-        f->noticed_at = now;
+    f->until = f->allowed_until != 0 ? f->allowed_until : INT64_MAX;
+    for (struct consumer *s = c; s != NULL; s = s->sources.next) {
+        if (lacks_end(c, s))
+            return;
+        if (s->fire.end_at < f->until)
+            f->until = s->fire.end_at;
+        s->fire.through = end_of(s);
+        /* Only a deadline that is known to be due is worth a wait. */
+        only_polls |= f->next_at == INT64_MIN &&
+                      s->fire.through > s->sources.mark->mark;
     }
-    /* Limit the wait for the mark, so that an open transaction cannot delay
-     * deadlines forever. */
-    if (f->through > mark->mark && now - f->noticed_at >= MARK_FOR_US)
-        f->through = mark->mark;
-    *waits = f->through > mark->mark;
-    /* An empty topic needs no catching up. */
-    return !*waits && (f->through == 0 || !consumer_is_behind(c, f->through));
+    for (struct consumer *s = c; only_polls && s != NULL; s = s->sources.next)
+        s->fire.through = f->until = 0;
+    f->has_turn = true;
+    f->turn_at = clock_monotonic();
 }
 
-bool fire_may(struct consumer *c, const struct high_water_mark *mark,
-              bool *waits)
+bool fire_may(struct consumer *c)
 {
-    bool noticed = c->fire.through != CHECKPOINT_NONE;
-    bool may, other_waits;
-
-    *waits = false;
-    if (fire_left(c) > 0)
+    if (due_in(c) > 0)
         return false;
-    may = has_caught_up(c, mark, waits);
-    for (struct consumer *s = c->sources.next; s != NULL; s = s->sources.next) {
-        if (!noticed)
-            s->fire.through = CHECKPOINT_NONE;
-        may &= has_caught_up(s, s->sources.mark, &other_waits) && s->held_known;
-        *waits |= other_waits;
-    }
-    return may;
+    if (!c->fire.has_turn)
+        begin_turn(c);
+    if (!c->fire.has_turn || awaits_source(c))
+        return false;
+    for (const struct consumer *s = c; s != NULL; s = s->sources.next)
+        if (!s->held_known || consumer_is_behind(s, goal_of(s)))
+            return false;
+    return true;
 }
 
-void fire_found_none(struct consumer *c, int64_t began)
+void fire_found_none(struct consumer *c, int64_t began, int64_t polled_at)
 {
     int64_t now = consumer_time(c->env);
 
-    c->fire.through = CHECKPOINT_NONE;
-    if (!fire_is_held(c))
+    c->fire.has_turn = false;
+    if (c->fire.next_at > polled_at)
         c->fire.recovering = 0;
+    else if (c->fire.next_at > c->fire.until)
+        return; /* the next turn will not be empty */
     c->fire.not_before = now + poll_rest(now - began);
 }

@@ -4,6 +4,12 @@
  * The next due time is kept in memory. It comes from the last poll and from the
  * deadlines that this process has set. New leases cause a poll, and the host
  * reports an operator's changes with fire_set_next.
+ *
+ * A deadline fires only after its saga has reached, in each source, an end that
+ * was read at or after the due time. So a stored reply precedes its timeout.
+ * For example, the end is 90 at 12:00:01. A *turn* then applies the messages up
+ * to 90, and fires the deadlines up to 12:00:01. Later messages do not delay
+ * them, and later deadlines wait for the next turn.
  */
 #ifndef HOST_ENGINE_STEP_FIRE_SCHEDULE_H
 #define HOST_ENGINE_STEP_FIRE_SCHEDULE_H
@@ -34,30 +40,38 @@ void fire_note(struct consumer *consumer);
 void fire_set_next(struct consumer *consumer, int64_t due_at);
 
 /** From now on, only deadlines that are due by `until` fire. This limit can
- * only increase. The high-water marks must include the messages that precede
- * those deadlines. */
+ * only increase. The ends are read again, so the messages that are stored by
+ * now precede those deadlines. */
 void fire_allow(struct consumer *consumer, int64_t until);
-
-/** Whether fire_allow permits a deadline that is due at `due_at`. */
-bool fire_is_allowed(const struct consumer *consumer, int64_t due_at);
 
 /** Whether a due deadline waits for fire_allow. */
 bool fire_is_held(const struct consumer *consumer);
 
+/** Whether the host must read the end of this consumer's source, because a
+ * deadline has become due since the last reading. */
+bool fire_needs_end(struct consumer *source);
+/** Reports that a thread has been asked for that end. */
+void fire_end_asked(struct consumer *source);
+/** Reports that the source's mark has an end that was read at or after `at`
+ * (deadline_clock). */
+void fire_end_read(struct consumer *source, int64_t at);
+
 /** Microseconds until the next deadline is due; 0 or less if one is due now.
- * INT64_MAX if no deadline is known or the deadline waits for fire_allow. */
+ * INT64_MAX if no deadline is known, or if it waits for fire_allow, a mark or a
+ * thread. */
 int64_t fire_left(const struct consumer *consumer);
 
-/**
- * Whether this step may fire. A deadline must be due, and the messages that
- * existed when it was found due must be applied. A reply that arrived while the
- * host was down therefore precedes its timeout. *waits is set while the
- * deadline waits briefly for the mark.
- */
-bool fire_may(struct consumer *consumer, const struct high_water_mark *mark,
-              bool *waits);
+/** Microseconds for which a turn has waited for the mark of this consumer's
+ * source, or -1 if none waits. */
+int64_t fire_mark_wait(const struct consumer *source);
 
-/** Delays the next poll after an empty one that started at `began`. */
-void fire_found_none(struct consumer *consumer, int64_t began);
+/** Whether this step may fire the deadlines up to consumer->fire.until. Begins
+ * a turn if necessary. */
+bool fire_may(struct consumer *consumer);
+
+/** Ends the turn after an empty poll, and delays the next poll. `began` is its
+ * consumer_time, and `polled_at` its deadline_clock. */
+void fire_found_none(struct consumer *consumer, int64_t began,
+                     int64_t polled_at);
 
 #endif

@@ -42,14 +42,12 @@ static enum status validate(struct consumer *c, bool *worked, struct diag *diag)
 }
 
 /* Deadlines take turns with pages, as retries do. */
-static enum status fire_deadlines(struct consumer *c,
-                                  const struct high_water_mark *mark,
-                                  bool *worked, struct diag *diag)
+static enum status fire_deadlines(struct consumer *c, bool *worked,
+                                  struct diag *diag)
 {
-    bool waits;
     enum status status = STATUS_OK;
 
-    if (!c->fire.yields && fire_may(c, mark, &waits))
+    if (!c->fire.yields && fire_may(c))
         status = fire_due(c, worked, diag);
     c->fire.yields = *worked;
     return status;
@@ -227,7 +225,7 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
     if (!continues(c, status, *worked) || drain_is_due_anywhere(c))
         return status;
     c->retries.yields = false;
-    status = fire_deadlines(c, mark, worked, diag);
+    status = fire_deadlines(c, worked, diag);
     if (!continues(c, status, *worked))
         return status;
     if (consumer_has_replayed(c))

@@ -46,7 +46,6 @@ static void close_readers(void *self, int64_t timeout_us)
         inbox_reader_close(inbox->lanes[i].reader);
     mem_free(inbox->lanes);
     *inbox = (struct host_inbox){.host = inbox->host};
-    inbox->host->awaits_marks = false;
     if (count > 0)
         host_lease_consumers(inbox->host);
 }

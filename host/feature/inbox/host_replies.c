@@ -176,25 +176,8 @@ static enum status read_progress(struct host_inbox *inbox, int64_t now,
             return status;
         weigh(inbox, lane, &progress, now);
     }
-    inbox->replies.read_at = inbox->replies.held_at = clock_monotonic();
-    inbox->host->poll_at = 0;
-    inbox->host->awaits_marks = true;
+    inbox->replies.held_at = clock_monotonic();
     return STATUS_OK;
-}
-
-/* Whether the marks were read after the inbox progress. Only such marks include
- * the stored replies. */
-static bool marks_are_newer(const struct host_inbox *inbox)
-{
-    for (size_t i = 0; i < inbox->host->nconsumers; i++) {
-        const struct consumer *c = consumer_at(inbox, i);
-
-        if (depends(inbox, c->sources.first != NULL ? c->sources.first : c) &&
-            inbox->host->consumers[i].topic->marked_at <=
-                inbox->replies.read_at)
-            return false;
-    }
-    return true;
 }
 
 static void release(struct host_inbox *inbox)
@@ -217,8 +200,6 @@ static void release(struct host_inbox *inbox)
         if (fire_is_held(c))
             fire_poll_now(c);
     }
-    inbox->replies.read_at = 0;
-    inbox->host->awaits_marks = false;
 }
 
 enum status host_replies_step(struct host_inbox *inbox, bool *worked,
@@ -229,11 +210,6 @@ enum status host_replies_step(struct host_inbox *inbox, bool *worked,
     bool held;
     enum status status;
 
-    if (replies->read_at != 0 && marks_are_newer(inbox)) {
-        release(inbox);
-        replies->poll_at = clock_monotonic() + BUSY_POLL_US;
-        *worked = true;
-    }
     if (replies->poll_at == 0 || clock_monotonic() < replies->poll_at)
         return STATUS_OK;
     status = deadline_clock(inbox->host->app->db, &inbox->host->app->clock,
@@ -241,8 +217,12 @@ enum status host_replies_step(struct host_inbox *inbox, bool *worked,
     if (status == STATUS_OK)
         status = share(inbox, now, &first, diag);
     held = !host_replies_is_idle(inbox);
-    if (status == STATUS_OK && held && replies->read_at == 0)
+    if (status == STATUS_OK && held)
         status = read_progress(inbox, now, diag);
+    if (status == STATUS_OK && held) {
+        release(inbox);
+        *worked = true;
+    }
     replies->poll_at = clock_monotonic() + (held || first <= now + IDLE_POLL_US
                                                 ? BUSY_POLL_US
                                                 : IDLE_POLL_US);

@@ -24,9 +24,6 @@ struct host_replies_lane {
 /** All times are monotonic. Initially zero. */
 struct host_replies {
     int64_t poll_at; /* 0: no saga depends on an inbox */
-    /* Time of reading the inbox progress that now waits for newer marks, or 0
-     * if no progress waits. */
-    int64_t read_at;
     int64_t held_at; /* when a deadline was last found waiting */
 };
 

@@ -2,6 +2,7 @@
 #include "engine/core/attempt_slot.h"
 #include "engine/rows/owner.h"
 #include "engine/step/fire_schedule.h"
+#include "run/host/host_deadlines.h"
 #include "run/host/host_parts.h"
 #include "store/topic/mark_follow.h"
 
@@ -121,20 +122,15 @@ void host_marks_moved(struct host *host, unsigned marks)
                                                    host->topics[i]->name)) != 0;
 }
 
-/* Whether the supervisor would have reported a move of the mark. Deadlines also
- * depend on the topic's end, which it does not report. */
+/* Whether the supervisor would have reported a move of the mark. */
 static bool is_unchanged(const struct host *host,
                          const struct host_topic *topic)
 {
-    if (!host->options.supervised || topic->announced || host->awaits_marks ||
-        high_water_mark_kind_of(topic->name) == HIGH_WATER_MARK_KINDS ||
-        clock_monotonic() - topic->marked_at >=
-            host->app->settings->poll_max_us)
-        return false;
-    for (size_t i = 0; i < host->nconsumers; i++)
-        if (fire_left(&host->consumers[i].declared.consumer) <= 0)
-            return false;
-    return true;
+    return host->options.supervised && !topic->announced &&
+           !host_deadlines_need_mark(host, topic) &&
+           high_water_mark_kind_of(topic->name) != HIGH_WATER_MARK_KINDS &&
+           clock_monotonic() - topic->marked_at <
+               host->app->settings->poll_max_us;
 }
 
 /*
@@ -197,6 +193,31 @@ enum status host_hold_mark(struct host *host, struct host_topic *topic,
     return STATUS_OK;
 }
 
+static enum status poll_mark(struct host *host, struct host_topic *topic,
+                             struct diag *diag)
+{
+    int64_t began;
+    enum status status = host_deadlines_clock(host, &began, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    topic->announced = false;
+    if (!host->options.supervised)
+        status = mark_watch_poll(&topic->watch, host->app, diag);
+    else if (host_deadlines_need_mark(host, topic))
+        status = high_water_mark_advance(host->app->db, host->app->catalog,
+                                         topic->watch.topic, &topic->watch.mark,
+                                         diag);
+    else
+        status = high_water_mark_read(host->app->db, host->app->catalog,
+                                      topic->watch.topic, &topic->watch.mark,
+                                      diag);
+    host->marked_at = topic->marked_at = clock_monotonic();
+    if (status == STATUS_OK)
+        host_deadlines_end_read(host, topic, began);
+    return status;
+}
+
 enum status host_advance_marks(struct host *host, struct diag *diag)
 {
     const bool appended = mark_follow_take(&host->env.topics);
@@ -208,28 +229,22 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
     for (size_t i = 0; i < host->ntopics && status == STATUS_OK; i++) {
         struct host_topic *topic = host->topics[i];
         int64_t previous = topic->watch.mark.mark;
+        bool needed;
 
         if (topic->table != NULL) {
             status = host_table_refresh(host, topic, diag);
             continue;
         }
-        if (mark_can_wait(host, topic)) {
+        needed = host_deadlines_need_end(host, topic);
+        if (!needed && mark_can_wait(host, topic)) {
             host->marks_wait |= host->worked;
             continue;
         }
-        if (is_unchanged(host, topic)) {
+        if (!needed && is_unchanged(host, topic)) {
             host->marked_at = clock_monotonic();
             continue;
         }
-        topic->announced = false;
-        if (host->options.supervised) /* the supervisor advances the mark */
-            status = high_water_mark_read(host->app->db, host->app->catalog,
-                                          topic->watch.topic,
-                                          &topic->watch.mark, diag);
-        else
-            status = mark_watch_poll(&topic->watch, host->app, diag);
-        topic->marked_at = clock_monotonic();
-        host->marked_at = topic->marked_at;
+        status = poll_mark(host, topic, diag);
         /* A mark that moves back reveals a failover, even if a proxy has kept
          * the connection open. */
         if (status == STATUS_OK && topic->watch.mark.mark < previous) {

@@ -102,8 +102,7 @@ struct host {
     /* With options.yields, in monotonic time: the next look for later hosts,
      * and the last that found one. */
     int64_t contest_at, overtaken_at;
-    bool marks_wait;   /* this round postponed the poll of a mark */
-    bool awaits_marks; /* a task needs marks that are read from now on */
+    bool marks_wait; /* this round postponed the poll of a mark */
     struct cleanup cleanup;
     struct compactor compactor;
     struct wake *wake;      /* during host_run, unless options.wait is set */

@@ -1,5 +1,6 @@
 #include "engine/step/fire_schedule.h"
 #include "engine/step/retry_turn.h"
+#include "run/host/host_deadlines.h"
 #include "run/host/host_parts.h"
 #include "store/topic/notify.h"
 
@@ -103,6 +104,11 @@ static void log_waiting(struct host *host)
     host->lease.waits_logged = true;
 }
 
+static bool awaits_marks(const struct host *host)
+{
+    return host_marks_are_left(host) || !host_deadlines_are_idle(host);
+}
+
 /* The run also waits for the partitions of other instances, including dead ones
  * whose leases have not expired. */
 static enum status wait_for_others(struct host *host, bool *done,
@@ -110,7 +116,7 @@ static enum status wait_for_others(struct host *host, bool *done,
 {
     enum status status = host_lease_others_done(host, done, diag);
 
-    if (status != STATUS_OK || (*done && !host_marks_are_left(host)))
+    if (status != STATUS_OK || (*done && !awaits_marks(host)))
         return status;
     if (!*done)
         log_waiting(host);
@@ -194,8 +200,7 @@ enum status host_drain(struct host *host, struct host_progress *progress,
         } else if (status == STATUS_LOST && ++tries < RUN_TRIES) {
             status = recover(host, status, diag);
         }
-        if (status == STATUS_OK && progress->idle &&
-            host_marks_are_left(host)) {
+        if (status == STATUS_OK && progress->idle && awaits_marks(host)) {
             host_pause(host, OTHERS_PAUSE_US);
             progress->idle = false;
         }

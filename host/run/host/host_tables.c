@@ -4,6 +4,7 @@
 #include "engine/batch/transaction.h"
 #include "engine/operate/table_readers.h"
 #include "engine/step/checkpoint_cache.h"
+#include "run/host/host_deadlines.h"
 #include "run/host/host_parts.h"
 #include "store/source/source.h"
 #include "store/source/source_store.h"
@@ -29,6 +30,9 @@ struct host_table {
     int64_t asked_at;    /* monotonic time of host_tables_ask */
     int64_t goal; /* the source's end at the first poll after `asked_at`; -1 if
                      unknown */
+    /* The monotonic time, or 0, and the deadline_clock at which a due deadline
+     * began to wait for a poll. */
+    int64_t end_asked_at, end_time;
     struct source_notes noted;
     int64_t noted_at; /* monotonic */
     bool logged[SOURCE_FINDINGS];
@@ -174,6 +178,10 @@ static void publish(struct host *host, struct host_topic *topic)
     mark_watch_log(&topic->watch, &host->app->log);
     if (t->goal < 0 && t->news.polled_at >= t->asked_at)
         t->goal = state->mark.end;
+    if (t->end_asked_at != 0 && t->news.polled_at >= t->end_asked_at) {
+        t->end_asked_at = 0;
+        host_deadlines_end_read(host, topic, t->end_time);
+    }
     for (int i = 0; i < SOURCE_FINDINGS; i++) {
         const char *finding = state->findings.text[i];
 
@@ -182,6 +190,29 @@ static void publish(struct host *host, struct host_topic *topic)
                       &(struct log_about){.topic = topic->name}, "%s", finding);
         t->logged[i] = finding[0] != '\0';
     }
+}
+
+/* An idle source's own polls may repeat an earlier answer, so this asks for
+ * one. A table without an index is always read, and keeps its rest between
+ * polls. */
+static enum status ask_for_end(struct host *host, struct host_topic *topic,
+                               struct diag *diag)
+{
+    struct host_table *t = topic->table;
+    enum status status;
+
+    if (!host_deadlines_need_end(host, topic))
+        return STATUS_OK;
+    host_deadlines_end_asked(host, topic);
+    if (t->end_asked_at != 0)
+        return STATUS_OK;
+    status = host_deadlines_clock(host, &t->end_time, diag);
+    if (status != STATUS_OK)
+        return status;
+    t->end_asked_at = clock_monotonic();
+    if (t->news.state.indexed || !host->env.live)
+        source_ask(t->source, 0, 0);
+    return STATUS_OK;
 }
 
 enum status host_table_refresh(struct host *host, struct host_topic *topic,
@@ -199,7 +230,9 @@ enum status host_table_refresh(struct host *host, struct host_topic *topic,
         return status;
     }
     source_attach(t->source, host_wakeup_send, host);
-    status = source_take_news(t->source, &t->news, diag);
+    status = ask_for_end(host, topic, diag);
+    if (status == STATUS_OK)
+        status = source_take_news(t->source, &t->news, diag);
     if (failed && t->news.status == STATUS_OK)
         end_stalls(host, topic);
     if (status != STATUS_OK || t->news.status != STATUS_OK ||
@@ -388,7 +421,7 @@ static bool is_idle(const struct host_consumer *hosted)
                 clock_monotonic() - t->asked_at > FIRST_NEWS_US);
     if (hosted->stalled && t->goal >= 0)
         return hosted->stalled_until != 0;
-    if (t->goal < 0 || source_is_awaited(t->source) ||
+    if (t->goal < 0 || t->end_asked_at != 0 || source_is_awaited(t->source) ||
         hosted->table_reader.beyond_since != 0)
         return false;
     if (state->mark.mark < t->goal && state->mark.mark < state->mark.end &&

@@ -16,7 +16,7 @@ static void a_slow_poll_delays_deadlines_by_five_seconds(void **state)
     const int64_t before = consumer_time(&env);
 
     (void)state;
-    fire_found_none(&c, before - 60 * CLOCK_SECOND);
+    fire_found_none(&c, before - 60 * CLOCK_SECOND, before);
     assert_in_range(c.fire.not_before - 5 * CLOCK_SECOND, before,
                     consumer_time(&env));
 }
