@@ -49,6 +49,7 @@ local CASES = {
   dispatch = { LISTENER:format(TAKE .. UPSERT), 0, 0 },
   ["dispatch to one stream"] = { LISTENER:format 'ctx:dispatch("cached", "all", "take")', 0, 0 },
   ["dispatch beside personal data"] = { LISTENER:format(TAKE) .. PERSONAL, 0, 0 },
+  ["dispatch beside tags"] = { LISTENER:format(TAKE) .. ', m.event_type "Booked" { tags = { "show" } }', 0, 0 },
   ["dispatch and read"] = { LISTENER:format(TAKE .. 'ctx:read("items", e.payload.item)'), 0, 0 },
   ["dispatch with a snapshot"] = { LISTENER:format 'ctx:dispatch("cached", e.payload.item, "take")', 0, 0 },
   ["dispatch that is rejected"] = {

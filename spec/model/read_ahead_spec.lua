@@ -104,11 +104,15 @@ local RESULTS = {
 }
 
 dialect.each(function(database)
-  local function outcome(kind, events, batch)
+  local function outcome(kind, events, batch, trigger)
     local rig = kit.start(database, (SCRIPT:gsub("KIND", ("%q"):format(kind))), { batch = batch, partitions = 1 })
     local ok, result = pcall(function()
       rig.app.db:execute "CREATE TABLE sums (id VARCHAR(9) PRIMARY KEY, total BIGINT)"
       rig.app.db:execute "CREATE TABLE copies (n BIGINT, moved BIGINT)"
+      if trigger then
+        rig:trigger { name = "moved", at = "AFTER INSERT", on = "EVENT_STORE", only = "NEW.event_type = 'Moved'",
+          body = trigger }
+      end
       for i = 1, 4 do rig:append("i" .. i, "Stocked", {}) end
       rig:run()
       rig:append_all(events)
@@ -122,6 +126,16 @@ dialect.each(function(database)
     end)
     rig:close()
     return assert(ok, result) and result
+  end
+
+  for target, trigger in pairs {
+    ["a row that the handler upserts"] = "UPDATE sums SET total = 100 - total WHERE id = NEW.aggregate_id",
+    ["a read model that the handler reads"] = "DELETE FROM items WHERE read_model_id = NEW.aggregate_id",
+  } do
+    it("a batch equals single events if a trigger on the events changes " .. target, function()
+      local events = history(seeded.new(), 60)
+      assert.same(outcome("listener", events, 1, trigger), outcome("listener", events, 25, trigger))
+    end)
   end
 
   for _, kind in ipairs { "listener", "saga" } do

@@ -1,6 +1,7 @@
 #include "model/aggregate/dispatch_buffer.h"
 
 #include "base/sizes.h"
+#include "driver/db/traits.h"
 #include "model/aggregate/aggregate_parts.h"
 #include "sql_statements.h"
 #include "store/topic/events/append.h"
@@ -86,11 +87,23 @@ void dispatch_buffer_note(struct dispatch_buffer *b, enum status status,
     t->turns_until = now + CALM_US;
 }
 
-bool dispatch_buffer_is_open(const struct dispatch_buffer *b,
-                             const struct aggregates *a)
+enum status dispatch_buffer_admits(const struct dispatch_buffer *b,
+                                   const struct aggregates *a, struct db *db,
+                                   const struct declaration *d, bool *admits,
+                                   struct diag *diag)
 {
-    return clock_monotonic() >= b->turns.closed_until &&
-           (!b->active || a->arena.used < SIZE(READ_AHEAD_BYTES));
+    const struct traits *traits;
+    enum status status;
+
+    *admits = clock_monotonic() >= b->turns.closed_until &&
+              (!b->active || a->arena.used < SIZE(READ_AHEAD_BYTES));
+    if (!*admits)
+        return STATUS_OK;
+    status = traits_of(db,
+                       event_store_table(a->options.store, text_of(d->name)),
+                       &traits, diag);
+    *admits = status == STATUS_OK && traits->reach < TRAITS_TABLES;
+    return status;
 }
 
 /* --- reading -------------------------------------------------------------- */

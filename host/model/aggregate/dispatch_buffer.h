@@ -53,9 +53,14 @@ enum status dispatch_buffer_lock(struct dispatch_buffer *buffer,
 void dispatch_buffer_note(struct dispatch_buffer *buffer, enum status status,
                           const struct diag *diag);
 
-/** Whether it may take further commands. */
-bool dispatch_buffer_is_open(const struct dispatch_buffer *buffer,
-                             const struct aggregates *aggregates);
+/** Sets whether it may take a further command of this aggregate. It takes none
+ * if a user's trigger or foreign key could notice a late append. Statuses as
+ * db_query. */
+enum status dispatch_buffer_admits(const struct dispatch_buffer *buffer,
+                                   const struct aggregates *aggregates,
+                                   struct db *db,
+                                   const struct declaration *declaration,
+                                   bool *admits, struct diag *diag) MUST_CHECK;
 
 bool dispatch_buffer_has_stream(const struct dispatch_buffer *buffer,
                                 const struct declaration *declaration,

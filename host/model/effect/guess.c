@@ -136,12 +136,12 @@ void guess_ids(struct guess *g, struct text id, struct arena *arena)
     g->ids = arena_alloc(arena, g->most * sizeof(*g->ids));
     g->count = 0;
     add(&s, id);
-    for (enum source source = 0; g->most > 1 && source < SOURCES; source++)
+    for (enum source source = 0; g->units > 0 && source < SOURCES; source++)
         visit(&s, own, source);
     s.visit = collect;
     for (const struct unit *u = own;
          s.place.matched > 0 && g->count < g->most &&
-         u < batch->units + batch->count;
+         u < batch->units + batch->count && (size_t)(u - own) < g->units;
          u++)
         if (text_equal(u->message->type, own->message->type))
             visit(&s, u, s.place.source);

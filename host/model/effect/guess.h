@@ -25,6 +25,7 @@ struct guess {
     bool (*wanted)(const struct guess *guess, struct text id);
     const void *arg;
     size_t most;
+    size_t units; /* to search, from the running one */
     /* The result: distinct ids that are `wanted`. The first is the given one.
      */
     struct text *ids;

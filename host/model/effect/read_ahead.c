@@ -3,10 +3,7 @@
 #include "base/memory.h"
 #include "base/sizes.h"
 #include "model/aggregate/dispatch_buffer.h"
-
-/* A batch may guess this often, and once more for every few hits. */
-#define FREE_GUESSES   8
-#define HITS_PER_GUESS 4
+#include "model/effect/guess_budget.h"
 
 struct model {
     struct text state;
@@ -17,7 +14,7 @@ struct read_ahead {
     struct db *db;
     struct handler_sql *sql; /* NULL outside a batch */
     struct guess_batch batch;
-    size_t guesses, hits;
+    struct guess_budget budget;
     size_t call;          /* counts from 1 */
     struct arena scratch; /* of one guess */
 
@@ -62,6 +59,7 @@ static void forget_models(struct read_ahead *r)
 
 static void forget(struct read_ahead *r)
 {
+    guess_budget_drop(&r->budget);
     forget_models(r);
     dispatch_buffer_clear(&r->commands);
     r->call_first = 0;
@@ -98,12 +96,12 @@ static enum status write_all(void *self, struct diag *diag)
 void read_ahead_begin(struct read_ahead *r, struct handler_sql *sql,
                       struct guess_batch batch)
 {
+    guess_budget_begin(&r->budget);
     forget(r);
     dispatch_buffer_begin(&r->commands,
                           sql != NULL && handler_sql_ever_blocked(sql));
     r->sql = sql;
     r->batch = batch;
-    r->guesses = r->hits = 0;
     r->appended = false;
     handler_sql_set_buffer(sql, (struct handler_buffer){
                                     r, has_commands, write_earlier, write_all});
@@ -128,8 +126,10 @@ void read_ahead_undo(struct read_ahead *r)
 enum status read_ahead_finish(struct read_ahead *r, bool *appended,
                               struct diag *diag)
 {
-    enum status status = write_all(r, diag);
+    enum status status;
 
+    guess_budget_finish(&r->budget);
+    status = write_all(r, diag);
     *appended |= r->appended;
     return status;
 }
@@ -145,9 +145,7 @@ static bool applies(const struct read_ahead *r)
 static void guess(struct read_ahead *r, struct guess *g, struct text id)
 {
     g->batch = &r->batch;
-    if (r->guesses >= FREE_GUESSES + r->hits / HITS_PER_GUESS)
-        g->most = 1;
-    r->guesses += g->most > 1;
+    g->units = guess_budget_miss(&r->budget, r->batch.at);
     arena_reset(&r->scratch);
     guess_ids(g, id, &r->scratch);
 }
@@ -237,8 +235,9 @@ enum status read_ahead_model(struct read_ahead *r, const char *table,
     if (!applies(r) || key.len == 0 || key.len > MESSAGE_KEY_MAX)
         return STATUS_OK;
     place = map_get(&r->places, key_of(&reading, key));
-    r->hits += place != MAP_ABSENT;
-    if (place == MAP_ABSENT) {
+    if (place != MAP_ABSENT) {
+        guess_budget_hit(&r->budget, r->batch.at);
+    } else {
         enum status status = read_models(&reading, key, diag);
 
         if (status != STATUS_OK)
@@ -299,19 +298,23 @@ enum status read_ahead_dispatch(struct read_ahead *r,
                         .arg = &target,
                         .most = SIZE(READ_AHEAD_KEYS)};
     char id[UUID_TEXT_LEN + 1];
-    enum status status = STATUS_OK;
+    enum status status;
+    bool admits;
 
     *done = false;
-    if (!applies(r) || r->batch.count < 2 ||
-        !dispatch_buffer_is_open(&r->commands, aggregates))
+    if (!applies(r) || r->batch.count < 2)
         return STATUS_OK;
+    status = dispatch_buffer_admits(&r->commands, aggregates, r->db,
+                                    declaration, &admits, diag);
+    if (!admits)
+        return handler_sql_repeat(r->sql, status, diag);
     if (lacks_stream(&streams, command->id)) {
         guess(r, &streams, command->id);
         status = dispatch_buffer_read_streams(&r->commands, aggregates, r->db,
                                               declaration, streams.ids,
                                               streams.count, diag);
     } else {
-        r->hits++;
+        guess_budget_hit(&r->budget, r->batch.at);
     }
     uuid_format(&command->command_id, id);
     if (status == STATUS_OK && command->has_command_id &&

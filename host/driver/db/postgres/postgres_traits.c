@@ -2,7 +2,8 @@
 
 /* A partition can have constraints and triggers of its own. Foreign keys are
  * checked at the end of a statement, so one that refers to its own table counts
- * as a trigger. */
+ * as a trigger. The host's trigger on event tables writes only the index of
+ * tags. */
 const struct traits_source postgres_traits = {
     .sequential = false,
     .query =
@@ -40,6 +41,7 @@ const struct traits_source postgres_traits = {
         " CASE WHEN c.relkind NOT IN ('r', 'p') OR c.relrowsecurity"
         "   OR EXISTS (SELECT 1 FROM k WHERE confrelid = t.id)"
         "   OR EXISTS (SELECT 1 FROM pg_trigger WHERE NOT tgisinternal"
+        "    AND tgname <> 'moontide_tags'"
         "    AND tgrelid = ANY (ARRAY(SELECT id FROM r))) THEN 3"
         "  WHEN EXISTS (SELECT 1 FROM k WHERE contype = 'f') THEN 2"
         "  WHEN EXISTS (SELECT 1 FROM u GROUP BY indrelid HAVING count(*) > 1)"

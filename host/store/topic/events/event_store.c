@@ -120,3 +120,10 @@ struct topic *event_store_topic(struct event_store *store)
 {
     return &store->topic;
 }
+
+const char *event_store_table(const struct event_store *store,
+                              struct text aggregate_type)
+{
+    return store->topic.tables[topic_table_of(&store->topic, aggregate_type)]
+        .name;
+}

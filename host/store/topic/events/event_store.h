@@ -23,4 +23,8 @@ void event_store_close(struct event_store *store);
 /** The topic `event-store`; lives as long as the store. */
 struct topic *event_store_topic(struct event_store *store);
 
+/** The name of the table that holds this type's events. */
+const char *event_store_table(const struct event_store *store,
+                              struct text aggregate_type);
+
 #endif
