@@ -109,13 +109,15 @@ def jobs() -> Iterator[Job]:
     long: list[Step] = [partial(spec_file, OWN_SPECS[1], ["--tags=slow"]), partial(model, [])]
     yield Job("jdbc-refused", "h2", partial(on_server, [refusal], "h2", "h2-refused"))
     for engine in ENGINES:
-        yield Job("jdbc", engine, partial(on_server, short, engine, ""), tier=Tier.WIDE)
-        yield Job("jdbc-newest", engine, partial(on_server, short, engine, engine))
+        yield Job("jdbc", engine, partial(on_server, short, engine, ""), tier=Tier.WIDE,
+                  files=OWN_SPECS)
+        yield Job("jdbc-newest", engine, partial(on_server, short, engine, engine), files=OWN_SPECS)
         yield Job("jdbc-demo", engine, partial(on_server, [demo], engine, ""), alone=True,
                   tier=Tier.WIDE)
-        yield Job("jdbc-long", engine, partial(on_server, long, engine, ""))
+        yield Job("jdbc-long", engine, partial(on_server, long, engine, ""), files=OWN_SPECS)
         yield Job("jdbc-bench", engine, partial(bench, engine))
         yield Job("faults", f"jdbc {engine}", partial(campaign, engine))
         for folder in FOLDERS:
             yield Job(f"jdbc-specs-{engine}", folder,
-                      partial(on_server, [partial(spec_folder, f"spec/{folder}/")], engine, ""))
+                      partial(on_server, [partial(spec_folder, f"spec/{folder}/")], engine, ""),
+                      files=(f"spec/{folder}/**/*_spec.lua",))

@@ -52,6 +52,8 @@ class Job:
     tier: Tier = Tier.FULL
     fixed_clock: bool = False  # see spec/support/fixed_clock.c
     tools: tuple[str, ...] = ()  # groups of scripts/setup, in place of the tier's own
+    files: tuple[str, ...] = ()  # patterns of the test files that it runs; see inputs.py
+    last: bool = False  # runs alone, after all other jobs
 
     def run(self, log: Log) -> Outcome:
         if self.fixed_clock:

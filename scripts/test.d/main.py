@@ -26,6 +26,7 @@ from record import Record
 
 MEMORY_FOLDER = "/dev/shm"
 MEMORY_PER_LANE = 1 << 30  # bytes
+JOBS_LEFT = 75  # exit status
 PRESETS = ("release", "asan", "coverage", "valgrind", "fuzz")
 
 
@@ -40,7 +41,10 @@ def parse() -> argparse.Namespace:
     tiers.add_argument("--wide", action="store_true", help="the tests that .ci/run adds")
     tiers.add_argument("--full", action="store_true",
                        help="every test in every configuration, except the jobs that have passed"
-                            " for this commit; delete build/passed to repeat them")
+                            " with the same inputs; delete build/passed to repeat them")
+    parser.add_argument("--minutes", type=float, default=math.inf, metavar="N",
+                        help="with --full: start no job after N minutes, and exit with status"
+                             f" {JOBS_LEFT} if jobs are left and none has failed")
     parser.add_argument("--coverage", action="store_true",
                         help="report the lines and SQL statements that the specs, C tests and"
                              " examples of .ci/run, or the selected ones, do not reach")
@@ -48,6 +52,9 @@ def parse() -> argparse.Namespace:
     parser.add_argument("--lanes", type=int, metavar="N", help="jobs to run at once",
                         default=min(3 * len(os.sched_getaffinity(0)), 12))
     options = parser.parse_intermixed_args()
+    if options.minutes != math.inf and not (options.full and options.minutes > 0
+                                            and not options.coverage):
+        parser.error("--minutes needs a number above 0, and --full without --coverage")
     options.steps = {name for name in options.names if name in steps}
     options.subjects = {os.path.relpath(name, ROOT) if os.path.isfile(name) else name
                         for name in options.names if name not in steps}
@@ -140,7 +147,8 @@ def run_job(free: queue.SimpleQueue[Lane], job: Job) -> Outcome:
 
 
 def run_together(pool: concurrent.futures.Executor, free: queue.SimpleQueue[Lane],
-                 jobs: list[Job]) -> list[tuple[Job, Outcome]]:
+                 jobs: list[Job], until: float = math.inf) -> list[tuple[Job, Outcome]]:
+    """Starts no job after the monotonic time `until`."""
     lanes, cores = free.qsize(), len(os.sched_getaffinity(0))
 
     def width(job: Job) -> int:
@@ -149,10 +157,10 @@ def run_together(pool: concurrent.futures.Executor, free: queue.SimpleQueue[Lane
 
     waiting, results = list(jobs), []
     running: dict[concurrent.futures.Future[Outcome], Job] = {}
-    while waiting or running:
+    while running or (waiting and time.monotonic() < until):
         room = lanes - sum(map(width, running.values()))
         job = next((job for job in waiting if width(job) <= room), None)
-        if job is not None:
+        if job is not None and time.monotonic() < until:
             waiting.remove(job)
             running[pool.submit(run_job, free, job)] = job
         else:
@@ -174,19 +182,28 @@ def with_tests(pool: concurrent.futures.Executor, free: queue.SimpleQueue[Lane],
     return [job for job in jobs if job.step not in found or job.subject in found[job.step]]
 
 
-def run_all(builds: list[Job], jobs: list[Job], lanes: list[Lane]) -> list[tuple[Job, Outcome]]:
+def in_order(jobs: list[Job]) -> list[list[Job]]:
+    """The groups of jobs that may run at the same time."""
+    return [*([job] for job in jobs if job.alone),
+            [job for job in jobs if not job.alone and not job.last],
+            *([job] for job in jobs if job.last)]
+
+
+def run_all(builds: list[Job], jobs: list[Job], lanes: list[Lane],
+            until: float) -> tuple[list[tuple[Job, Outcome]], int]:
+    """Also returns the number of jobs that have not passed."""
     free: queue.SimpleQueue[Lane] = queue.SimpleQueue()
     for lane in lanes:
         free.put(lane)
     pool = concurrent.futures.ThreadPoolExecutor(len(lanes))
     try:
         results = [(job, pool.submit(run_job, free, job).result()) for job in builds]
-        if not any(outcome.failed for _, outcome in results):
-            jobs = with_tests(pool, free, jobs)
-            results += [(job, pool.submit(run_job, free, job).result())
-                        for job in jobs if job.alone]
-            results += run_together(pool, free, [job for job in jobs if not job.alone])
-        return results
+        if any(outcome.failed for _, outcome in results):
+            return results, len(jobs)
+        jobs = with_tests(pool, free, jobs)
+        ran = [result for group in in_order(jobs)
+               for result in run_together(pool, free, group, until)]
+        return results + ran, len(jobs) - sum(not outcome.failed for _, outcome in ran)
     finally:
         pool.shutdown(wait=False, cancel_futures=True)
         for lane in lanes:
@@ -215,29 +232,34 @@ def main() -> None:
     if not builds_for(jobs, options.steps):
         sys.exit("scripts/test: these names select no test; see --help")
     record = Record(ROOT, enabled=options.full and not options.coverage)
-    earlier = [(job, record.passed[job.name]) for job in jobs if job.name in record.passed]
+    known = [(job, record.passed(job)) for job in jobs]
+    earlier = [(job, outcome) for job, outcome in known if outcome is not None]
     if earlier:
-        print(f"{len(earlier)} jobs passed for this commit; delete build/passed to repeat them")
-    jobs = [record.recording(job) for job in jobs if job.name not in record.passed]
+        print(f"{len(earlier)} jobs passed with these inputs; delete build/passed to repeat them")
+    jobs = [record.recording(job) for job, outcome in known if outcome is None]
     builds = builds_for(jobs, options.steps)
     install_tools(jobs)
+    until = start + 60 * options.minutes
     count = max(1, min(options.lanes, len(jobs)))
     LOGS.mkdir(parents=True, exist_ok=True)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the servers are stopped
     with tempfile.TemporaryDirectory(prefix="mt", dir=scratch_parent(count)) as scratch:
         os.chmod(scratch, 0o1777)  # servers run as other users
         os.environ["TMPDIR"] = tempfile.tempdir = scratch
-        results = earlier + run_all(builds, jobs, [Lane(number) for number in range(count)])
+        results, left = run_all(builds, jobs, [Lane(number) for number in range(count)], until)
+    results = earlier + results
     if options.coverage:
         reach.report()
     total = summarize(results)
     if options.coverage and not options.names and not options.wide:
         total += reach.check_statements()
-    if jobs and len(results) == len(builds) and not total.failed:
+    if jobs and len(results) == len(builds) and not total.failed and not left:
         sys.exit("scripts/test: these names select no test; see --help")
     print(f"{len(results)} jobs in {time.monotonic() - start:.0f} s")
+    if options.full:
+        print(f"{left} jobs left")
     print(f"{total.passed} passed, {total.failed} failed")
-    sys.exit(1 if total.failed else 0)
+    sys.exit(1 if total.failed else JOBS_LEFT if left else 0)
 
 
 if __name__ == "__main__":

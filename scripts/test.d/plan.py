@@ -30,7 +30,6 @@ MYSQL_OVERRIDES = {
     "spec/store/topic/compaction_spec.lua": "keeps the latest message",
 }
 FUZZ_SECONDS = 10  # per target
-MUTANTS_SECONDS = 7200
 
 quick, wide = partial(Job, tier=Tier.QUICK), partial(Job, tier=Tier.WIDE)
 
@@ -102,8 +101,16 @@ def package(full: bool, log: Log) -> Outcome:
     return script("scripts/package --check", log) if full else log.succeeds("scripts/package")
 
 
-def mutants(log: Log) -> Outcome:
-    return count_summary(*log.run(["scripts/mutants"], limit=MUTANTS_SECONDS))
+def mutant(name: str, log: Log) -> Outcome:
+    return count_summary(*log.run(["scripts/mutants", name], limit=LONG_LIMIT))
+
+
+def mutant_jobs() -> Iterator[Job]:
+    for path in sorted(ROOT.glob("spec/proof/mutants/*.mutant")):
+        test = " ".join(re.findall(r"^test: (.*)", path.read_text(), re.M))
+        files = (str(path.relative_to(ROOT)), *re.findall(r"spec/\S+\.lua", test),
+                 *(f"spec/unit/*/{name}.c" for name in re.findall(r"^\w+_test\b", test)))
+        yield Job("mutants", path.stem, partial(mutant, path.stem), files=files, last=True)
 
 
 def platform(name: str, log: Log) -> Outcome:
@@ -168,22 +175,25 @@ def examples_on_servers(log: Log) -> Outcome:
 
 def conda_server_jobs() -> Iterator[Job]:
     mysql8, newest = partial(Job, server_set="mysql"), partial(Job, server_set="newest")
-    yield mysql8("driver-mysql8", "", mysql_driver, any_build=True, tier=Tier.WIDE)
-    yield newest("driver-mysql9", "", mysql_driver, any_build=True)
+    files, c_tests = (*MYSQL_SPECS, *MYSQL_OVERRIDES), ("spec/unit/*/*_test.c",)
+    yield mysql8("driver-mysql8", "", mysql_driver, any_build=True, tier=Tier.WIDE, files=files)
+    yield newest("driver-mysql9", "", mysql_driver, any_build=True, files=files)
     yield mysql8("examples-mysql8", "", examples_on_servers)
     yield newest("examples-newest", "", examples_on_servers)
     yield mysql8("connections-mysql8", "", lambda log: steps.other_servers(log, None))
     for case in FAULT_CASES:
         yield mysql8("faults-mysql8", case, partial(faults, case, "mysql"))
-    yield mysql8("ctest-mysql8", "", partial(mysql_c_tests, "*"), "asan", targets=("all",))
-    yield newest("ctest-mysql9", "", partial(mysql_c_tests, "mysql*"), "asan", targets=("all",))
+    yield mysql8("ctest-mysql8", "", partial(mysql_c_tests, "*"), "asan", targets=("all",),
+                 files=c_tests)
+    yield newest("ctest-mysql9", "", partial(mysql_c_tests, "mysql*"), "asan", targets=("all",),
+                 files=c_tests)
 
 
 def jobs(full: bool) -> Iterator[Job]:
     """Yields the long jobs first, so that the lanes finish together."""
     yield wide("check", "", partial(check, full), alone=True, tools=("lint",))
     yield Job("check-self", "", partial(script, "scripts/check --self-test"))
-    yield Job("mutants", "", mutants, alone=True)
+    yield from mutant_jobs()
     yield quick("mutants-apply", "", partial(script, "scripts/mutants --check"))
     for case in FAULT_CASES:
         for dialect in DIALECTS:
@@ -209,14 +219,16 @@ def jobs(full: bool) -> Iterator[Job]:
         yield Job("compilers", "", partial(succeeds, "scripts/compilers"), alone=True)
     yield from conda_server_jobs()
     yield from jdbc_jobs.jobs()
-    yield Job("pooler", "", steps.pooler)
+    yield Job("pooler", "", steps.pooler, files=steps.POOLED_SPECS)
     yield Job("client-check", "", partial(succeeds, "scripts/client-check"))
     yield Job("api-check", "", partial(succeeds, "scripts/api-check"))
     yield Job("bench", "", steps.bench)
     yield Job("servers", "", steps.servers)
     for path in sorted(ROOT.glob("spec/front/console/*.test.js")):
-        yield wide("console", path.name, partial(console, path.name, "sqlite"), tools=("browser",))
-        yield Job("console-postgres", path.name, partial(console, path.name, "postgres"))
+        own = (str(path.relative_to(ROOT)),)
+        yield wide("console", path.name, partial(console, path.name, "sqlite"), tools=("browser",),
+                   files=own)
+        yield Job("console-postgres", path.name, partial(console, path.name, "postgres"), files=own)
     for dialect, job in (("postgres", partial(quick, server_set="postgres")), ("mysql", wide)):
         for name, step in (("bank", steps.bank_dialects), ("orders", steps.orders_dialects)):
             yield job(f"{name}-dialects", dialect, partial(on_server, step, dialect),
@@ -233,6 +245,7 @@ def jobs(full: bool) -> Iterator[Job]:
             first = preset == "release" and "#wide" not in tags_of(str(path))
             yield Job(f"ctest-{preset}", path.stem, partial(c_test, path.stem), preset,
                       targets=(path.stem,), any_build=True, fixed_clock=first,
+                      files=(str(path.relative_to(ROOT)),),
                       tier=Tier.QUICK if first else Tier.WIDE if preset == "asan" else Tier.FULL)
     for path in sorted(ROOT.glob("spec/fuzz/*_fuzz.c")):
         yield Job("fuzz", path.stem, partial(fuzz, path.stem), "fuzz", targets=(path.stem,))

@@ -1,47 +1,71 @@
-"""Records the jobs that have passed for a commit, so that `scripts/test --full` can resume."""
+"""Records each job that passes with a digest of its inputs, so that `--full` can resume."""
 
+import collections
 import dataclasses
+import hashlib
 import pathlib
 import re
-import shutil
 import subprocess
 
-from job import Job
+import inputs
+from job import WITHOUT_CONDA, Job
 from outcome import Outcome
 
 
-def clean_commit(root: pathlib.Path) -> str | None:
-    """The checkout's commit, unless a file differs from it."""
-    if not shutil.which("git"):
-        return None
-    status = subprocess.run(["git", "--no-optional-locks", "status", "--porcelain=v2", "--branch",
-                             "--untracked-files=normal"],
-                            cwd=root, capture_output=True, text=True, check=False)
-    clean = re.fullmatch(r"# branch.oid (\w+)\n(#.*\n)*", status.stdout)
-    return clean[1] if clean else None
+def stamps_of(root: pathlib.Path) -> dict[str, int]:
+    """The time of each file's last change. Empty outside a git checkout."""
+    try:
+        listed = subprocess.check_output(["git", "ls-files", "-zco", "--exclude-standard"],
+                                         cwd=root, text=True, stderr=subprocess.DEVNULL)
+        return {name: (root / name).stat().st_ctime_ns
+                for name in listed.split("\0") if (root / name).is_file()}
+    except (OSError, subprocess.CalledProcessError):
+        return {}
+
+
+def digest(content: bytes) -> str:
+    return hashlib.sha256(content).hexdigest()
 
 
 class Record:
     def __init__(self, root: pathlib.Path, enabled: bool) -> None:
-        self.root = root
-        self.commit = clean_commit(root) if enabled else None
-        self.path = root / f"build/passed/{self.commit}"
-        text = self.path.read_text() if self.commit and self.path.exists() else ""
-        self.passed = {name: Outcome(int(count))
-                       for name, count in re.findall(r"^(.+): (\d+) passed$", text, re.M)}
-        if enabled and not self.commit:
-            print("This run cannot be resumed, because the files are not those of a commit.")
+        self.root, self.path = root, root / "build/passed/jobs"
+        self.stamps = stamps_of(root) if enabled else {}
+        files = collections.defaultdict(list)
+        for name in sorted(self.stamps):
+            executable = (root / name).stat().st_mode & 0o100
+            files[inputs.area_of(name)].append(
+                (name, executable, digest((root / name).read_bytes())))
+        self.digests = {area: digest(repr(own).encode()) for area, own in files.items()}
+        self.edited: set[str] = set()  # the areas that have changed during this run
+        text = self.path.read_text() if self.stamps and self.path.exists() else ""
+        self.counts = dict(re.findall(r"^(\w+) .+: (\d+) passed$", text, re.M))
+        if enabled and not self.stamps:
+            print("This run cannot be resumed, because git does not list the files.")
+
+    def key(self, job: Job, areas: set[str] | None) -> str:
+        content = [self.digests.get(area) for area in sorted(areas or self.digests)]
+        return digest(repr((job.name, WITHOUT_CONDA, content)).encode())
+
+    def passed(self, job: Job) -> Outcome | None:
+        """The job's outcome, if it has passed with the same inputs."""
+        if not self.counts:
+            return None
+        count = self.counts.get(self.key(job, inputs.areas_of(job, self.root)))
+        return Outcome(int(count)) if count else None
 
     def recording(self, job: Job) -> Job:
         """Returns the same job, which adds itself to the record when it passes."""
         def run(*arguments: object) -> Outcome:
             outcome = job.function(*arguments)
-            if self.commit and clean_commit(self.root) != self.commit:
-                self.commit = None  # an edit during the run may have reached the builds
-            if self.commit and not outcome.failed:
+            # An edit that was undone may still be in a build.
+            changes = stamps_of(self.root).items() ^ self.stamps.items()
+            self.edited |= {inputs.area_of(name) for name, _ in changes}
+            areas = inputs.areas_of(job, self.root)
+            if not outcome.failed and not (self.edited & areas if areas else self.edited):
                 self.path.parent.mkdir(parents=True, exist_ok=True)
                 with self.path.open("a") as file:
-                    file.write(f"{job.name}: {outcome.passed} passed\n")
+                    file.write(f"{self.key(job, areas)} {job.name}: {outcome.passed} passed\n")
             return outcome
 
-        return dataclasses.replace(job, function=run)
+        return dataclasses.replace(job, function=run) if self.stamps else job

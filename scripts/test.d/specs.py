@@ -103,7 +103,7 @@ def candidates(reuse: bool) -> Iterator[Job]:
             tools += ("brokers",) * ("/net/" in file) + ("full",) * (suffix == "valgrind")
             yield Job(f"{kind}-{suffix}", file,
                       partial(run_file, file, select(kind, suffix, file), reuse), preset,
-                      server_set=server_set, alone=file in TIMED, any_build=True,
+                      server_set=server_set, alone=file in TIMED, any_build=True, files=(file,),
                       tier=tier_of(kind, suffix, file), fixed_clock=kind == "quick", tools=tools)
 
 

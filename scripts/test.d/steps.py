@@ -15,6 +15,7 @@ from outcome import SHOWN, Outcome, count_summary, count_tap
 
 BANK_EVENTS = 20000  # per server
 SERVER_DIALECTS = ("postgres", "mysql")
+POOLED_SPECS = ("spec/engine/batch_spec.lua", "spec/run/wake_spec.lua")
 
 
 def fresh_database(log, dialect, name):
@@ -137,8 +138,7 @@ def pooler(log):
         outcome += log.succeeds("python3", bank / "verify.py", events.name, *on,
                                 "--moontide", moontide, *config)
         return outcome + count_tap(*log.run(
-            [moontide, "test", "-o", "TAP", "spec/engine/batch_spec.lua",
-             "spec/run/wake_spec.lua"],
+            [moontide, "test", "-o", "TAP", *POOLED_SPECS],
             env={**log.servers(), "POOLED_URL": pool.url, "MOONTIDE": str(moontide),
                  "MOONTIDE_DIALECTS": "pooled"}))
 

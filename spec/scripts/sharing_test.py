@@ -16,7 +16,7 @@ from job import Job  # noqa: E402
 from proxy import Proxy  # noqa: E402
 
 
-def rounds(steps, lanes, cores):
+def rounds(steps, lanes, cores, until=100):
     """The steps that run together, if all jobs take equally long."""
     free, started = queue.SimpleQueue(), []
     for lane in range(lanes):
@@ -28,8 +28,9 @@ def rounds(steps, lanes, cores):
 
     with mock.patch("os.sched_getaffinity", return_value=range(cores)), \
             mock.patch("concurrent.futures.wait", finish), mock.patch("main.run_job"), \
+            mock.patch("time.monotonic", lambda: len(started)), \
             concurrent.futures.ThreadPoolExecutor() as pool:
-        main.run_together(pool, free, [Job(step, "", None) for step in steps])
+        main.run_together(pool, free, [Job(step, "", None) for step in steps], until)
     return started
 
 
@@ -40,6 +41,15 @@ class Lanes(unittest.TestCase):
 
     def test_a_campaign_takes_a_lane_if_there_are_more_cores_than_lanes(self):
         self.assertEqual([["faults"], ["specs"]], rounds(["faults", "specs"], lanes=1, cores=8))
+
+    def test_no_job_starts_after_the_time_limit(self):
+        self.assertEqual([["a", "b"], ["c", "d"]], rounds("abcdef", lanes=2, cores=2, until=2))
+
+    def test_the_planted_bugs_run_last_and_alone(self):
+        bugs = list(main.plan.mutant_jobs())
+        groups = main.in_order(list(main.plan.jobs(full=True)))
+        self.assertEqual([[bug.name] for bug in bugs],
+                         [[job.name for job in group] for group in groups[-len(bugs):]])
 
 
 class Ports(unittest.TestCase):
