@@ -154,6 +154,30 @@ static enum status add_later(struct claims *known, const struct declaration *d,
     return status;
 }
 
+/* Sets *found if a deployment has renamed the consumer, and ended before its
+ * claim. These scripts must still start, because the others may be refused
+ * until a consumer has caught up. */
+static enum status find_unclaimed_rename(struct claims *known,
+                                         const struct declaration *d,
+                                         bool *found, struct diag *diag)
+{
+    struct application *app = known->deployment->app;
+    const char *successor = NULL;
+    enum status status;
+
+    if (declaration_is_projection(d) || known->release.number == 0)
+        return STATUS_OK;
+    status = consumer_rename_successor(app, app->script, d, &known->arena,
+                                       &successor, diag);
+    for (size_t i = 0; successor != NULL && i < d->nrenamed_from; i++)
+        if (text_equal(d->renamed_from[i], text_of(successor)))
+            successor = NULL;
+    *found |= successor != NULL &&
+              release_of_name(&known->manifest, successor) ==
+                  known->release.number;
+    return status;
+}
+
 enum status contest_start(struct application *app, bool levels,
                           struct contest *contest, struct diag *diag)
 {
@@ -171,6 +195,8 @@ enum status contest_start(struct application *app, bool levels,
         status = add_later(&known, &list[i], &runners, &awaits, diag);
     if (status == STATUS_OK && older && !runners.any)
         status = release_is_followed(app, &known.release, &followed, diag);
+    for (size_t i = 0; status == STATUS_OK && !older && i < count; i++)
+        status = find_unclaimed_rename(&known, &list[i], &followed, diag);
     contest->levels = levels && awaits;
     contest->verdict = followed || contest->levels
                            ? CONTEST_LEAVE

@@ -74,6 +74,24 @@ dialect.each(function(database)
       assert.matches("saga 't' takes [^\n]*renamed_from = %p+s%p", log)
     end)
 
+    if database.name == "sqlite" then
+      it("lets the deployed scripts catch up after a start that has only renamed another listener", function()
+        local before = BEFORE .. ', now("old", { D = note })'
+        local after = AFTER .. ', m.listener "new" { renamed_from = "old", start = "now", on = { D = note } }'
+        apply(before, "B", "D")
+        app.db:execute [[CREATE TRIGGER fault BEFORE INSERT ON MOONTIDE_STATE WHEN new.kind = 'release'
+          BEGIN SELECT RAISE(ABORT, 'no'); END]]
+        assert.matches("the deployment was interrupted", run(after, 1))
+        app.db:execute "DROP TRIGGER fault"
+        append "B"
+        assert.matches("was renamed to 'new'", run(before, 3))
+        assert_once()
+        apply(after, "B", "D")
+        assert_once()
+        assert.matches("use the newer scripts", run(before, 3))
+      end)
+    end
+
     it("goes back to a listener that was unsubscribed", function()
       apply('now("x", A), now("y", B)', "B")
       apply('now("x", AB)', "B")

@@ -233,8 +233,9 @@ static void run_worker(void *arg)
     } else if (strstr(diag.message, "let the deployed scripts") != NULL) {
         trace_count("refused move");
         node->fallback = worker->release - 1;
-    } else if (!backoff_helps(status) && !refusal_explains(&diag) &&
-               !is_outdated(worker, &diag))
+    } else if (is_outdated(worker, &diag)) {
+        node->fallback = 0; /* another host has deployed the later scripts */
+    } else if (!backoff_helps(status) && !refusal_explains(&diag))
         trace_fail("a host did not start: %s", diag.message);
     trace_log("the start failed: %s", diag.message);
     task_sleep(CLOCK_SECOND); /* stands in for the backoff before a restart */
