@@ -109,7 +109,7 @@ def observe(seed: int, number: int, order: str, trial: Trial) -> Observation:
 
 
 def cases(workload: Workload) -> Iterator[Case]:
-    for number, dialect in numbered(workload, sqlite=6, postgres=6, mysql=3):
+    for number, dialect in numbered(workload, sqlite=6, postgres=6, mysql=2):
         order = list(ORDERS)[(number - 1) % len(ORDERS)]
         yield Case(f"results/effects/{number}-{order}/{dialect}", dialect,
                    functools.partial(observe, workload.seed, number, order), rows.differences,

@@ -12,6 +12,8 @@ from case import Difference, Observation
 ID = re.compile(r"\b[0-9a-f]{8}(?:-?[0-9a-f]{4}){3}-?[0-9a-f]{12}\b")
 # Earlier times come from a frozen clock or from the input, and are compared.
 CURRENT_TIME = re.compile(r"\b20(?:2[6-9]|[3-9]\d)-\d\d-\d\d(?:[T ][\d:.]+(?:Z|[+-][\d:]+)?)?")
+# The host adds microseconds to order the rows of a batch, whose size depends on the load.
+FRACTION = re.compile(r"(?<=\d\d:\d\d:\d\d)\.\d+")
 # Many rows share these. Pairing each with the id that it names is enough.
 REFERENCES = ("causation_id", "correlation_id")
 WIDTH = 300  # of an example row
@@ -39,7 +41,7 @@ def observe(tables: Mapping[str, list[Any]]) -> dict[str, list[str]]:
         for row in rows:
             flat = list(cells(row))
             text = " ".join(f"{path}={value}" for path, value in flat)
-            text = CURRENT_TIME.sub("TIME", ID.sub("ID", text))
+            text = CURRENT_TIME.sub("TIME", FRACTION.sub("", ID.sub("ID", text)))
             seen[f"rows of {table}"].append(text)
             for path, value in flat:
                 if ID.search(value):

@@ -32,6 +32,10 @@ class Rows(unittest.TestCase):
             [{"id": A, "at": "2027-01-01T23:59:59.5Z"}, {"json": '{"a":1,"b":2}'}],
             [{"json": '{"b": 2, "a": 1}'}, {"id": B, "at": "2027-01-02T00:00:00Z"}]))
 
+    def test_fractions_of_a_second_are_free(self):
+        self.assertEqual([], self.differ([{"at": "2025-03-01T08:00:00.000001Z"}],
+                                         [{"at": "2025-03-01T08:00:00.000002Z"}]))
+
     def test_values_types_and_frozen_times_are_compared(self):
         for former, new in (1, 2), (1, "1"), ("{}", "[]"), ([1, 2], [2, 1]), \
                 ("2025-03-01", "2025-03-02"):
