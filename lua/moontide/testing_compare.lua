@@ -45,6 +45,13 @@ function compare.plain(value)
   return copy
 end
 
+---@param path string
+---@param key any
+---@return string
+local function path_of(path, key)
+  return (type(key) == "number" and "%s[%s]" or "%s.%s"):format(path, tostring(key))
+end
+
 --- Describes the first member that differs, or returns nil. An empty list equals an empty object.
 ---@param found any
 ---@param expected any
@@ -54,8 +61,7 @@ function compare.difference(found, expected, path)
   if type(found) == "table" and type(expected) == "table" and not is_matcher(expected) then
     for _, side in ipairs { found, expected } do
       for key in pairs(side) do
-        local inner = (type(key) == "number" and "%s[%s]" or "%s.%s"):format(path, tostring(key))
-        local text = compare.difference(found[key], expected[key], inner)
+        local text = compare.difference(found[key], expected[key], path_of(path, key))
         if text then return text end
       end
     end
@@ -64,14 +70,33 @@ function compare.difference(found, expected, path)
   end
 end
 
---- Like `difference`, for values that need not have passed through JSON.
+local MARKED = { ["moontide.array"] = true, ["moontide.object"] = true }
+
+--- Describes the first empty member that is marked as a list but is stored as an object, or the reverse.
+---@param found any
+---@param expected any
+---@param path string
+---@return string?
+local function other_kind(found, expected, path)
+  if type(found) ~= "table" or type(expected) ~= "table" or is_matcher(expected) then return nil end
+  for key, member in pairs(expected) do
+    local text = other_kind(found[key] or found[tostring(key)], member, path_of(path, key))
+    if text then return text end
+  end
+  if next(expected) == nil and MARKED[getmetatable(expected)] and json.encode(found) ~= json.encode(expected) then
+    return ("%s = %s, not %s"):format(path, json.encode(expected), json.encode(found))
+  end
+end
+
+--- Like `difference`, for values that need not have passed through JSON. Only a plain `{}` matches both empty values.
 ---@param found any
 ---@param expected any
 ---@param path string
 ---@return string?
 function compare.stored(found, expected, path)
   if not has_matcher(expected) and found ~= nil and json.encode(found) == json.encode(expected) then return nil end
-  return compare.difference(compare.plain(found), compare.plain(expected), path)
+  found = compare.plain(found)
+  return compare.difference(found, compare.plain(expected), path) or other_kind(found, expected, path)
 end
 
 return compare

@@ -62,6 +62,19 @@ describe("the testing kit", function()
       'payload.tags[1] = "x", not nothing', nil, true)
   end)
 
+  it("tells an empty list from an empty object, unless a plain table is expected", function()
+    local array, object = moontide.array, moontide.object
+    local outcome = { outcome = "accepted",
+      events = { moontide.event("Listed", { id = "a", list = array(), maps = { object() } }) } }
+    for _, id in ipairs { "a", match.is_string() } do
+      assert.emitted(outcome, "Listed", { id = id, list = {}, maps = { {} } })
+      assert.emitted(outcome, "Listed", { id = id, list = array(), maps = { object() } })
+      assert.is_not.emitted(outcome, "Listed", { id = id, list = object(), maps = { {} } })
+      assert.error_matches(function() assert.emitted(outcome, "Listed", { id = id, list = {}, maps = { array() } }) end,
+        "payload.maps[1] = [], not {}", nil, true)
+    end
+  end)
+
   it("warns of an unknown option", function()
     rig.app:write("spec/a_spec.lua", [[it("passes", function()
       local note = require("handlers.spec")[2]
