@@ -24,6 +24,7 @@
 #include "feature/erasure/events/erasure_tags.h"
 #include "feature/erasure/models/erasure_projections.h"
 #include "feature/erasure/models/erasure_states.h"
+#include "feature/erasure/verify/erasure_strays.h"
 #include "feature/erasure/verify/erasure_verify.h"
 #include "model/field_value.h"
 #include "model/tags/tag_values.h"
@@ -288,6 +289,7 @@ static enum status erase_rest(struct erasure_work *work, struct diag *diag)
         erasure_streams_drop_snapshots, erasure_letters_rewrite,
         erasure_commands_erase,         erasure_copies_redact,
         erasure_texts_redact,           erasure_tags_replace,
+        erasure_strays_report,
     };
     enum status status = STATUS_OK;
 

@@ -218,7 +218,7 @@ dialect.each(function(database)
       return rig:value "SELECT phase AS value FROM MOONTIDE_REBUILDS" == "KEPT"
     end, 30, "the switch")
     local report = host:forget "C-1"
-    assert.same({ "associations finder 1", "inbox-letters - 1", "job-requests Call 1", "kept-tables people -",
+    assert.same({ "associations finder 1", "inbox-letters replies 1", "job-requests Call 1", "kept-tables people -",
       "sagas finder 1" }, summary(report.remaining))
     assert.same({ "inbox-letters replies 1" }, { summary(report.erased)[2] })
     assert.same(report.remaining, host:forget("C-1").remaining)

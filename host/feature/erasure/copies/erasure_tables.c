@@ -80,6 +80,16 @@ static const struct erasure_layout LAYOUTS[] = {
 };
 /* clang-format on */
 
+/* The tables whose rows have their ROLE_NAME in the row that they refer to. */
+static const struct parent {
+    enum table_id child, table;
+    const char *reference, *name;
+} PARENTS[] = {
+    {TABLE_INBOX_PARTS, TABLE_INBOX_LETTERS, "letter_id", "inbox_name"},
+    {TABLE_UNDELIVERED, TABLE_CONSUMERS, "consumer_id", "consumer_name"},
+    {TABLE_JOB_DETAILS, TABLE_JOBS, "job_id", "listener"},
+};
+
 struct listing {
     struct erasure_work *work;
     struct erasure_tables *tables;
@@ -345,6 +355,8 @@ static enum status take_row(void *arg, struct db_rows *cells, struct diag *diag)
     for (size_t i = 0; i < ROLE_COUNT; i++)
         r->row.roles[i] = t->roles[i] >= 0 ? r->row.cells[t->roles[i]]
                                            : TEXT_NONE;
+    if (db_columns(cells) > t->ncolumns && !db_is_null(cells, t->ncolumns))
+        r->row.roles[ROLE_NAME] = db_get_text(cells, t->ncolumns);
     return status == STATUS_OK ? r->fn(r->arg, &r->row, diag) : status;
 }
 
@@ -380,6 +392,13 @@ enum status erasure_tables_read(struct erasure_work *work,
         buffer_append_string(&text, i > 0 ? ", " : "SELECT ");
         print_cell(db, &table->columns[i].shape, &text);
     }
+    for (const struct parent *p = PARENTS;
+         p < PARENTS + sizeof(PARENTS) / sizeof(*p); p++)
+        if (p->child == table->layout->table)
+            buffer_printf(&text,
+                          ", (SELECT p.%s FROM %s AS p WHERE p.id = %s.%s)",
+                          p->name, work->app->settings->names.table[p->table],
+                          table->name, p->reference);
     buffer_append_string(&text, " FROM ");
     if (table->layout->table != TABLE_COUNT &&
         is_hosts(&work->app->settings->names, table->name))
