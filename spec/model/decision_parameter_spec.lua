@@ -57,3 +57,57 @@ describe("the parameter for a decision's arguments", function()
     end)
   end
 end)
+
+describe("the plan for a decision of 0.4.0", function()
+  local HELPERS = "local function read(y) return y.name end local function try(y) return y and y.name end "
+  local GUARDED = apply "s.n = x and x.name"
+  local app
+
+  local function declare(case)
+    app:configure(case.strict and "strict = true" or "")
+    app:write("handlers/look.lua", HELPERS .. SCRIPT:format(case.initial, case.apply or "function() end"))
+  end
+
+  local function run_version_4()
+    app:ok("run", "--until-idle")
+    app.db:execute "DELETE FROM MOONTIDE_STATE WHERE kind = 'release' OR state_key = 'release'"
+  end
+
+  before_each(function()
+    app = application.new { database = dialect.sqlite() }
+    declare { apply = GUARDED }
+  end)
+  after_each(function() app:close() end)
+
+  it("fails only if a parameter is both tested and indexed", function()
+    run_version_4()
+    for _, case in ipairs {
+      { 3, apply = GUARDED },
+      { 3, apply = apply "s.n = (x or {}).name" },
+      { 3, apply = apply "s.n = x and read(x)" },
+      { 3, apply = apply "s.n = try(x)" },
+      { 3, initial = initial "s.n = x and x.name" },
+      { 0, initial = initial "s.n = try(x)" }, -- it received "-" in 0.4.0 too
+      { 0, apply = GUARDED, strict = true },
+      { 0, apply = GUARDED:gsub("x", "args") },
+      { 0, apply = apply "s.n = x.name" },
+      { 0, apply = apply "s.n = x or lib.step" },
+      { 0, apply = "helper" },
+    } do
+      declare(case)
+      local plan = app:moontide "plan"
+      assert.equal(case[1], plan.code, case.apply or case.initial)
+      assert.equal(case[1] == 3, plan.out:find "arguments .*look.lua:4: decision 'look' .* parameter \"x\"" ~= nil)
+    end
+  end)
+
+  it("passes on a new database, on one of 0.3.0, and after a later release has started with a warning", function()
+    app:ok("schema", "upgrade")
+    app:ok "plan"
+    run_version_4()
+    assert.matches("may decide differently", app:expect(0, "run", "--until-idle").err)
+    app:ok "plan"
+    app.db:execute "DROP TABLE MOONTIDE_STATE"
+    app:ok "plan"
+  end)
+end)

@@ -25,6 +25,26 @@ static void judge_spellings(struct plan *plan, const struct tag_rules *rules)
     }
 }
 
+/* MOONTIDE_STATE exists since 0.4.0, and later hosts number their scripts in
+ * it. No decision has run without a rule. */
+static void judge_parameters(struct plan *plan, const struct tag_rules *rules)
+{
+    size_t count;
+    const struct declaration *list = script_aggregates(plan->script, &count);
+
+    if (!plan->state.readable || plan->release.count > 0 || rules->count == 0 ||
+        plan->occasion == PLAN_RELOAD)
+        return;
+    for (const struct declaration *d = list; d < list + count; d++)
+        if (d->lost_arguments != NULL)
+            plan_add(plan, CHANGE_ARGUMENTS, d->name,
+                     "%s:%d: decision '%s' may decide differently than with "
+                     "0.4.0: %s is tested as if it were optional, so it no "
+                     "longer receives the arguments; name it args, or wrap the "
+                     "function in one without it",
+                     d->file, d->line, d->name, d->lost_arguments);
+}
+
 static enum status inspect_tags(struct plan *plan,
                                 const struct tag_index *index,
                                 struct diag *diag)
@@ -38,6 +58,7 @@ static enum status inspect_tags(struct plan *plan,
     if (status != STATUS_OK)
         return status;
     judge_spellings(plan, &rules);
+    judge_parameters(plan, &rules);
     return tag_changes_check(index, &rules, TAGS_DECLARE, diag);
 }
 

@@ -249,6 +249,7 @@ describe("the manual's table of changes", function()
     -- These come from a server or a setting; see below, storage/grants_spec.lua and model/tag_change_spec.lua.
     local covered = { routine = true, trigger = true, grants = true, ["optional-grants"] = true, spelling = true }
     covered["added-source"] = true -- spec/run/tenants_spec.lua has the databases for it
+    covered.arguments = true -- spec/model/decision_parameter_spec.lua has a database of 0.4.0
     covered.inputs = true -- inputs_spec.lua changes a setting and another file
     covered["shared-table"] = true -- prefixes_spec.lua has two applications
     for _, case in ipairs(CASES) do
