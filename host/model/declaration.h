@@ -195,6 +195,12 @@ struct declaration {
     /* The same without the names of locals, or "" if the key is no function of
      * the scripts. */
     const char *key_logic;
+    /* As earlier releases computed them for the same scripts; see
+     * fingerprint.earlier_keys. */
+    struct {
+        const char *version, *key_reach;
+    } earlier[FINGERPRINT_EARLIER];
+    size_t nearlier;
     /* The key function reads only its message. Other keys therefore need a new
      * text or upcast step, which a deployment notices. */
     bool stable_key;

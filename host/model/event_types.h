@@ -39,6 +39,9 @@ struct event_tag {
      * string if upcast steps must run. It changes when the tag's values do. The
      * other forms have {"members": list} in place of the list. */
     struct text paths;
+    const struct text
+        *earlier_paths; /* the same, as earlier releases wrote it */
+    size_t nearlier_paths;
     struct text spelling; /* of the tag; see model/tags/tag_spelling.h */
     bool as_written;      /* it has one, but a member is not converted to it */
 };

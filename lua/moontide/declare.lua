@@ -486,10 +486,10 @@ local function check_publishers(publishers)
   end
 end
 
---- finish(inspect, library) -> the consumers in order, the aggregates, the event types and the
+--- finish(inspect, library, untimed) -> the consumers in order, the aggregates, the event types and the
 -- publishers, both sorted by name; raises for one that was left out, for two of
 -- one name, and for a publisher that is named and not declared.
-function declare.finish(inspect, library)
+function declare.finish(inspect, library, untimed)
   local names = {}
   for _, d in ipairs(made) do
     if not declared[d] then
@@ -543,7 +543,7 @@ function declare.finish(inspect, library)
   sources.check_all(consumers, consumers.sources)
   table.sort(event_types, by_name)
   sources.digest_keys(consumers, event_types, inspect)
-  require("moontide.declare_reach").digest_states(aggregates, event_types, inspect, library)
+  untimed(require("moontide.declare_reach").digest_states, aggregates, event_types, inspect, library)
   require("moontide.declare_reach").digest_inputs(consumers, event_types, inspect, library)
   decision.check_all(ordered, tags.add_implicit)
   tags.check_all(ordered, inspect, library)

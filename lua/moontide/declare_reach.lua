@@ -45,11 +45,10 @@ end
 ---@param inspect moontide.Inspect
 ---@param library fun(value: any, file: string): string? see script/declare/library_digest.h
 function reach.digest_states(aggregates, event_types, inspect, library)
+  local digests = digest.new(inspect, library)
   for _, d in ipairs(aggregates) do
     if (d.snapshot_every or 0) > 0 then
-      local function digest_of(code)
-        return (digest(inspect, code, function(value) return library(value, d.returned_by) end))
-      end
+      local function digest_of(code) return digests:of(code, { file = d.returned_by }) end
       local texts, applied = { d.initial and digest_of(d.initial) or "" }, {}
       for _, event_type in ipairs(d.types) do
         applied[event_type] = true
@@ -93,10 +92,11 @@ end
 ---@param inspect moontide.Inspect
 ---@param library fun(value: any, file: string): string?
 function reach.digest_inputs(consumers, event_types, inspect, library)
+  local digests = digest.new(inspect, library)
   for _, d in ipairs(consumers) do
     if d.kind == "projection" or d.kind == "sql_projection" then
-      d.state_reach = digest(inspect, { inputs_of(d, consumers.sources, event_types) },
-        function(value) return library(value, d.returned_by) end, false, INPUT_MEMBERS)
+      d.state_reach = digests:of({ inputs_of(d, consumers.sources, event_types) },
+        { file = d.returned_by, budget = INPUT_MEMBERS })
     end
   end
 end

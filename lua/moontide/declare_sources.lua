@@ -133,13 +133,15 @@ local function reads_only_arguments(inspect, fn)
   return tokens ~= nil and next(upvalues) == nil
 end
 
+local ANONYMOUS = { anonymous = true }
+
 --- Adds the upcast steps that a key's input has passed to its digest.
 ---@param consumers table[]
 ---@param event_type table
----@param inspect moontide.Inspect
-local function add_upcasts(consumers, event_type, inspect)
-  local steps = reach.upcasts(event_type, function(step) return (digest(inspect, step)) end)
-  local logic = reach.upcasts(event_type, function(step) return (digest(inspect, step, nil, true)) end)
+---@param digests moontide.Digests
+local function add_upcasts(consumers, event_type, digests)
+  local steps = reach.upcasts(event_type, function(step) return digests:of(step) end)
+  local logic = reach.upcasts(event_type, function(step) return digests:of(step, ANONYMOUS) end)
   for _, d in ipairs(steps and consumers or {}) do
     local reads = d.first_field or contains(d.types, "*") or contains(d.types, event_type.name)
     for _, name in ipairs(event_type.into) do reads = reads or contains(d.types, name) end
@@ -154,22 +156,43 @@ end
 --- the functions and values that its key function reads. For other consumers, only the manifest holds that digest.
 ---@param consumers table[]
 ---@param event_types table[]
----@param inspect moontide.Inspect
-function sources.digest_keys(consumers, event_types, inspect)
+---@param digests moontide.Digests
+local function digest_keys(consumers, event_types, digests)
+  local inspect = digests.inspect
   local has_settings = next((inspect(native.config or {}))) ~= nil
   for _, d in ipairs(consumers) do
-    if d.applies_all and d.kind ~= "saga" and d.key and not d.key_field then d.key_digest = digest(inspect, d.key) end
+    if d.applies_all and d.kind ~= "saga" and d.key and not d.key_field then d.key_digest = digests:of(d.key) end
     local has_code = type(d.declared_key) == "function" and not d.key_field and not d.first_field
-    d.key_reach = d.key_digest or has_code and digest(inspect, d.declared_key) or ""
+    d.key_reach = d.key_digest or has_code and digests:of(d.declared_key) or ""
     -- The key of a saga with associations has further functions.
-    d.key_logic = has_code and not next(d.associations or {}) and digest(inspect, d.declared_key, nil, true) or ""
+    d.key_logic = has_code and not next(d.associations or {}) and digests:of(d.declared_key, ANONYMOUS) or ""
     local reads_more = has_code and not reads_only_arguments(inspect, d.declared_key)
     -- Hosts with equal scripts must not share a consumer if their settings give it different keys.
     d.key_values = has_settings and reads_more and d.key_reach or nil
     d.stable_key = (d.source == "event-store" or d.source == "event-capture") and #d.sources == 1 and not d.first_field
       and (d.key_field ~= nil or has_code and not reads_more)
   end
-  for _, event_type in ipairs(event_types) do add_upcasts(consumers, event_type, inspect) end
+  for _, event_type in ipairs(event_types) do add_upcasts(consumers, event_type, digests) end
+end
+
+--- Sets the digests of each key. `earlier_keys` has those of earlier releases, if they differ.
+---@param consumers table[]
+---@param event_types table[]
+---@param inspect moontide.Inspect
+function sources.digest_keys(consumers, event_types, inspect)
+  local digests = digest.new(inspect)
+  digest_keys(consumers, event_types, digests)
+  for _, earlier in ipairs(digests:earlier()) do
+    local copies = {}
+    for i, d in ipairs(consumers) do copies[i] = setmetatable({}, { __index = d }) end
+    digest_keys(copies, event_types, earlier)
+    for i, d in ipairs(consumers) do
+      if copies[i].key_reach ~= d.key_reach then
+        d.earlier_keys = d.earlier_keys or {}
+        table.insert(d.earlier_keys, copies[i])
+      end
+    end
+  end
 end
 
 ---@param d table

@@ -71,7 +71,7 @@ local function add_queried(d, tags, found, kinds, inspect)
   local args = sample(record, 1, words)
   if next(words) == nil then return end
   local first, second = queried(d, args), queried(d, sample(record, 2, {}))
-  local _, named = digest(inspect, d.own_query)
+  local named = digest.words(inspect, d.own_query)
   for tag in pairs(tags) do
     add(found, tag, "other")
     if first and second and first[tag] and second[tag] then

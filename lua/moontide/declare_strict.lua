@@ -46,7 +46,7 @@ local function key_names(d, inspect)
     if field then
       names[field] = names[field] or false
     elseif type(key) == "function" then
-      for word in pairs((select(2, digest(inspect, key)))) do names[word] = true end
+      for word in pairs(digest.words(inspect, key)) do names[word] = true end
     end
   end
   add(d.declared_key, d.key_field or d.first_field)

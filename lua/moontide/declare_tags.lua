@@ -277,16 +277,35 @@ local function take_forms(scope, d)
   end
 end
 
+---@param digests moontide.Digests
+---@return fun(step: function, d: table): string
+local function digester(digests)
+  local known = {}
+  return function(step, d)
+    known[step] = known[step] or digests:of(step, { file = d.returned_by })
+    return known[step]
+  end
+end
+
+--- Adds the definitions that an earlier release stored for the same rules.
+---@param scope moontide.TagScope
+---@param d table
+local function add_earlier_paths(scope, d)
+  local rules = d.tag_rules
+  take_rules(scope, d)
+  for i, rule in ipairs(rules) do
+    rule.earlier_paths = rule.earlier_paths or {}
+    table.insert(rule.earlier_paths, d.tag_rules[i].paths)
+  end
+  d.tag_rules = rules
+end
+
 ---@param declarations table[] of all kinds
 ---@param inspect moontide.Inspect
 ---@param library fun(value: any, file: string): string? see script/declare/library_digest.h
 function tags.check_all(declarations, inspect, library)
-  local digests = {}
-  local function digest_of(step, d)
-    digests[step] = digests[step] or digest(inspect, step, function(value) return library(value, d.returned_by) end)
-    return digests[step]
-  end
-  local scope = { types = {}, handled = {}, kinds = {}, nested = {}, ever_nested = {}, digest_of = digest_of }
+  local digests = digest.new(inspect, library)
+  local scope = { types = {}, handled = {}, kinds = {}, nested = {}, ever_nested = {}, digest_of = digester(digests) }
   for _, d in ipairs(declarations) do
     if d.kind == "event_type" then
       scope.types[d.name] = d
@@ -297,6 +316,12 @@ function tags.check_all(declarations, inspect, library)
   scope.spellings = native.strict and spelling.find(declarations, scope.types, scope.kinds, inspect) or {}
   for _, d in ipairs(declarations) do
     if d.kind == "event_type" then take_rules(scope, d) end
+  end
+  for _, earlier in ipairs(digests:earlier()) do
+    scope.digest_of = digester(earlier)
+    for _, d in ipairs(declarations) do
+      if d.kind == "event_type" then add_earlier_paths(scope, d) end
+    end
   end
 end
 

@@ -66,10 +66,20 @@ static enum status note_code(struct application *app,
 {
     const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
     struct consumer_row row;
+    char renewed[FINGERPRINT_MAX + 1];
     enum status status = db_begin(app->db, diag);
 
     if (status == STATUS_OK)
         status = registry_read(app->db, app->catalog, &name, &row, diag);
+    /* 0.5.0 halts for an earlier hash of the key, and would do so again after
+     * a rollback. Otherwise the hash stays, for the release that stored it. */
+    if (status == STATUS_OK && row.state == CONSUMER_HALTED &&
+        row.halt_reason == HALT_DECLARATION_CHANGED &&
+        registry_verdict(&row, &d->fingerprint) != FINGERPRINT_CHANGED &&
+        fingerprint_renew_key(registry_fingerprint(&row), &d->fingerprint,
+                              renewed))
+        status = registry_fingerprint_set(app->db, app->catalog, &row, renewed,
+                                          diag);
     if (status == STATUS_OK)
         status = code_note_deploy(app->db, app->catalog, &row, &d->fingerprint,
                                   diag);

@@ -470,7 +470,7 @@ static enum status inspect(struct subject *s, struct diag *diag)
     if (s->former.owner.consumer_id[0] == '\0')
         plan_add(plan, CHANGE_ADDED, d->name, "%s is new, and starts at the %s",
                  s->title, d->starts_now ? "latest message" : "first message");
-    else if (!owner_allows(&s->former.owner, d->version))
+    else if (!predecessor_has_same_code(&s->former, d))
         plan_add(plan, CHANGE_CODE, d->name,
                  "%s has changed; later messages use the new code", s->title);
     else if (declaration_is_projection(d))

@@ -107,9 +107,22 @@ enum status predecessor_read(const struct state_table *state,
     return status;
 }
 
+bool predecessor_has_same_code(const struct predecessor *p,
+                               const struct declaration *d)
+{
+    for (size_t i = 0; i < d->nearlier; i++)
+        if (owner_allows(&p->owner, d->earlier[i].version))
+            return true;
+    return owner_allows(&p->owner, d->version);
+}
+
 bool predecessor_keeps_key_text(const struct predecessor *p,
                                 const struct declaration *d)
 {
+    for (size_t i = 0; i < d->nearlier; i++)
+        if (strncmp(p->owner.version, d->earlier[i].version,
+                    FINGERPRINT_VERSION_KEY) == 0)
+            return true;
     return strncmp(p->owner.version, d->version, FINGERPRINT_VERSION_KEY) == 0;
 }
 
@@ -119,6 +132,9 @@ bool predecessor_has_other_key(const struct predecessor *p,
     if (p->known && *p->key_logic != '\0' &&
         strcmp(p->key_logic, d->key_logic) == 0)
         return false;
+    for (size_t i = 0; p->key_reach != NULL && i < d->nearlier; i++)
+        if (strcmp(p->key_reach, d->earlier[i].key_reach) == 0)
+            return false;
     return p->key_reach != NULL && strcmp(p->key_reach, d->key_reach) != 0;
 }
 

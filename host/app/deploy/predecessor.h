@@ -38,6 +38,10 @@ enum status predecessor_read(const struct state_table *state,
 const char *predecessor_facts(const struct declaration *declaration,
                               int64_t release, struct arena *arena);
 
+/** Whether the owner allows these scripts, whichever release deployed it. */
+bool predecessor_has_same_code(const struct predecessor *predecessor,
+                               const struct declaration *declaration);
+
 /** Whether the key function's own text is unchanged. */
 bool predecessor_keeps_key_text(const struct predecessor *predecessor,
                                 const struct declaration *declaration);

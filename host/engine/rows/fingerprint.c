@@ -132,11 +132,21 @@ static void format(const struct fingerprint *current,
     buffer_free(&text);
 }
 
-static bool same(const struct fingerprint *a, const struct fingerprint *b,
-                 int parts)
+static bool same_part(const struct fingerprint *stored,
+                      const struct fingerprint *declared, int p)
+{
+    for (int i = 0; p == FINGERPRINT_KEY && i < FINGERPRINT_EARLIER; i++)
+        if (declared->earlier_keys[i][0] != '\0' &&
+            strcmp(stored->part[p], declared->earlier_keys[i]) == 0)
+            return true;
+    return strcmp(stored->part[p], declared->part[p]) == 0;
+}
+
+static bool same(const struct fingerprint *stored,
+                 const struct fingerprint *declared, int parts)
 {
     for (int p = 0; p < parts; p++)
-        if (strcmp(a->part[p], b->part[p]) != 0)
+        if (!same_part(stored, declared, p))
             return false;
     return true;
 }
@@ -160,6 +170,21 @@ bool fingerprint_rename(struct text stored, const struct fingerprint *from,
             memcpy(current.part[p], to->part[p], sizeof(current.part[p]));
     format(&current, has_before ? &before : NULL, out);
     return !text_equal(stored, text_of(out));
+}
+
+bool fingerprint_renew_key(struct text stored,
+                           const struct fingerprint *declared,
+                           char out[FINGERPRINT_MAX + 1])
+{
+    struct fingerprint earlier = *declared;
+
+    for (int i = 0; i < FINGERPRINT_EARLIER; i++) {
+        memcpy(earlier.part[FINGERPRINT_KEY], declared->earlier_keys[i],
+               sizeof(declared->earlier_keys[i]));
+        if (fingerprint_rename(stored, &earlier, declared, out))
+            return true;
+    }
+    return false;
 }
 
 bool fingerprint_was_replaced(struct text stored)
@@ -232,8 +257,7 @@ fingerprint_compare(struct text stored, const struct fingerprint *declared)
         return change;
     }
     for (int p = 0; p < FINGERPRINT_PARTS; p++)
-        change.part[p] = !good ||
-                         strcmp(current.part[p], declared->part[p]) != 0;
+        change.part[p] = !good || !same_part(&current, declared, p);
     if (good &&
         strcmp(current.part[FINGERPRINT_SHAPE], declared->raw_shape) == 0)
         change.part[FINGERPRINT_SHAPE] = false;

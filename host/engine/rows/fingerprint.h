@@ -27,6 +27,7 @@ enum fingerprint_part {
 
 #define FINGERPRINT_PART_MAX 31  /* characters */
 #define FINGERPRINT_MAX      255 /* column width in characters */
+#define FINGERPRINT_EARLIER  2   /* see lua/moontide/declare_builtins.lua */
 
 struct fingerprint {
     char part[FINGERPRINT_PARTS][FINGERPRINT_PART_MAX + 1];
@@ -34,6 +35,9 @@ struct fingerprint {
      * mark of a tables file. A stored shape also matches this hash. It is never
      * written, and is "" if the file has no byte order mark. */
     char raw_shape[FINGERPRINT_PART_MAX + 1];
+    /* The key hashes of 0.4.0 and 0.3.0, or "". They differ if the key function
+     * reads the whole module `moontide`. A stored key also matches them. */
+    char earlier_keys[FINGERPRINT_EARLIER][DIGEST_LEN + 1];
     /* Digests the values that the key reads if they can come from settings, or
      * is "". Only the version includes it. */
     char key_values[DIGEST_LEN + 1];
@@ -90,6 +94,12 @@ void fingerprint_rebuild(struct text stored, const struct fingerprint *declared,
 bool fingerprint_rename(struct text stored, const struct fingerprint *from,
                         const struct fingerprint *to,
                         char out[FINGERPRINT_MAX + 1]);
+
+/** Writes `stored` to `out`, with the declared key in place of an earlier hash
+ * of that key. Returns false if it has no such hash. */
+bool fingerprint_renew_key(struct text stored,
+                           const struct fingerprint *declared,
+                           char out[FINGERPRINT_MAX + 1]);
 
 /** Whether some rebuild has changed the stored declaration. */
 bool fingerprint_was_replaced(struct text stored);

@@ -33,30 +33,44 @@ static const struct db_column COLUMNS[NCOLUMNS] = {
     [BACKFILL_TO] = {"backfill_to", DB_INT64, DB_SET},
 };
 
+/* TEXT_NONE if the definition lacks the revision. */
+static struct text paths_at(struct text paths, struct text revision)
+{
+    struct json_members members = json_members_of(json_first(paths));
+    struct json_value value;
+    struct text key;
+
+    while (json_members_next(&members, NULL, &key, &value))
+        if (text_equal(key, revision))
+            return value.raw;
+    return TEXT_NONE;
+}
+
 /* Whether two definitions share a revision, and are equal in all that they
  * share. A program leaves events of other revisions pending. */
-static bool paths_agree(struct text a, struct text b)
+static bool paths_agree(struct text stored, const struct event_tag *tag)
 {
-    struct json_members left, right;
-    struct json_value x, y;
-    struct text revision, other;
+    struct json_members members;
+    struct json_value value;
+    struct text revision;
     bool shared = false;
 
-    if (text_equal(a, b))
+    if (text_equal(stored, tag->paths))
         return true;
-    if (json_check(a, NULL, NULL) != STATUS_OK ||
-        json_first(a).kind != JSON_OBJECT)
+    if (json_check(stored, NULL, NULL) != STATUS_OK ||
+        json_first(stored).kind != JSON_OBJECT)
         return false;
-    left = json_members_of(json_first(a));
-    while (json_members_next(&left, NULL, &revision, &x)) {
-        right = json_members_of(json_first(b));
-        while (json_members_next(&right, NULL, &other, &y)) {
-            if (!text_equal(revision, other))
-                continue;
-            if (!text_equal(x.raw, y.raw))
-                return false;
-            shared = true;
-        }
+    members = json_members_of(json_first(stored));
+    while (json_members_next(&members, NULL, &revision, &value)) {
+        const struct text declared = paths_at(tag->paths, revision);
+        bool equal = text_equal(value.raw, declared);
+
+        for (size_t i = 0; !equal && i < tag->nearlier_paths; i++)
+            equal = text_equal(value.raw,
+                               paths_at(tag->earlier_paths[i], revision));
+        if (!equal && declared.data != NULL)
+            return false;
+        shared |= equal;
     }
     return shared;
 }
@@ -108,7 +122,7 @@ static enum status take_rule(void *arg, struct db_rows *row, struct diag *diag)
         if (text_equal(type->tags[i].name, rule.name))
             rule.declared = &type->tags[i];
     rule.agrees = rule.declared != NULL &&
-                  paths_agree(rule.paths, rule.declared->paths);
+                  paths_agree(rule.paths, rule.declared);
     add_rule(r->rules, &rule, r->arena);
     return STATUS_OK;
 }
@@ -312,17 +326,12 @@ static struct text paths_merged(struct text stored, struct text declared,
 {
     struct json_members added = json_members_of(json_first(declared));
     struct buffer out = BUFFER_EMPTY;
-    struct text revision, other, merged;
-    struct json_value x, y;
+    struct text revision, merged;
+    struct json_value x;
 
     buffer_append(&out, stored.data, stored.len - 1);
     while (json_members_next(&added, NULL, &revision, &x)) {
-        struct json_members kept = json_members_of(json_first(stored));
-        bool found = false;
-
-        while (!found && json_members_next(&kept, NULL, &other, &y))
-            found = text_equal(revision, other);
-        if (!found)
+        if (paths_at(stored, revision).data == NULL)
             buffer_printf(&out, ",\"" TEXT_FORMAT "\":" TEXT_FORMAT,
                           TEXT_ARGS(revision), TEXT_ARGS(x.raw));
     }

@@ -20,6 +20,7 @@
 #include "store/schema/names.h"
 #include "store/schema/query_table.h"
 
+#include <assert.h>
 #include <strings.h>
 
 #define FIELDS_MAX 1000 /* fits a table in every database */
@@ -192,6 +193,32 @@ static void take_fingerprint(const struct declare_build *b,
 
     if (script_state_of(b->L)->sources != NULL)
         fingerprint_compute(b->L, b->declaration, &code, b->set);
+}
+
+static void take_earlier_keys(const struct declare_build *b)
+{
+    struct declaration *d = b->declaration;
+
+    lua_getfield(b->L, b->at, "earlier_keys");
+    d->nearlier = lua_objlen(b->L, -1);
+    assert(d->nearlier <= FINGERPRINT_EARLIER);
+    for (size_t i = 0; i < d->nearlier; i++) {
+        struct declaration earlier = *d;
+        struct declare_build its = *b;
+
+        lua_rawgeti(b->L, -1, (int)i + 1);
+        its.at = lua_gettop(b->L);
+        its.declaration = &earlier;
+        take_fingerprint(&its, TEXT_NONE);
+        fingerprint_version(&earlier.fingerprint, earlier.version);
+        memcpy(d->fingerprint.earlier_keys[i],
+               earlier.fingerprint.part[FINGERPRINT_KEY], DIGEST_LEN + 1);
+        d->earlier[i].version = arena_string(b->set->arena,
+                                             text_of(earlier.version));
+        d->earlier[i].key_reach = declare_text(&its, "key_reach").data;
+        lua_pop(b->L, 1);
+    }
+    lua_pop(b->L, 1);
 }
 
 static enum declaration_kind kind_of(const struct declare_build *b)
@@ -445,6 +472,7 @@ static void take_declaration(struct declare_build *b, size_t index)
                             ? declare_tables_normalize(b)
                             : TEXT_NONE);
     fingerprint_version(&d->fingerprint, d->version);
+    take_earlier_keys(b);
     d->key_reach = declare_text(b, "key_reach").data;
     d->state_reach = declare_text(b, "state_reach").data;
     d->key_logic = declare_text(b, "key_logic").data;
@@ -581,6 +609,16 @@ static void fix_schedules(const struct declare_set *set)
     }
 }
 
+/* untimed(fn, ...): for the host's own work, which runs none of the scripts. */
+static int call_untimed(lua_State *L)
+{
+    const int64_t left = limits_replace_time(limits_of(L), INT64_MAX);
+
+    lua_call(L, lua_gettop(L) - 1, 0);
+    (void)limits_replace_time(limits_of(L), left);
+    return 0;
+}
+
 void declare_end(lua_State *L, struct declare_set *set)
 {
     struct declare_build b = {.L = L, .set = set};
@@ -590,7 +628,8 @@ void declare_end(lua_State *L, struct declare_set *set)
     push_function(L, "finish");
     lua_pushcfunction(L, fingerprint_compute_inspect);
     library_digest_push_describer(L);
-    lua_call(L, 2, 5); /* one list per kind */
+    lua_pushcfunction(L, call_untimed);
+    lua_call(L, 3, 5); /* one list per kind */
     take_inboxes(&b, top + 5);
     declare_schedules(&b, top + 3);
     declare_sources(&b, top + 1);

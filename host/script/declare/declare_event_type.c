@@ -47,6 +47,8 @@ static void take_tags(const struct declare_build *b, struct event_type *type)
         take_form(declare_text(&rule, "form"), &tags[i]);
         tags[i].members = declare_texts(&rule, "members", &tags[i].nmembers);
         tags[i].paths = declare_text(&rule, "paths");
+        tags[i].earlier_paths = declare_texts(&rule, "earlier_paths",
+                                              &tags[i].nearlier_paths);
         tags[i].spelling = declare_text(&rule, "spelling");
         tags[i].as_written = declare_boolean(&rule, rule.at, "as_written");
         lua_pop(b->L, 1);

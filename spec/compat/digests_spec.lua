@@ -1,0 +1,115 @@
+-- The stored digests of functions stay valid. To record digests/VERSION.txt, run this file with that release as
+-- MOONTIDE, RECORD_DIGESTS=VERSION and --filter=stores.
+--
+-- The projection "values" reads a declaration, a type and standard libraries. If one of them gains a member, hide that
+-- member in lua/moontide/declare_builtins.lua.
+local application = require "spec.support.application"
+local dialect = require "spec.support.dialect"
+local process = require "spec.support.process"
+
+local FOLDER = "spec/compat/digests/"
+local SCRIPT = process.read_file(FOLDER .. "app.lua")
+
+-- Each place has a table, the name of a row, a column and a condition.
+local PLACES = {
+  fingerprint = { "CONSUMERS", "consumer_name", "declaration_fingerprint", "declaration_fingerprint IS NOT NULL" },
+  owner = { "SCRIPT_VERSIONS", "(SELECT consumer_name FROM CONSUMERS c WHERE c.id = SCRIPT_VERSIONS.id)", "version",
+    "id IN (SELECT id FROM CONSUMERS)" },
+  manifest = { "MOONTIDE_STATE", "name || '.' || state_key", "value",
+    "kind = 'manifest' AND state_key IN ('version', 'key', 'inputs', 'facts')" },
+  tag = { "MOONTIDE_TAG_RULES", "tag_name", "paths", "event_type <> ''" },
+}
+
+describe("a program whose functions read the whole module", function()
+  local app
+
+  local function run() return app:expect(0, "run", "--until-idle") end
+  local function place(id)
+    app:append { { type = "Placed", aggregate_id = id, revision = 1, payload = '{"day":"2020-01-01"}',
+      occurred_at = "2020-01-01T12:00:00Z" } }
+  end
+  local function recorded(version) return process.read_file(FOLDER .. version .. ".txt") end
+  local function line_of(text, start) return assert(text:match(start .. " [^\n]+")) end
+
+  local function stored()
+    local lines = {}
+    for word, p in pairs(PLACES) do
+      local sql = ("SELECT %s AS name, %s AS value FROM %s WHERE %s"):format(p[2], p[3], p[1], p[4])
+      for _, row in ipairs(app.db:query(sql)) do
+        lines[#lines + 1] = ("%s %s %s\n"):format(word, row.name, row.value)
+      end
+    end
+    table.sort(lines)
+    return table.concat(lines)
+  end
+
+  local function restore(text)
+    for word, name, value in text:gmatch "(%S+) (%S+) ([^\n]*)" do
+      local p = PLACES[word]
+      app.db:execute(("UPDATE %s SET %s = '%s' WHERE %s = '%s' AND %s"):format(p[1], p[3], value, p[2], name, p[4]))
+    end
+  end
+
+  local function restore_version_4()
+    app.db:execute "DELETE FROM MOONTIDE_STATE WHERE kind = 'release' OR state_key IN ('release', 'inputs', 'facts')"
+    restore(recorded "0.4.0")
+    assert.equal(recorded "0.4.0", stored())
+  end
+
+  local function continues()
+    place "O-2"
+    assert.not_matches("warn", run().err:lower())
+    assert.equal(2, app:json("read", "days", "2020-01-01")[1].state.n)
+  end
+
+  before_each(function()
+    app = application.new { database = dialect.sqlite(), config = "app = { rate = 7 }",
+      handlers = { ["app.lua"] = SCRIPT } }
+    run()
+    place "O-1"
+    run()
+  end)
+  after_each(function() app:close() end)
+
+  it("stores the digests of 0.5.0", function()
+    local version = os.getenv "RECORD_DIGESTS"
+    if version then process.write_file(FOLDER .. version .. ".txt", stored()) end
+    assert.equal(recorded(version or "0.5.0"), stored())
+  end)
+
+  it("marks snapshots as 0.5.0 does", function()
+    for _ = 1, 2 do app:ok("command", "cart", "C-1", "add") end
+    assert.matches("^dcc3dd98%-.*5a6743$", app.db:value "SELECT id FROM AGGREGATE_SNAPSHOTS")
+  end)
+
+  it("continues with the digests of 0.4.0, and keeps those that a rollback needs", function()
+    restore_version_4()
+    assert.same({}, app:json("plan").changes)
+    continues()
+    for _, start in ipairs { "fingerprint days", "tag day" } do
+      assert.equal(line_of(recorded "0.4.0", start), line_of(stored(), start))
+    end
+  end)
+
+  it("resumes a projection that 0.5.0 has halted, with the fingerprint that 0.5.0 expects", function()
+    restore(line_of(recorded "0.4.0", "fingerprint days"))
+    app.db:execute [[UPDATE CONSUMERS SET state = 'HALTED', halt_reason = 'DECLARATION_CHANGED'
+      WHERE consumer_name = 'days']]
+    continues()
+    assert.equal(recorded "0.5.0", stored())
+  end)
+
+  for version, prepare in pairs { ["0.4.0"] = restore_version_4, ["0.5.0"] = function() end } do
+    it("notices a changed constant or setting after " .. version, function()
+      prepare()
+      for _, edit in ipairs { { "Asia/Tokyo", 7 }, { "UTC", 8 } } do
+        app:write("handlers/app.lua", (SCRIPT:gsub("UTC", edit[1])))
+        app:configure(("app = { rate = %d }"):format(edit[2]))
+        local plan = app:expect(3, "plan").out
+        for _, finding in ipairs { "totals [^\n]*'days'", "key%-code [^\n]*'daily'", "tag %(rebuild" } do
+          assert.matches(finding, plan)
+        end
+      end
+    end)
+  end
+end)
