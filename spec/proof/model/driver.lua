@@ -207,12 +207,25 @@ local function run_tools(calls)
   return rows
 end
 
+--- Programs before 0.5.0 list no delivery id.
+local function check_job_keys()
+  local seen = {}
+  for _, filter in ipairs { { limit = 1000 }, { limit = 1000, status = "done" } } do
+    for _, job in ipairs(host:call("jobs.list", filter).jobs) do
+      local key = job.delivery_id or job.id
+      if seen[key] then errors[#errors + 1] = { consumer = job.listener, reason = "two jobs have one key" } end
+      seen[key] = true
+    end
+  end
+end
+
 ---@param queries table<string, string>
 ---@param calls any[][]? only in the last observation
 function steps.observe(queries, calls)
   count()
   local tables = { errors = errors, counts = { counts } }
   for name, sql in pairs(queries) do tables[name] = moontide.array(host:query(sql)) end
+  if calls then check_job_keys() end
   tables.tools = calls and run_tools(calls)
   io.stdout:write(moontide.json.encode(tables), "\n")
   errors = moontide.array()

@@ -122,6 +122,7 @@ class JobListener(Consumer):
         yield self.name, " UNION ALL ".join(
             f"SELECT {item.kind} AS kind, e.event_key, e.number, j.status, j.attempts "
             f"FROM MOONTIDE_JOBS j JOIN typed_{self.name}_t{item.kind} e ON e.event_id = j.event_id"
+            f" WHERE j.event_type = '{self.name}.T{item.kind}'"
             for item in self.handlers)
 
     def observed(self, tables: Tables, facts: Facts) -> None:
@@ -141,6 +142,7 @@ class JobModel(Model):
         super().__init__(listener, world)
         self.listener = listener
         self.requests: list[tuple[str, Message | None, Options, int]] = []
+        self.kinds_with_id: set[int] = set()
         self.paused = self.awaits_requests = self.has_requested = False
 
     def emit(self, key: str, message: Message, options: Options, dialect: str | None) -> list[Step]:
@@ -154,6 +156,10 @@ class JobModel(Model):
             return self.request("query", REQUESTS[dialect], event_type, json.dumps(payload),
                                 json.dumps(table))
         options.enqueue(self.data.setdefault(key, Data()), message, self.world.now)
+        # Ids count per type, so the first events of all types can have the same id.
+        if message.kind not in self.kinds_with_id:
+            self.kinds_with_id.add(message.kind)
+            table["id"] = self.name
         return self.request("emit", event_type, payload, table)
 
     def request_cancel(self, key: str, options: Options, dialect: str) -> list[Step]:
