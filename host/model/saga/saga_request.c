@@ -12,13 +12,12 @@ struct saga_request {
     struct uuid instance;
 };
 
-static struct uuid seal(const struct saga_batch *batch, struct text saga_id,
-                        struct uuid id)
+static struct uuid seal(struct text type, struct text saga_id, struct uuid id)
 {
     struct uuid digest;
 
     memset(id.bytes + SEAL_AT, 0, sizeof(id.bytes) - SEAL_AT);
-    digest = uuid_v5(&id, text_of(batch->options.declaration->name));
+    digest = uuid_v5(&id, type);
     digest = uuid_v5(&digest, saga_id);
     memcpy(id.bytes + SEAL_AT, digest.bytes + SEAL_AT,
            sizeof(id.bytes) - SEAL_AT);
@@ -47,7 +46,7 @@ enum status saga_request_stage(struct saga_batch *batch,
     bool first = false;
 
     message->event_id = seal(
-        batch, call->key,
+        text_of(batch->options.declaration->name), call->key,
         effects_next_id(batch->effects,
                         &(struct effect_series){"request", message->route,
                                                 message->type, TEXT_NONE}));
@@ -74,6 +73,28 @@ enum status saga_request_stage(struct saga_batch *batch,
     return effects_publish(batch->effects, message, diag);
 }
 
+/* Whether the saga made this id, under its name or one in renamed_from. */
+static bool is_sealed(const struct saga_batch *batch, struct text saga_id,
+                      struct uuid id)
+{
+    const struct declaration *d = batch->options.declaration;
+    struct uuid sealed = seal(text_of(d->name), saga_id, id);
+
+    for (size_t i = 0; i < d->nrenamed_from && !uuid_equal(&id, &sealed); i++)
+        sealed = seal(d->renamed_from[i], saga_id, id);
+    return uuid_equal(&id, &sealed);
+}
+
+/* Pending requests may then have the seal of a name that the scripts lack. */
+static bool was_renamed(const struct saga_batch *batch)
+{
+    const struct delivery_name *first = effects_delivery_name(batch->effects);
+
+    return first != NULL &&
+           !text_equal(buffer_text(&first->text),
+                       text_of(batch->options.declaration->name));
+}
+
 /* Finds the request that the unit's message replies to, among those of a saga.
  * TEXT_NONE if there is none. Without `saga_id`, the request may belong to any
  * saga. */
@@ -81,15 +102,14 @@ static struct text request_of(struct saga_batch *batch, const struct unit *unit,
                               struct text saga_id)
 {
     char text[UUID_TEXT_LEN + 1];
-    struct uuid id, sealed;
+    struct uuid id;
 
     if (unit->deadline != NULL ||
         !uuid_parse(outgoing_member(&batch->arena, unit->message->metadata,
                                     "command_id"),
                     &id))
         return TEXT_NONE;
-    sealed = saga_id.data != NULL ? seal(batch, saga_id, id) : id;
-    if (!uuid_equal(&id, &sealed))
+    if (saga_id.data != NULL && !is_sealed(batch, saga_id, id))
         return TEXT_NONE;
     uuid_format(&id, text);
     return arena_copy(&batch->arena, text_of(text));
@@ -128,7 +148,7 @@ enum status saga_request_load(struct saga_batch *batch, struct db *db,
 
     for (size_t i = 0; i < count; i++) {
         /* An alias, and under `strict` a UUID, may lead to another saga. */
-        const bool known = units[i].alias.data == NULL &&
+        const bool known = units[i].alias.data == NULL && !was_renamed(batch) &&
                            !batch->options.effects.aggregates.strict;
         struct text id = request_of(batch, &units[i],
                                     known ? units[i].key : TEXT_NONE);
@@ -156,7 +176,9 @@ bool saga_request_admit(struct saga_batch *batch, size_t slot,
     const struct saga_deadline_of of = {s->row.saga_id, s->row.id,
                                         s->partition};
     struct text id = batch->request_ids.count > 0
-                         ? request_of(batch, unit, of.saga_id)
+                         ? request_of(batch, unit,
+                                      was_renamed(batch) ? TEXT_NONE
+                                                         : of.saga_id)
                          : TEXT_NONE;
     const struct saga_request *request;
 
@@ -166,7 +188,7 @@ bool saga_request_admit(struct saga_batch *batch, size_t slot,
     if (request->deadline.data == NULL || !s->present ||
         !uuid_equal(&request->instance, &s->row.id) ||
         saga_deadlines_changed(batch->deadlines, of.saga_id, request->deadline))
-        return false;
+        return request_of(batch, unit, of.saga_id).data == NULL;
     saga_deadlines_cancel(batch->deadlines, &of, request->deadline);
     return true;
 }

@@ -73,6 +73,35 @@ dialect.each(function(database)
       assert.same({}, host:call "deadlines.list".deadlines)
     end)
 
+    local function rename(name, former)
+      rig:script((SCRIPT:gsub('"asker" {', ('%q { renamed_from = %s,'):format(name, former))))
+      rig:reload()
+    end
+
+    it("runs exactly one handler for a request from before the saga's rename", function()
+      local first, second = ask(), ask()
+      local early, late = serve(first), serve(second)
+      rename("buyer", '"asker"')
+      answer(early)
+      answer(early, "again")
+      host:advance "2h"
+      host:run()
+      answer(late)
+      host:run()
+      assert.same({ { first.id }, { second.id } }, { ids "Answered", ids "TimedOut" })
+    end)
+
+    it("ends a pending request after renamed_from is removed, and still handles ordinary events", function()
+      local request = ask()
+      rename("buyer", '"asker"')
+      rename("buyer", "nil")
+      answer { id = "1", type = "Answer", key = "a", metadata = { command_id = request.correlation_id } }
+      answer(serve(request))
+      host:advance "2h"
+      host:run()
+      assert.same({ { request.correlation_id, request.id }, {} }, { ids "Answered", ids "TimedOut" })
+    end)
+
     it("keeps the request pending while its reply handler fails", function()
       local request = ask()
       answer(serve(request))
