@@ -14,8 +14,8 @@ import parts
 from variants import PROGRAMS, RELEASE, ROOT, Builder, output
 
 FOLDER = ROOT / "build/line-counts"
-INPUTS = ("spec/proof/model/*.*", "spec/proof/simulator/app/**/*.*", "scripts/simulate",
-          "scripts/lib/sizes.py")
+INPUTS = ("spec/proof/model/*.py", "spec/proof/**/*.lua", "spec/proof/**/*.sql",
+          "scripts/simulate", "scripts/lib/sizes.py")
 Counts = dict[int, dict[str, int]]  # by line and part; a line without code is absent
 
 

@@ -12,6 +12,7 @@ import sys
 from collections.abc import Iterator
 
 import erasures_check
+import features_check
 import generate
 import product
 import shrink
@@ -23,6 +24,7 @@ CONSUMERS = 600
 STREAMS = 6
 BACKLOGS = 7
 ERASURES = 8
+HISTORIES = 4
 SERVERS = {"sqlite": "", "postgres": "POSTGRES_URL", "mysql": "MARIADB_URL", "h2": "H2_URL",
            "hsqldb": "HSQLDB_URL"}
 
@@ -43,6 +45,10 @@ def parse(description: str | None) -> argparse.Namespace:
            help="check only these histories with many rows: N, or FIRST LAST")
     option("--erasures", type=int, nargs="+", metavar="N",
            help="check only these histories with erasures: N, or FIRST LAST")
+    option("--features", nargs="+", choices=features_check.NAMES,
+           help="check only these models of single features, on SQLite")
+    option("--histories", type=int, nargs="+", metavar="N", default=[1, HISTORIES],
+           help=f"the histories of each feature: N, or FIRST LAST; default 1 {HISTORIES}")
     option("--list", action="store_true", help="print the options of each part of the default run")
     option("--jobs", type=int, default=1, metavar="N",
            help="check N applications at once; default 1")
@@ -60,6 +66,8 @@ def parse(description: str | None) -> argparse.Namespace:
     variable = SERVERS[arguments.database]
     if variable and not os.environ.get(variable):
         parser.error(f"{variable} is not set; see scripts/servers")
+    if variable and arguments.features:
+        parser.error("--features runs only on SQLite")
     if arguments.application is None and (arguments.cases or arguments.parts or arguments.write):
         parser.error("--cases, --parts and --write need --application")
     if not os.access(program_of(arguments), os.X_OK):
@@ -168,16 +176,26 @@ class Session:
             print(f"pass application {number}: {count} consumers, batch {application.batch}, "
                   f"{application.partitions} partitions{', live' * application.live}", flush=True)
 
+    def record_history(self, name: str, lines: list[str], *options: str) -> None:
+        self.passed += not lines
+        self.failed += bool(lines)
+        if lines:
+            print(f"FAIL {name}", *lines, "repeat: " + self.command(*options), sep="\n  ",
+                  flush=True)
+        else:
+            print(f"pass {name}", flush=True)
+
     def check_steps(self, model: str, first: int, last: int) -> None:
         for number in range(first, last + 1):
             lines = streams_check.check(self.target, model, self.arguments.seed, number)
-            self.passed += not lines
-            self.failed += bool(lines)
-            if lines:
-                print(f"FAIL {model} {number}", *lines,
-                      "repeat: " + self.command(f"--{model}", str(number)), sep="\n  ", flush=True)
-            else:
-                print(f"pass {model} {number}", flush=True)
+            self.record_history(f"{model} {number}", lines, f"--{model}", str(number))
+
+    def check_features(self, features: list[str]) -> None:
+        numbers = self.arguments.histories
+        for feature, number in itertools.product(features, range(numbers[0], numbers[-1] + 1)):
+            lines = features_check.check(self.target, feature, self.arguments.seed, number)
+            self.record_history(f"{feature} {number}", lines,
+                                "--features", feature, "--histories", str(number))
 
     def check_erasures(self, first: int, last: int) -> None:
         seed, numbers = self.arguments.seed, range(first, last + 1)
@@ -188,14 +206,7 @@ class Session:
 
         with concurrent.futures.ThreadPoolExecutor(self.arguments.jobs) as pool:
             for number, lines in zip(numbers, pool.map(check, numbers)):
-                self.passed += not lines
-                self.failed += bool(lines)
-                if lines:
-                    print(f"FAIL erasures {number}", *lines,
-                          "repeat: " + self.command("--erasures", str(number)),
-                          sep="\n  ", flush=True)
-                else:
-                    print(f"pass erasures {number}", flush=True)
+                self.record_history(f"erasures {number}", lines, "--erasures", str(number))
 
     def check_paths(self) -> None:
         """A change of the product or the kit must not take an optimization out of the check."""
@@ -230,6 +241,8 @@ def list_parts(session: Session) -> None:
     for model, count in {"streams": STREAMS, "backlogs": BACKLOGS, "erasures": ERASURES}.items():
         for number in range(1, count + 1):
             print(f"--{model}", number)
+    for feature in features_check.DEFAULT:
+        print("--features", feature)
 
 
 def main(description: str | None) -> None:
@@ -244,11 +257,14 @@ def main(description: str | None) -> None:
         session.check_steps("backlogs", arguments.backlogs[0], arguments.backlogs[-1])
     elif arguments.erasures:
         session.check_erasures(arguments.erasures[0], arguments.erasures[-1])
+    elif arguments.features:
+        session.check_features(arguments.features)
     else:
         check_consumers(session)
         if arguments.areas == generate.AREAS and arguments.application is None:
             session.check_steps("streams", 1, STREAMS)
             session.check_steps("backlogs", 1, BACKLOGS)
             session.check_erasures(1, ERASURES)
+            session.check_features([] if session.target.server else features_check.DEFAULT)
     print(f"{session.passed} passed, {session.failed} failed")
     sys.exit(1 if session.failed else 0)
