@@ -24,6 +24,7 @@ from case import CannotRun, Case, Difference, Observation, Trial, Workload
 PARTS: list[str] = [
     "results",
     "verdicts",
+    "costs",
 ]
 INTENDED = "scripts/compare.d/intended.txt"
 SHOWN = 12  # differences of one case

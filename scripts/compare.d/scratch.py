@@ -43,12 +43,12 @@ class Database:
 
 
 @contextlib.contextmanager
-def create(dialect: str, folder: pathlib.Path) -> Iterator[Database]:
+def create(dialect: str, folder: pathlib.Path, server_url: str = "") -> Iterator[Database]:
     name = "moontide_compare_" + uuid.uuid4().hex[:12]
     if dialect == "sqlite":
         yield Database(dialect, f"sqlite:{folder / name}.db")
         return
-    server = Database(dialect, os.environ[SERVERS[dialect]])
+    server = Database(dialect, server_url or os.environ[SERVERS[dialect]])
     server.query(f"CREATE DATABASE {name}")
     try:
         yield Database(dialect, urllib.parse.urlsplit(server.url)._replace(path=name).geturl())

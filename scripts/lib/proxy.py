@@ -350,6 +350,8 @@ class Proxy:
     """Listens until close(). `cut` is a Cut or None; with `every`, each
     connection is cut after so many pieces on average, told by `seed`."""
 
+    connection_class = Connection
+
     def __init__(self, dialect, server, *, cut=None, delay=0.0, seed=0,
                  every=0, trace=None, stall=None, version_suffix=None):
         self.dialect, self.server = dialect, server
@@ -377,7 +379,7 @@ class Proxy:
                 continue
             with self.lock:
                 self.count += 1
-                connection = Connection(self, client, self.count)
+                connection = self.connection_class(self, client, self.count)
                 self.connections.add(connection)
             threading.Thread(target=connection.run, daemon=True).start()
 
