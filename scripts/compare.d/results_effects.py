@@ -13,9 +13,10 @@ from case import HERE, CannotRun, Case, Observation, Trial, Workload, numbered
 
 TYPES = ["Placed", "Paid", "Returned"]
 OUTGOING = ["dispatch", "job", "publish", "emit"]
-OTHERS = ["execute", "delete", "query", "query", "identify", "try", "decide", "dispatch"]
+OTHERS = ["execute", "delete", "query", "read", "read", "identify", "try", "decide"]
 RULES = ["none", "event", "delivery"]  # for the id that a handler chooses
 CONSUMERS = 3 * len(OUTGOING)
+STREAMS = 3
 EVENTS = 6  # on each day
 # The program of each day. The services are down on the second.
 ORDERS = {"new": "nnn", "upgrade": "ffn", "rollback": "fnf"}
@@ -41,6 +42,7 @@ def effect(chooser: random.Random, name: str, rule: str) -> list[Any]:
     return {"emit": [name, "Noted", rule], "job": ["emit", pick(["Charge", "Refund"]), rule],
             "publish": [name, pick(["mail", "partner"]), rule], "dispatch": [name, rule],
             "decide": [name, pick(["by-state", "by-arguments"])],
+            "read": [name, pick(["prices", "weights"])],
             "query": [name, pick(QUERIES)]}.get(name, [name])
 
 
@@ -55,10 +57,16 @@ def consumer(chooser: random.Random, number: int) -> dict[str, Any]:
         names.append(OUTGOING[index])
     if level == 2:
         names += chooser.sample(OTHERS + ["http"] * 3 * (kind == "listener"), 3)
-    return {"name": f"c{number}", "kind": kind,
+    return {"name": f"{OUTGOING[index]}-{level}", "kind": kind,
             "on": {event_type: [effect(chooser, name, rule)
                                 for name in chooser.sample(names, len(names))]
                    for event_type in TYPES}}
+
+
+def event(chooser: random.Random, day: int, index: int) -> dict[str, Any]:
+    """A stream's first event starts the sagas."""
+    return {"key": f"O{index % STREAMS}", "payload": {"number": day * EVENTS + index},
+            "type": TYPES[0] if day == 1 and index < STREAMS else chooser.choice(TYPES)}
 
 
 def trigger(dialect: str, table: str) -> str:
@@ -71,30 +79,29 @@ def trigger(dialect: str, table: str) -> str:
             f" AS $$BEGIN {body} RETURN NULL; END$$; {head} EXECUTE FUNCTION tally_{table}()")
 
 
-def observe(seed: int, number: int, order: str, trial: Trial) -> Observation:
+def observe(seed: int, number: int, order: str, triggers: list[str], trial: Trial) -> Observation:
     chooser = random.Random(f"{seed}/effects/{number}")
     consumers = json.dumps([consumer(chooser, index) for index in range(CONSUMERS)])
-    settings = chooser.choice([2, 5000, 5000]), chooser.choice(["true", "false"]), consumers
+    settings = chooser.choice([4, 5000, 5000]), chooser.choice(["true", "false"]), consumers
     trial.write({"handlers/effects.lua": (HERE / "results_effects_app.lua").read_text(),
                  "moontide.conf.lua": SETTINGS % settings})
     fixed_clock.install(trial)
     database = trial.database()
     programs = [trial.program if side == "n" else trial.former for side in ORDERS[order]]
     trial.run(programs[0], "schema", "upgrade", "--database", database.url)
-    triggers = list(KEY_COLUMNS)[:[1, 0, 1, 3][number % 4]]
     for statement in TABLES + [trigger(trial.dialect, table) for table in triggers]:
         database.query(statement)
-    collected: dict[str, list[Any]] = {"sent": [], "requests": [], "tallies": []}
+    collected: dict[str, list[Any]] = {"sent": [], "requests": [],
+                                       **{f"tallies beside {name}": [] for name in OUTGOING}}
     for day, program in enumerate(programs, 1):
-        events = [{"key": f"O{index % 3}", "number": day * 10 + index,
-                   "type": TYPES[0] if day == 1 and index < 3 else chooser.choice(TYPES)}
-                  for index in range(EVENTS)]
+        events = [event(chooser, day, index) for index in range(EVENTS)]
         plan = {"database": database.url, "now": f"2025-03-0{day}T08:00:00Z", "events": events,
-                "outage": day == 2}
+                "first": day == 1, "outage": day == 2}
         tables = json.loads(trial.run(program, "lua", str(HERE / "results_effects_day.lua"),
                                       str(HERE / "snapshot.lua"), json.dumps(plan)).stdout)
         collected["sent"] += tables["sent"]
-        collected["tallies"] += [dict(row, day=day) for row in tables["tallies"]]
+        for row in tables.pop("tallies"):
+            collected["tallies beside " + row["id"].partition("-")[0]].append(dict(row, day=day))
         # A call may be repeated with its key.
         calls = {(item["url"], item["json"]["delivery"], item["headers"]["idempotency-key"])
                  for item in tables["requests"]}
@@ -111,6 +118,8 @@ def observe(seed: int, number: int, order: str, trial: Trial) -> Observation:
 def cases(workload: Workload) -> Iterator[Case]:
     for number, dialect in numbered(workload, sqlite=6, postgres=6, mysql=2):
         order = list(ORDERS)[(number - 1) % len(ORDERS)]
-        yield Case(f"results/effects/{number}-{order}/{dialect}", dialect,
-                   functools.partial(observe, workload.seed, number, order), rows.differences,
-                   real_time=dialect != "sqlite")
+        triggers = list(KEY_COLUMNS)[:[1, 0, 3, 0][number % 4]]
+        name = f"results/effects/{number}-{order}{'-triggers' * bool(triggers)}/{dialect}"
+        yield Case(name, dialect,
+                   functools.partial(observe, workload.seed, number, order, triggers),
+                   rows.differences, real_time=dialect != "sqlite")

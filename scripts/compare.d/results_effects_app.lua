@@ -37,9 +37,11 @@ function effects.publish(call, publisher, rule)
   call.ctx:publish(publisher, "Told", payload, { ordering_key = call.key, id = id })
 end
 
+--- Only a UUID can be a command's id. The host buffers a command only if its line is a plain `ctx:dispatch`.
 function effects.dispatch(call, rule)
-  local args, id = identified(call, rule == "delivery" and rule or "none") -- only a UUID can be a command's id
-  call.ctx:dispatch("stock", call.key, "reserve", args, { command_id = id })
+  local ctx = call.ctx
+  local args, id = identified(call, rule == "delivery" and rule or "none")
+  ctx:dispatch("stock", call.key, "reserve", args, { command_id = id })
 end
 
 function effects.decide(call, decision)
@@ -56,6 +58,8 @@ function effects.execute(call) call.ctx:execute("UPDATE tallies SET n = 1000 - n
 function effects.delete(call) note(call, call.ctx:update("DELETE FROM tallies WHERE id = ? AND n > 20", call.key)) end
 
 function effects.query(call, sql) note(call, (call.ctx:query(sql, call.key)[1] or {}).n) end
+
+function effects.read(call, projection) note(call, (call.ctx:read(projection, call.event.key) or {}).n) end
 
 function effects.identify(call) note(call, call.ctx.delivery_id) end
 
@@ -129,6 +133,8 @@ local declarations = {
       return moontide.event("Reserved", { origin = args.origin, before = state.count })
     end },
   },
+  moontide.projection "prices" { on = { Listed = function(state, event) state.n = event.payload.number end } },
+  moontide.projection "weights" { on = { Listed = function(state, event) state.n = -event.payload.number end } },
   job "payments",
   job "receipts",
   decision("by-state", function(state, event) state["seat" .. event.payload.seat] = true end),
