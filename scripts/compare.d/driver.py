@@ -5,6 +5,7 @@ import concurrent.futures
 import contextlib
 import dataclasses
 import importlib
+import itertools
 import json
 import os
 import pathlib
@@ -125,10 +126,16 @@ def repeat_command(arguments: argparse.Namespace, case: Case) -> str:
     return shlex.join(words)
 
 
+def sample(differences: list[Difference]) -> list[Difference]:
+    """Two of each subject show a changed row before and after."""
+    groups = itertools.groupby(differences, lambda item: item.subject)
+    return [item for _, group in groups for item in itertools.islice(group, 2)][:SHOWN]
+
+
 def report(arguments: argparse.Namespace, case: Case, result: Result) -> bool:
-    lines = [str(item) for item in result.differences]
-    if len(lines) > SHOWN and not arguments.keep:
-        lines[SHOWN:] = [f"and {len(lines) - SHOWN} more; --keep FOLDER prints all"]
+    lines = list(map(str, result.differences if arguments.keep else sample(result.differences)))
+    if more := len(result.differences) - len(lines):
+        lines.append(f"and {more} more; --keep FOLDER prints all")
     if result.error:
         lines.append(result.error)
     if lines:

@@ -16,7 +16,6 @@ CURRENT_TIME = re.compile(r"\b20(?:2[6-9]|[3-9]\d)-\d\d-\d\d(?:[T ][\d:.]+(?:Z|[
 FRACTION = re.compile(r"(?<=\d\d:\d\d:\d\d)\.\d+")
 # Many rows share these. Pairing each with the id that it names is enough.
 REFERENCES = ("causation_id", "correlation_id")
-WIDTH = 300  # of an example row
 
 
 def cells(value: Any, path: str = "") -> Iterator[tuple[str, str]]:
@@ -53,18 +52,11 @@ def observe(tables: Mapping[str, list[Any]]) -> dict[str, list[str]]:
     return {subject: sorted(items) for subject, items in sorted(seen.items())}
 
 
-def summary(own: list[str], other: list[str]) -> str:
-    only = list((collections.Counter(own) - collections.Counter(other)).elements())
-    if not only:
-        return str(len(own))
-    example = only[0][:WIDTH] + "..." * (len(only[0]) > WIDTH)
-    return f"{len(own)} ({len(only)} only here, such as {example})"
-
-
 def differences(former: Observation, new: Observation) -> list[Difference]:
+    """Each row is its own difference, so that an intended one hides no other."""
     found = []
-    for subject in {**former, **new}:
-        before, after = former.get(subject, []), new.get(subject, [])
-        if before != after:
-            found.append(Difference(subject, summary(before, after), summary(after, before)))
-    return sorted(found, key=lambda item: "equal ids" in item.subject)
+    for subject in sorted({**former, **new}, key=lambda subject: "equal ids" in subject):
+        before, after = (collections.Counter(side.get(subject, [])) for side in (former, new))
+        found += [Difference(subject, f"({row}) {before[row]}", after[row])
+                  for row in sorted(before | after) if before[row] != after[row]]
+    return found

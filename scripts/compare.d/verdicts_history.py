@@ -13,6 +13,7 @@ from verdicts_edits import BYSTANDERS, PROJECTIONS, Editor
 from verdicts_site import Site
 
 STEPS = 7
+AWAITS_RETRY = 75  # an exit status
 # These findings depend on the time that has passed. The lag shows the same.
 TIMED = ("stalled", "lagging")
 # Log lines that differ only in these count once, because the host limits their rate.
@@ -42,7 +43,8 @@ class History(Site):
         done = self.run(app, "run", "--until-idle")
         self.log += done.stderr
         # A host that has started prints its counts, even if a consumer is halted.
-        return self.decide(name, "" if done.stdout else refusal(done))
+        started = done.stdout or done.returncode == AWAITS_RETRY
+        return self.decide(name, "" if started else refusal(done))
 
     def reload(self, app: App, *options: str) -> bool:
         done = self.trial.run(self.program, "lua", str(HERE / "verdicts_reload.lua"),
@@ -92,7 +94,8 @@ class History(Site):
         if deployed and app != self.app:
             self.previous, self.app = self.app, app
 
-    def record_status(self) -> None:
+    def record_status(self) -> bool:
+        """Returns whether a retry is scheduled."""
         status = self.ask(self.app, "status")
         self.states = dict(sorted((item["name"], item["state"]) for item in status["consumers"]))
         stage = self.stage("consumers", decisive=True)
@@ -101,12 +104,13 @@ class History(Site):
                 stage.add(item["name"], "halt", item["state"])
             elif not item["declared"]:
                 stage.add(item["name"], "warn", "undeclared")
-            elif item["lag"]["messages"]:
+            elif item["lag"]["messages"] or item["next_retry_at"]:
                 stage.add(item["name"], "halt", "does not catch up")
         stage = self.stage("status")
         for finding, problem in zip(status["findings"], status["problems"], strict=True):
             if finding["kind"] not in TIMED:
                 stage.add(f"{finding['kind']} of {finding['subject']}", "warn", problem)
+        return any(item["next_retry_at"] for item in status["consumers"])
 
     def record_log(self) -> None:
         """In real time, the log also has warnings about slow work."""
@@ -128,14 +132,14 @@ class History(Site):
             {name: self.database.query(sql) for name, sql in queries.items()})
 
     def work(self) -> bool:
-        """Returns whether the deployed scripts can start again."""
+        """Returns whether the history continues. The moment of a retry would affect later steps."""
         self.traffic(self.app)
         if not self.start(self.app, "restart"):
             return False
-        self.record_status()
+        retries = self.record_status()
         self.record_log()
         self.record_rows()
-        return True
+        return not retries
 
     def begin(self, program: str) -> None:
         self.program, self.step = program, "step 0 (first release)"

@@ -20,7 +20,7 @@ A, B, C = (str(uuid.UUID(int=number)) for number in (1, 2, 3))
 
 
 def subjects(differences):
-    return [item.subject for item in differences]
+    return sorted({item.subject for item in differences})
 
 
 class Rows(unittest.TestCase):
@@ -107,6 +107,12 @@ class Intended(unittest.TestCase):
         self.assertFalse(intended.allow(lines, "a/1", Difference("n[0]", 1, 20)))
         self.assertTrue(intended.allow(lines, "a/1", Difference("n[0]", 1, 2)))
         self.assertEqual([4], [item.line for item in lines if not item.used])
+
+    def test_an_intended_row_hides_no_other_row_of_its_table(self):
+        lines = intended.parse("a | t: (x*) 1 -> 0 | why")
+        found = rows.differences({"t": ["x1", "y"]}, {"t": ["x2"]})
+        self.assertEqual(["t: (x2) 0 -> 1", "t: (y) 1 -> 0"],
+                         [str(item) for item in found if not intended.allow(lines, "a", item)])
 
     def test_a_line_needs_a_reason_and_a_subject(self):
         for line in "a | n: *", "a | n: * | ", "a | *: * -> * | why":
