@@ -38,7 +38,7 @@ static void note_result(struct client *client, enum status status,
                         struct diag *diag)
 {
     for (int i = 0; status == STATUS_OK && i < count; i++)
-        observer_record("INSERT INTO confirmed VALUES (%d)", drafts[i].n);
+        observer_record("INSERT INTO confirmed (n) VALUES (%d)", drafts[i].n);
     if (status == STATUS_OK)
         return;
     if (!backoff_helps(status) && !refusal_explains(diag))

@@ -156,6 +156,9 @@ enum fault fault_before(const char *call, bool writes)
 
     /* A rare long delay lets others complete whole transactions meanwhile. */
     task_sleep(chance_below(chance_one_in(200) ? 30 * MILLISECOND : 300));
+    if (current.pauses && task_process()->instance[0] != '\0' &&
+        strcmp(call, "BEGIN") == 0 && chance_one_in(100))
+        task_sleep(PLAN_LEASE_US / 4);
     stall_if_asked(call);
     trace_mix(text_of(call));
     fault = is_aimed_at(call) ? current.kind : choose(call, writes);

@@ -20,6 +20,8 @@ enum fault {
 };
 
 struct fault_plan {
+    bool pauses; /* hosts often pause between transactions, within their leases
+                  */
     unsigned kinds; /* a bit for each enum fault that may occur at random */
     int odds;       /* one in this many calls fails, and more of the writes */
     int call;       /* if not 0: the number of a call that fails with `kind` */

@@ -37,6 +37,9 @@ enum aim { AIM_MARKS, AIM_LEASES, AIM_CLAIMS, AIM_REBUILDS, AIM_OUTAGES, AIMS };
 /* These seeds, and every tenth one after them, edit listeners and sagas. */
 #define CHANGE_SEEDS_FIRST 78
 #define CHANGE_SEEDS_LAST  89
+/* These seeds aim at deadlines. */
+#define DEADLINE_SEEDS_FIRST 90
+#define DEADLINE_SEEDS_LAST  94
 
 static void take_aim(struct plan *plan, enum aim aim)
 {
@@ -132,6 +135,21 @@ static void plan_fatal_event(struct plan *plan)
     plan->faults = (struct fault_plan){.fatal = 1};
 }
 
+/* After a pause, the host's end of the topic lacks events from before the due
+ * time of its deadlines. */
+static void plan_deadlines(struct plan *plan)
+{
+    plan->nodes = plan->partitions = 1;
+    plan->batch = 500;
+    plan->workers[0] = plan->actions = plan->failovers = 0;
+    plan->deploys = false;
+    plan->parts = PLAN_SAGAS;
+    plan->requests *= 4;
+    plan->faults = (struct fault_plan){.pauses = true};
+    /* The wait for an inbox would read the end again. */
+    (void)setenv("MOONTIDE_INBOX_WAIT", "none", 1);
+}
+
 void plan_draw(struct plan *plan, uint64_t seed)
 {
     static const int batches[] = {1, 3, 8, 500};
@@ -155,8 +173,10 @@ void plan_draw(struct plan *plan, uint64_t seed)
     if (chance_one_in(4))
         plan->parts |= PLAN_EXTRAS;
     plan->faults.thaws = chance_one_in(2);
-    if (seed >= CHANGE_SEEDS_FIRST &&
-        (seed <= CHANGE_SEEDS_LAST || seed % 10 == 3))
+    if (seed >= DEADLINE_SEEDS_FIRST && seed <= DEADLINE_SEEDS_LAST)
+        plan_deadlines(plan);
+    else if (seed >= CHANGE_SEEDS_FIRST &&
+             (seed <= CHANGE_SEEDS_LAST || seed % 10 == 3))
         plan_changes(plan);
     else if (seed > AIMED_SEEDS && (seed <= AIMED_SEEDS + 5 || seed % 20 == 0))
         change_keys(plan);

@@ -2,7 +2,7 @@
 -- and a "finally" rule holds soon after the last fault.
 
 -- The outside world, which a failover does not undo.
-CREATE TEMP TABLE confirmed (n INTEGER);
+CREATE TEMP TABLE confirmed (n INTEGER, at TEXT DEFAULT (strftime('%Y-%m-%dT%H:%M:%f999Z', 'now')));
 CREATE TEMP TABLE offered (place INTEGER PRIMARY KEY, id TEXT, delivered INTEGER);
 CREATE TEMP TABLE received (
   place INTEGER PRIMARY KEY, destination TEXT, id TEXT, type TEXT, key TEXT, payload TEXT);
@@ -105,34 +105,23 @@ END;
 CREATE TEMP VIEW "always: only the owner of a lease advances its checkpoint" AS
 SELECT * FROM unleased_moves;
 
--- Neither a heartbeat nor a batch appends `Added`, so those up to these positions were committed at these times.
-CREATE TABLE seen_ends (position INTEGER PRIMARY KEY, at TEXT);
-CREATE VIEW unseen_end AS
-SELECT position, strftime('%Y-%m-%dT%H:%M:%fZ', 'now', '0.002 seconds')
-FROM (SELECT ifnull(max(global_position), 0) AS position FROM event_store)
-WHERE position NOT IN (SELECT position FROM seen_ends);
-CREATE TRIGGER heartbeat_sees_end AFTER UPDATE ON partition_instances BEGIN
-  INSERT INTO seen_ends SELECT * FROM unseen_end;
-END;
-
--- A fired timer claims that its partition has applied or set aside all that was committed by its due time.
-CREATE TABLE fired_through (partition_no INTEGER, position INTEGER);
+-- Each start of a timer notes the latest deadline that its partition has fired. A failed start holds only its own saga.
+CREATE TABLE fired (partition_no INTEGER, due_at TEXT);
 CREATE TRIGGER note_firing AFTER DELETE ON saga_deadlines WHEN old.saga_type = 'timer' BEGIN
-  INSERT INTO fired_through SELECT old.partition_no, max(position) FROM seen_ends WHERE at < old.due_at;
+  INSERT INTO fired VALUES (old.partition_no, old.due_at);
 END;
-CREATE TABLE set_aside (n TEXT);
-CREATE TRIGGER note_set_aside AFTER INSERT ON consumer_undelivered_messages BEGIN
-  INSERT INTO set_aside SELECT new.resolved_key FROM consumers WHERE id = new.consumer_id AND consumer_name = 'timer';
+CREATE TABLE failed_timers (n TEXT);
+CREATE TRIGGER note_failed_timer AFTER INSERT ON consumer_undelivered_messages BEGIN
+  INSERT INTO failed_timers SELECT new.resolved_key FROM consumers WHERE id = new.consumer_id AND consumer_name = 'timer';
 END;
-CREATE TABLE timer_starts (n INTEGER, fired_through INTEGER);
+CREATE TABLE timer_starts (n INTEGER, fired_until TEXT);
 CREATE TRIGGER note_timer AFTER INSERT ON saga_deadlines
-WHEN new.saga_type = 'timer' AND new.saga_id NOT IN set_aside BEGIN
-  INSERT INTO seen_ends SELECT * FROM unseen_end;
-  INSERT INTO timer_starts SELECT new.saga_id, max(position) FROM fired_through WHERE partition_no = new.partition_no;
+WHEN new.saga_type = 'timer' AND new.saga_id NOT IN failed_timers BEGIN
+  INSERT INTO timer_starts SELECT new.saga_id, max(due_at) FROM fired WHERE partition_no = new.partition_no;
 END;
 
-CREATE TEMP VIEW "finally: no deadline overtakes an event that was stored before it was due" AS
-SELECT s.* FROM events AS e JOIN timer_starts AS s ON s.n = e.n WHERE type = 'Added' AND place <= fired_through;
+CREATE TEMP VIEW "always: no deadline overtakes an event that was confirmed before it was due" AS
+SELECT * FROM confirmed JOIN timer_starts USING (n) WHERE at < fired_until;
 
 CREATE TABLE deployed_ends (consumer_id TEXT, position INTEGER);
 CREATE TRIGGER note_deployment AFTER UPDATE OF version ON script_versions BEGIN
