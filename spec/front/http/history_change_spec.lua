@@ -45,6 +45,18 @@ dialect.each(function(database)
       assert.equal(400, select(2, page "after=2.x"))
     end)
 
+    it("finds the last event before any position", function()
+      local anchor = page("").cursor:match "%..*"
+      for _, after in ipairs { "6", "4611686018427387904", "9223372036854775807" } do
+        assert.equal(after .. anchor, page("after=" .. after).cursor)
+        assert.same({}, page("after=" .. after .. anchor).events)
+        assert.same({}, page("topic=event-capture&after=" .. after).events)
+        api:stream("", after .. anchor).tcp:close()
+      end
+      app:append(events("New", 1200))
+      assert.matches("^9223372036854775807%.1205%.", page("after=9223372036854775807").cursor)
+    end)
+
     it("is refused when its events are lost or replaced, unlike an earlier one", function()
       local early, late = page("limit=2").cursor, page("").cursor
       app:append(events("New", 3))

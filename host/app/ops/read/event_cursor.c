@@ -13,8 +13,7 @@
 struct anchor {
     int64_t position; /* 0: none */
     struct uuid id;
-    int64_t time;  /* a retried write can get its lost position again */
-    int64_t start; /* of the topic */
+    int64_t time; /* a retried write can get its lost position again */
 };
 
 static void format(int64_t position, const struct anchor *anchor,
@@ -25,59 +24,65 @@ static void format(int64_t position, const struct anchor *anchor,
              hash_fnv1a64(uuid_bytes(&anchor->id)) ^ (uint64_t)anchor->time);
 }
 
+static struct anchor anchor_of(const struct message *message)
+{
+    return (struct anchor){message->position, message->id,
+                           message->occurred_at};
+}
+
 void event_cursor_of(const struct message *message, char out[EVENT_CURSOR_SIZE])
 {
-    format(message->position,
-           &(struct anchor){message->position, .id = message->id,
-                            .time = message->occurred_at},
-           out);
+    const struct anchor anchor = anchor_of(message);
+
+    format(message->position, &anchor, out);
 }
 
-/* Finds the last message in (after, upto]. */
-static enum status find_last(struct application *app, const char *topic,
-                             int64_t after, int64_t upto, struct anchor *anchor,
-                             struct diag *diag)
+/* Reads the first page of (after, upto] that has messages, if there is one. */
+static enum status probe(struct application *app, const char *topic,
+                         int64_t after, int64_t upto, struct event_page *page,
+                         struct diag *diag)
 {
-    struct event_page page = {.through = after};
-    enum status status = STATUS_OK;
+    struct event_range range = {after, upto, SIZE(EVENTS_PAGE_MESSAGES),
+                                SIZE(EVENTS_PAGE_BYTES)};
 
-    while (status == STATUS_OK && page.through < upto) {
-        const struct event_range range = {page.through, upto,
-                                          SIZE(EVENTS_PAGE_MESSAGES),
-                                          SIZE(EVENTS_PAGE_BYTES)};
+    for (;; range.after = page->through) {
+        enum status status = event_page_read(
+            topics_find(&app->topics, topic), app->db,
+            &(struct event_filter){.ntypes = 0}, &range, page, diag);
 
-        status = event_page_read(topics_find(&app->topics, topic), app->db,
-                                 &(struct event_filter){.ntypes = 0}, &range,
-                                 &page, diag);
-        anchor->start = page.start;
-        if (status != STATUS_OK || page.through <= range.after)
-            break;
-        if (page.count > 0) {
-            anchor->position = page.messages[page.count - 1].position;
-            anchor->id = page.messages[page.count - 1].id;
-            anchor->time = page.messages[page.count - 1].occurred_at;
-        }
+        if (status != STATUS_OK || page->count > 0 || page->through >= upto ||
+            page->through <= range.after)
+            return status;
     }
-    event_page_free(&page);
-    return status;
 }
 
-/* Searches backwards in growing windows, because positions have gaps. */
+/* Finds the last message in (floor, upto]. The gap after it can have any size,
+ * so the window grows until it has a message, and the rest is bisected. */
 static enum status find_anchor(struct application *app, const char *topic,
                                int64_t floor, int64_t upto,
                                struct anchor *anchor, struct diag *diag)
 {
+    struct event_page page = {.arena = ARENA_EMPTY};
+    int64_t width = 1;
     enum status status = STATUS_OK;
 
     *anchor = (struct anchor){.position = 0};
-    for (int64_t width = 1; status == STATUS_OK && anchor->position == 0 &&
-                            upto > floor && upto > anchor->start;
-         width = width < INT32_MAX ? 4 * width : width) {
+    while (status == STATUS_OK && upto > floor && upto > page.start) {
         const int64_t after = upto - floor > width ? upto - width : floor;
 
-        status = find_last(app, topic, after, upto, anchor, diag);
-        upto = after;
+        status = probe(app, topic, after, upto, &page, diag);
+        if (status == STATUS_OK && page.count > 0) {
+            *anchor = anchor_of(&page.messages[page.count - 1]);
+            floor = page.through;
+        } else {
+            upto = after;
+        }
+        if (anchor->position != 0)
+            width = (upto - floor + 1) / 2;
+        else if (width <= INT64_MAX / 4)
+            width *= 4;
     }
+    event_page_free(&page);
     return status;
 }
 
