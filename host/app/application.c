@@ -9,6 +9,7 @@
 #include "store/schema/routines.h"
 #include "store/schema/schema.h"
 
+#include "app/application_steps.h"
 #include "app/call_connection.h"
 #include "app/config/config_change.h"
 #include "app/first_names.h"
@@ -114,8 +115,8 @@ int64_t application_lock_timeout(const struct settings *settings)
 
 #define SECOND_CONNECTION (1U << 30) /* among the APPLICATION_ flags */
 
-static enum status connect_to(const struct settings *settings, bool create,
-                              unsigned needs, struct db **db, struct diag *diag)
+struct db_options application_db_options(const struct settings *settings,
+                                         unsigned needs)
 {
     const bool host = (needs & (APPLICATION_TABLES | APPLICATION_ROWS |
                                 APPLICATION_HOST)) != 0;
@@ -123,7 +124,6 @@ static enum status connect_to(const struct settings *settings, bool create,
         .url = settings->database,
         .busy_timeout = host ? application_lock_timeout(settings)
                              : BUSY_TIMEOUT,
-        .create = create,
         .unlocked = (needs & SECOND_CONNECTION) != 0,
         .read_only = (needs & APPLICATION_READ_ONLY) != 0,
         .host_tables = names_guarded(&settings->names),
@@ -134,7 +134,15 @@ static enum status connect_to(const struct settings *settings, bool create,
 
     if ((needs & APPLICATION_NO_WAIT) != 0)
         options.busy_timeout = DB_LEAST_BUSY_US;
-    *db = NULL;
+    return options;
+}
+
+static enum status connect_to(const struct settings *settings, bool create,
+                              unsigned needs, struct db **db, struct diag *diag)
+{
+    struct db_options options = application_db_options(settings, needs);
+
+    options.create = create;
     return db_open(&options, db, diag);
 }
 
@@ -151,14 +159,22 @@ enum status application_connect_second(const struct settings *settings,
     return connect_to(settings, true, SECOND_CONNECTION, db, diag);
 }
 
-static struct schema_options schema_of(const struct application *app)
+static struct schema_options schema_of(const struct settings *settings)
 {
     return (struct schema_options){
-        .names = &app->settings->names,
-        .partitions = app->settings->partitions,
-        .create = app->settings->schema_create,
-        .copying = app->settings->copying,
+        .names = &settings->names,
+        .partitions = settings->partitions,
+        .create = settings->schema_create,
+        .copying = settings->copying,
     };
+}
+
+enum status application_verify(const struct settings *settings, struct db *db,
+                               struct diag *diag)
+{
+    const struct schema_options schema = schema_of(settings);
+
+    return schema_verify(db, &schema, diag);
 }
 
 static enum status read_installation(struct application *app, struct diag *diag)
@@ -175,49 +191,39 @@ static enum status read_installation(struct application *app, struct diag *diag)
     return status;
 }
 
+enum status application_reconnected(struct application *app, struct diag *diag)
+{
+    app->reconnects++;
+    topics_check_marks_again(&app->topics);
+    return read_installation(app, diag);
+}
+
 /* The connection may now lead to another server, such as a logical replica
  * whose sequences were not copied. */
 static enum status check_again(void *arg, struct diag *diag)
 {
     struct application *app = arg;
-    const struct schema_options schema = schema_of(app);
-    enum status status = schema_verify(app->db, &schema, diag);
+    enum status status = application_verify(app->settings, app->db, diag);
 
-    app->reconnects++;
-    topics_check_marks_again(&app->topics);
     /* The log of an outage shows only its first error. */
     if (status != STATUS_OK && !backoff_helps(status))
         log_write(&app->log, LOG_ERROR, NULL, "after reconnecting: %s",
                   diag->message);
-    return status == STATUS_OK ? read_installation(app, diag) : status;
+    return status == STATUS_OK ? application_reconnected(app, diag) : status;
 }
 
-static enum status open_database(struct application *app, unsigned needs,
-                                 struct diag *diag)
+enum status application_attach(struct application *app, struct db *db,
+                               struct diag *diag)
 {
     const struct settings *settings = app->settings;
-    bool creates = (needs & APPLICATION_DATABASE) != 0;
-    struct schema_options schema = schema_of(app);
     enum status status;
 
-    schema.log = &app->log;
-    /* A worker that joins a running host must not create a SQLite file: the
-     * host's own file may have been moved away. */
-    status = connect_to(settings, creates && (needs & APPLICATION_HOST) == 0,
-                        needs, &app->db, diag);
-    if (status != STATUS_OK)
-        return status;
+    app->db = db;
     status = catalog_open(db_dialect(app->db), settings->names.fill,
                           &app->catalog, diag);
     if (status == STATUS_OK)
         status = saga_table_catalogs(app->catalog, db_dialect(app->db),
                                      &settings->names, diag);
-    if (status != STATUS_OK)
-        return status;
-    status = creates ? schema_prepare(app->db, &schema, diag)
-                     : schema_verify(app->db, &schema, diag);
-    if (status == STATUS_OK && creates)
-        status = routines_prepare(app->db, &schema, &app->log, diag);
     if (status == STATUS_OK)
         status = read_installation(app, diag);
     if (status != STATUS_OK)
@@ -250,6 +256,29 @@ static enum status open_database(struct application *app, unsigned needs,
         event_tags_expect(app->store);
     return app->script != NULL ? first_names_read(app, app->script, diag)
                                : STATUS_OK;
+}
+
+static enum status open_database(struct application *app, unsigned needs,
+                                 struct diag *diag)
+{
+    const struct settings *settings = app->settings;
+    bool creates = (needs & APPLICATION_DATABASE) != 0;
+    struct schema_options schema = schema_of(settings);
+    enum status status;
+
+    schema.log = &app->log;
+    /* A worker that joins a running host must not create a SQLite file: the
+     * host's own file may have been moved away. */
+    status = connect_to(settings, creates && (needs & APPLICATION_HOST) == 0,
+                        needs, &app->db, diag);
+    if (status != STATUS_OK)
+        return status;
+    status = creates ? schema_prepare(app->db, &schema, diag)
+                     : schema_verify(app->db, &schema, diag);
+    if (status == STATUS_OK && creates)
+        status = routines_prepare(app->db, &schema, &app->log, diag);
+    return status == STATUS_OK ? application_attach(app, app->db, diag)
+                               : status;
 }
 
 /* An application that only appends events needs no scripts folder. */

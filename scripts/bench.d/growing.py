@@ -87,7 +87,7 @@ def tenants(bench: Any, _options: argparse.Namespace, db: Any) -> list[dict[str,
     (folder / "moontide.conf.lua").write_text(f"return {{ databases = {{ {databases} }} }}\n")
     tenant = command("keyed", urls[1], "run", "--workers", 1)
     report = command("report", urls[0], "run", "--workers", 2)
-    reports = [idle_cost(bench, db, tenant, "tenant", (3, 100)),
+    reports = [idle_cost(bench, db, tenant, "tenant", (4, 100)),
                idle_cost(bench, db, report, "report", (20, 100))]
     db.drop("tenants")
     return reports

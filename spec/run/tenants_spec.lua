@@ -48,11 +48,11 @@ dialect.servers(function(database)
     report:close()
   end)
 
-  it("an idle tenant with HTTP holds at most three connections, and opens more on demand", function()
+  it("an idle tenant with HTTP holds at most four connections, and opens more on demand", function()
     local api = http.serve(add_tenant())
     for _, path in ipairs { "/readyz", "/v1/status", "/v1/events" } do assert.equal(200, api:get(path).code) end
     assert.equal(200, api:post("/v1/events", application.event()).code)
-    await.few_connections(api.host, tenants[1].url, database.name == "postgres" and 3 or 2, api:pid())
+    await.few_connections(api.host, tenants[1].url, database.name == "postgres" and 4 or 3, api:pid())
     assert.equal(200, api:post("/v1/events", application.event()).code)
     assert.equal(2, #api:get("/v1/events").json.events)
   end)

@@ -16,6 +16,12 @@ return function(database, command, sql, quit)
 
   function held.send(statements) pipe:write(statements, "\n") end
 
+  --- start(sql): like send, but the statements begin at once.
+  function held.start(statements)
+    held.send(statements)
+    pipe:flush()
+  end
+
   -- Programs started later inherit the pipe, so closing it is not enough to end the client.
   local function finish(word)
     if pipe == nil then return end

@@ -42,6 +42,7 @@ enum status db_open(const struct db_options *options, struct db **db,
     (*db)->driver = driver;
     (*db)->dialect = driver->dialect(session);
     (*db)->session = session;
+    (*db)->busy_timeout = options->busy_timeout;
     (*db)->failed_tag = -1;
     (*db)->renewal = options->renewal;
     buffer_append_string(&(*db)->url, options->url);
@@ -82,7 +83,9 @@ void db_close(struct db *db)
         return;
     (void)!db_core_clear(db, NULL);
     db_rollback(db);
-    db->driver->disconnect(db->session);
+    if (db->session != NULL)
+        db->driver->disconnect(db->session);
+    ddl_wait_free(&db->ddl_wait);
     traits_free(db);
     queue_free(&db->queue);
     mem_free(db->pending_commit.tags);
@@ -118,15 +121,6 @@ enum status db_reopen(struct db *db, struct diag *diag)
     if (status != STATUS_OK)
         db_core_lost(db, diag);
     return status;
-}
-
-bool db_suspend(struct db *db)
-{
-    if (db->driver->suspend == NULL || db->in_transaction)
-        return false;
-    db->driver->suspend(db->session);
-    db_core_lost(db, NULL);
-    return true;
 }
 
 enum status db_lose(struct db *db, struct diag *diag)
@@ -385,10 +379,13 @@ enum status db_script(struct db *db, struct text script, enum db_origin origin,
 
     diag = db_core_diag(db, diag);
     status = db_core_prepare(db, diag);
+    if (status == STATUS_OK)
+        status = ddl_wait_begin(db, script, diag);
     if (status != STATUS_OK)
         return status;
     traits_expire(db);
     status = db->driver->script(db->session, script, origin, diag);
+    ddl_wait_end(db, script, status, diag);
     db_core_blame(origin, status, diag);
     return db_core_settle(db, status, diag);
 }

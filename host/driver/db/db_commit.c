@@ -13,10 +13,12 @@ enum status db_commit(struct db *db, int64_t *failed_tag, struct diag *diag)
         status = db_core_send(db, DB_END_COMMIT, diag);
     if (failed_tag != NULL)
         *failed_tag = db->failed_tag;
-    if (status == STATUS_OK)
+    if (status == STATUS_OK) {
+        ddl_wait_committed(&db->ddl_wait);
         db_core_ended(db);
-    else
+    } else {
         db_rollback(db);
+    }
     return status;
 }
 

@@ -7,6 +7,7 @@
 #define HOST_DRIVER_DB_DB_CORE_H
 
 #include "base/buffer.h"
+#include "driver/db/ddl_wait.h"
 #include "driver/db/driver.h"
 #include "driver/db/queue.h"
 
@@ -26,7 +27,8 @@ struct db_pending_commit {
 struct db {
     const struct db_driver *driver;
     const struct db_dialect *dialect;
-    struct db_session *session;
+    struct db_session *session; /* NULL while another handle has it */
+    int64_t busy_timeout;
     struct buffer url, url_shown;
     struct db_renewal renewal;
     enum status (*check)(void *arg, struct diag *diag);
@@ -53,6 +55,7 @@ struct db {
     int64_t failed_tag;
 
     struct traits_entry *traits; /* driver/db/traits.c */
+    struct ddl_wait ddl_wait;
     struct queue queue;
     struct db_pending_commit pending_commit;
     struct diag unseen; /* used when the caller passes no diag */

@@ -71,8 +71,13 @@ struct db_driver {
     void (*disconnect)(struct db_session *session);
     enum status (*reconnect)(struct db_session *session, const char *url,
                              struct diag *diag);
-    /** Closes the connection until `reconnect`. Optional. */
-    void (*suspend)(struct db_session *session);
+    /** The connection's socket, or -1. Optional: NULL if a session cannot be
+     * lent (driver/db/db_lend.h). */
+    int (*socket)(const struct db_session *session);
+    /** Required with `socket`: replaces db_options.busy_timeout, outside a
+     * transaction. */
+    enum status (*busy_timeout)(struct db_session *session, int64_t timeout,
+                                struct diag *diag);
     /** See db_server_id. Optional: NULL if the database is a file. */
     uint64_t (*server_id)(const struct db_session *session);
     /** The name of the server's engine, if its locks or its order of commits
@@ -163,6 +168,12 @@ struct db_driver {
      * transaction, or NULL if none is needed. Optional: NULL if the database
      * has no row locks. */
     const char *(*lock_wait)(struct db_session *session, enum db_wait wait);
+    /** A query that names each other transaction that may block the DDL ?1.
+     * Optional: NULL if DDL waits like other statements. */
+    const char *ddl_blockers;
+    /** Required with `ddl_blockers`: lets DDL wait for locks until this
+     * monotonic time. 0 restores the brief wait. */
+    void (*ddl_wait)(struct db_session *session, int64_t until);
 
     const struct traits_source *traits;
     /** Drops cached table definitions. Optional: NULL if the driver caches

@@ -21,14 +21,21 @@ enum status db_alter_table(struct db *db,
                            const struct db_alteration *alteration,
                            struct diag *diag)
 {
+    const bool probes = alteration->trial &&
+                        (db_abilities(db) & DB_CAN_UNDO_DDL) == 0;
+    const struct text table = text_of(probes ? DB_PROBE_TABLE
+                                             : alteration->actual->name);
     enum status status;
 
     diag = db_core_diag(db, diag);
     status = db_core_prepare(db, diag);
+    if (status == STATUS_OK)
+        status = ddl_wait_begin(db, table, diag);
     if (status != STATUS_OK)
         return status;
     traits_expire(db);
     status = db->driver->alter_table(db->session, alteration, diag);
+    ddl_wait_end(db, table, status, diag);
     return db_core_settle(db, status, diag);
 }
 

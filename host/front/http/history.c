@@ -197,6 +197,7 @@ static void *work(void *arg)
         }
         pthread_mutex_unlock(&history->mutex);
         taken = take_sample(history, &sample);
+        admin_session_release(&history->session);
         admin_session_rest(&history->session);
         pause = taken ? (clock_monotonic() - began) * IDLE_FACTOR : 0;
         if (pause > PAUSE_MAX_US)
@@ -212,6 +213,7 @@ static void *work(void *arg)
 }
 
 enum status admin_history_open(const struct admin_options *options,
+                               struct admin_connections *connections,
                                struct admin_history **history_out,
                                struct diag *diag)
 {
@@ -221,6 +223,7 @@ enum status admin_history_open(const struct admin_options *options,
 
     *history_out = history;
     history->options = options;
+    history->session.connections = connections;
     history->session.slot = mem_alloc(ATTEMPT_SLOT_SIZE);
     pthread_mutex_init(&history->mutex, NULL);
     pthread_cond_init(&history->wake, NULL);

@@ -12,9 +12,10 @@ struct admin_history;
 
 extern const struct admin_route admin_history_routes[];
 
-/** Starts sampling. `options` is borrowed. Call admin_history_close even after
- * a failure. */
+/** Starts sampling. The arguments are borrowed. Call admin_history_close even
+ * after a failure. */
 enum status admin_history_open(const struct admin_options *options,
+                               struct admin_connections *connections,
                                struct admin_history **history,
                                struct diag *diag) MUST_CHECK;
 /** Waits for a sample that is being taken. NULL is allowed. */

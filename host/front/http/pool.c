@@ -53,6 +53,7 @@ struct lane {
 
 struct admin_pool {
     const struct admin_options *options;
+    struct admin_connections *connections;
     pthread_mutex_t mutex;
     struct lane lanes[ADMIN_LANES];
     struct queue done;
@@ -294,6 +295,7 @@ static void *work(void *arg)
         pthread_mutex_unlock(&pool->mutex);
         if (count > 0)
             run_batch(thread, batch, count);
+        admin_session_release(&thread->session);
         pthread_mutex_lock(&pool->mutex);
         now = clock_monotonic();
         if (count > 0)
@@ -320,6 +322,7 @@ static int start_thread(struct admin_pool *pool, struct lane *lane,
         .wake = PTHREAD_COND_INITIALIZER,
         .delay_us = (int64_t)index * OVERTAKE_US,
         .session.slot = mem_alloc(ATTEMPT_SLOT_SIZE),
+        .session.connections = pool->connections,
         .session.no_wait = lane == &pool->lanes[ADMIN_LANE_READ] ||
                            lane == &pool->lanes[ADMIN_LANE_LOCKED_READ],
     };
@@ -358,6 +361,9 @@ enum status admin_pool_open(const struct admin_options *options, int done_fd,
     pool->options = options;
     pool->done_fd = done_fd;
     pthread_mutex_init(&pool->mutex, NULL);
+    if (admin_connections_open(options->settings, &pool->connections, diag) !=
+        STATUS_OK)
+        return diag->status;
     for (size_t i = 0; i < ADMIN_LANES; i++) {
         pool->lanes[i].due_at = INT64_MAX;
         for (size_t k = 0; failure == 0 && k < threads_of((enum admin_lane)i);
@@ -382,6 +388,11 @@ void admin_pool_wake(struct admin_pool *pool)
     pthread_mutex_lock(&pool->mutex);
     wake_threads(pool);
     pthread_mutex_unlock(&pool->mutex);
+}
+
+struct admin_connections *admin_pool_connections(struct admin_pool *pool)
+{
+    return pool->connections;
 }
 
 int admin_pool_locked(const struct admin_pool *pool)
@@ -447,6 +458,7 @@ void admin_pool_close(struct admin_pool *pool)
                 pthread_join(thread->id, NULL);
             mem_free(thread->session.slot);
         }
+    admin_connections_close(pool->connections);
     pthread_mutex_destroy(&pool->mutex);
     mem_free(pool);
 }

@@ -556,7 +556,9 @@ enum status admin_serve(const struct admin_options *options, struct diag *diag)
     admin_routes_build(&server.routes);
     status = admin_pool_open(options, server.done_fd, &server.pool, diag);
     if (status == STATUS_OK)
-        status = admin_history_open(options, &server.history, diag);
+        status = admin_history_open(options,
+                                    admin_pool_connections(server.pool),
+                                    &server.history, diag);
     if (status == STATUS_OK)
         status = start(&server, diag);
     if (status == STATUS_OK) {
@@ -565,8 +567,8 @@ enum status admin_serve(const struct admin_options *options, struct diag *diag)
         (void)MHD_quiesce_daemon(server.daemon);
         MHD_stop_daemon(server.daemon);
     }
-    admin_pool_close(server.pool);
     admin_history_close(server.history);
+    admin_pool_close(server.pool);
     admin_linger_close(&server.linger);
     arena_free(&server.routes.arena);
     buffer_free(&server.certificate);

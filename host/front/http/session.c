@@ -1,9 +1,22 @@
 #include "front/http/session.h"
 
+#include "app/application_steps.h"
 #include "app/call_connection.h"
 #include "app/table_sources.h"
 
 #include <sched.h>
+
+void admin_session_release(struct admin_session *session)
+{
+    admin_connections_return(session->connections, &session->loan,
+                             session->app.db, session->lost);
+}
+
+static void disconnect(struct admin_session *session)
+{
+    admin_session_release(session);
+    application_disconnect(&session->app);
+}
 
 static enum status load(struct admin_session *session, int fd,
                         const struct script_place *place, struct diag *diag)
@@ -14,8 +27,9 @@ static enum status load(struct admin_session *session, int fd,
 
     /* With a connection, loading reads the database. An outage must not keep
      * the scripts from the routes that need none. */
-    if (session->lost)
-        application_disconnect(&session->app);
+    if (session->lost ||
+        (session->connections != NULL && session->loan.connection == NULL))
+        disconnect(session);
     if (status == STATUS_OK)
         status = application_script(&session->app, buffer_text(&bundle),
                                     &script, diag);
@@ -68,14 +82,48 @@ enum status admin_session_load(struct admin_session *session,
                                : status;
 }
 
+static enum status borrow(struct admin_session *session, unsigned needs,
+                          struct diag *diag)
+{
+    struct application *app = &session->app;
+    struct db *db = app->db;
+    enum status status = admin_connections_take(session->connections, needs,
+                                                &session->loan, &db, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    if (app->db == NULL) {
+        app->reconnects += session->era != session->loan.era;
+        status = application_attach(app, db, diag);
+    } else if (session->era != session->loan.era) {
+        status = application_reconnected(app, diag);
+    }
+    session->era = session->loan.era;
+    session->lost = false;
+    if (status != STATUS_OK)
+        disconnect(session);
+    return status;
+}
+
 static enum status reach(struct admin_session *session, struct diag *diag)
 {
-    const unsigned wait = session->no_wait ? APPLICATION_NO_WAIT : 0;
-    enum status status = application_reach(&session->app,
-                                           APPLICATION_ROWS | wait, diag);
+    const unsigned needs = APPLICATION_ROWS |
+                           (session->no_wait ? APPLICATION_NO_WAIT : 0);
+    struct application *app = &session->app;
+    enum status status = STATUS_OK;
 
+    if (session->connections != NULL && session->loan.connection == NULL) {
+        status = borrow(session, needs, diag);
+        if (status == STATUS_LOST) /* it may have died unnoticed */
+            status = borrow(session, needs, diag);
+    } else if (app->db == NULL) {
+        status = application_reach(app, needs, diag);
+    } else if (session->lost) {
+        status = db_reopen(app->db, diag);
+    }
     if (status == STATUS_OK)
-        table_sources_wait_briefly(&session->app);
+        table_sources_wait_briefly(app);
+    session->lost = status != STATUS_OK;
     return status;
 }
 
@@ -83,17 +131,15 @@ enum status admin_session_refresh(struct admin_session *session,
                                   const struct admin_options *options,
                                   struct diag *diag)
 {
-    struct application *app = &session->app;
-    enum status status = admin_session_load(session, options, diag);
+    enum status status = STATUS_OK;
 
-    if (status != STATUS_OK)
-        return status;
-    if (app->db == NULL)
+    /* A reload without a connection would close a busy thread's sources. */
+    if (session->app.db != NULL && !session->lost && !session->rested)
         status = reach(session, diag);
-    else if (session->lost)
-        status = db_reopen(app->db, diag);
-    session->lost = status != STATUS_OK;
-    return status;
+    session->rested = false;
+    if (status == STATUS_OK)
+        status = admin_session_load(session, options, diag);
+    return status == STATUS_OK ? reach(session, diag) : status;
 }
 
 void admin_session_rest(struct admin_session *session)
@@ -104,7 +150,7 @@ void admin_session_rest(struct admin_session *session)
         return;
     table_sources_rest(app);
     call_connection_rest(app, 0);
-    session->lost |= db_suspend(app->db);
+    session->rested = true;
 }
 
 void admin_session_close(struct admin_session *session)

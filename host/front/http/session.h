@@ -1,5 +1,5 @@
 /*
- * Session -- the database connection and the scripts of one pool thread. Both
+ * Session -- the database handle and the scripts of one pool thread. Both
  * are opened on first use. Scripts come from the supervisor, never from disk.
  */
 #ifndef HOST_FRONT_HTTP_SESSION_H
@@ -7,6 +7,7 @@
 
 #include "app/application.h"
 #include "app/ipc/listen.h"
+#include "front/http/connections.h"
 
 struct admin_options {
     const struct settings *settings;
@@ -18,11 +19,15 @@ struct admin_options {
     bool quiet;
 };
 
-/** Starts as all zero, apart from `slot` and `no_wait`. */
+/** Starts as all zero, apart from `slot`, `connections` and `no_wait`. */
 struct admin_session {
     struct application app;
     struct attempt_slot *slot;
+    struct admin_connections *connections; /* NULL: the thread keeps its own */
+    struct admin_loan loan;
+    unsigned era; /* of the server that `app` has read from; 0: unknown */
     unsigned generation;
+    bool rested;  /* no batch has run since admin_session_rest */
     bool no_wait; /* see APPLICATION_NO_WAIT */
     bool lost;    /* the connection must be reopened */
 };
@@ -35,7 +40,10 @@ enum status admin_session_load(struct admin_session *session,
 enum status admin_session_refresh(struct admin_session *session,
                                   const struct admin_options *options,
                                   struct diag *diag) MUST_CHECK;
-/** Closes the connections until the next refresh. */
+/** Returns a shared connection. Call it after each refresh, even a failed one.
+ */
+void admin_session_release(struct admin_session *session);
+/** Closes the connections of sources and calls until their next use. */
 void admin_session_rest(struct admin_session *session);
 void admin_session_close(struct admin_session *session);
 

@@ -5,6 +5,7 @@
 #include "app/rebuild/projection_rename.h"
 #include "app/rebuild/rebuild_run.h"
 #include "base/memory.h"
+#include "engine/core/attempt_slot.h"
 #include "engine/core/declared.h"
 #include "engine/step/checkpoint_cache.h"
 #include "engine/step/rebuild.h"
@@ -170,6 +171,8 @@ static enum status wait_for_table(const struct host *host,
                            db_is_lock_timeout(diag);
     if (!hosted->table_in_use)
         return status;
+    /* The waits of several consumers together can outlast a lease. */
+    attempt_slot_tick(host->options.slot);
     diag->status = STATUS_REFUSED;
     return diag_wrap(diag, "its table is in use, and will be changed when "
                            "it is free; `moontide status` names the session");

@@ -5,6 +5,7 @@
 #include "app/tries.h"
 #include "base/log_limit.h"
 #include "driver/db/traits.h"
+#include "engine/core/attempt_slot.h"
 #include "run/host/host_parts.h"
 
 void reload_report_free(struct reload_report *report)
@@ -79,9 +80,34 @@ void host_contest(struct host *host, bool accept, struct contest *contest)
         *contest = (struct contest){.verdict = CONTEST_LEAVE};
 }
 
-static enum status apply(void *deployment, struct diag *diag)
+struct applying {
+    struct deployment *deployment;
+    struct attempt_slot *slot;
+    enum status status; /* of the last try */
+};
+
+static enum status apply_once(void *arg, struct diag *diag)
 {
-    return plan_apply(deployment, diag);
+    struct applying *applying = arg;
+
+    /* The tries can outlast a lease, which only an active worker keeps. */
+    attempt_slot_tick(applying->slot);
+    applying->status = plan_apply(applying->deployment, diag);
+    /* A refusal because of a locked table is retried too. */
+    if (applying->status == STATUS_REFUSED &&
+        strcmp(diag->constraint, DB_LOCK_TIMEOUT) == 0)
+        return diag->status = STATUS_CONFLICT;
+    return applying->status;
+}
+
+static enum status apply(struct host *host, struct deployment *deployment,
+                         struct diag *diag)
+{
+    struct applying applying = {deployment, host->options.slot, STATUS_OK};
+
+    if (tries_schema(apply_once, &applying, diag) != STATUS_OK)
+        diag->status = applying.status;
+    return applying.status;
 }
 
 enum status host_switch(struct host *host, struct script *script,
@@ -99,7 +125,7 @@ enum status host_switch(struct host *host, struct script *script,
     if (status == STATUS_OK)
         status = terms->checked
                      ? deploy_tables_prepare(app, script, app->script, diag)
-                     : tries_schema(apply, &deployment, diag);
+                     : apply(host, &deployment, diag);
     if (status != STATUS_OK)
         return status;
     host_tasks_close(host, HOST_RELOADS);

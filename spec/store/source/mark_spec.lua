@@ -280,6 +280,7 @@ dialect.only("postgres", function(database)
     for _, connection in ipairs(blocked) do assert.equal(503, connection:response().code) end
     front.process:signal "CONT"
     process.wait_until(function() return api:get(page).code == 200 end, 60)
+    assert.matches("^9223372036854775807%.1%.", api:get(page .. "&after=9223372036854775807").json.cursor)
     api:stop()
   end)
 end)

@@ -41,6 +41,11 @@ static enum status connect_server(const struct db_options *options,
     return STATUS_OK;
 }
 
+static int socket_of(const struct db_session *session)
+{
+    return session->broken ? -1 : mysql_get_socket(session->handle);
+}
+
 static uint64_t server_id(const struct db_session *session)
 {
     return session->server_id;
@@ -463,6 +468,21 @@ static enum status check_writable(struct db_session *session, struct diag *diag)
     return end_alone(session, mysql_fence_writable(session, diag), diag);
 }
 
+/* The server does not show metadata locks by default, so this takes every
+ * transaction that may use the database. It fails without the privilege
+ * PROCESS. */
+static const char DDL_BLOCKERS[] =
+    "SELECT DISTINCT CONCAT(p.id, ' ', t.trx_started)"
+    " FROM information_schema.innodb_trx AS t"
+    " JOIN information_schema.processlist AS p ON p.id = t.trx_mysql_thread_id"
+    " WHERE (p.db IS NULL OR p.db = DATABASE() OR LOCATE(DATABASE(), p.info))"
+    " AND p.id <> CONNECTION_ID() AND ?1 <> ''";
+
+static void ddl_wait(struct db_session *session, int64_t until)
+{
+    session->ddl_until = until;
+}
+
 static int64_t round_trips(const struct db_session *session)
 {
     return session->round_trips;
@@ -493,7 +513,8 @@ const struct db_driver db_mysql_driver = {
     .connect = connect_server,
     .disconnect = disconnect,
     .reconnect = reconnect,
-    .suspend = mysql_connect_close,
+    .socket = socket_of,
+    .busy_timeout = mysql_connect_busy_timeout,
     .server_id = server_id,
     .unproven = unproven,
     .check_writable = check_writable,
@@ -513,6 +534,8 @@ const struct db_driver db_mysql_driver = {
     .round_trips = round_trips,
     .deadline = set_deadline,
     .lock_wait = lock_wait,
+    .ddl_blockers = DDL_BLOCKERS,
+    .ddl_wait = ddl_wait,
     .traits = &mysql_traits,
     .alter_table = alter_table,
     .create_table = create_table,

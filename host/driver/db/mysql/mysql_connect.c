@@ -579,6 +579,17 @@ static void set_lock_wait(struct db_session *session, enum db_wait wait,
     session->server_wait = wait;
 }
 
+enum status mysql_connect_busy_timeout(struct db_session *session,
+                                       int64_t timeout, struct diag *diag)
+{
+    if (timeout == session->busy_timeout && !is_short(session->server_wait))
+        return STATUS_OK;
+    session->busy_timeout = timeout;
+    buffer_clear(&session->text);
+    set_lock_wait(session, DB_WAIT_USUAL, &session->text);
+    return mysql_statement_run(session, session->text.data, diag);
+}
+
 static void set_time_limit(struct db_session *session, int64_t limit,
                            struct buffer *text)
 {

@@ -93,6 +93,7 @@ struct db_session {
     bool foreign;  /* see struct db_options */
     bool is_probe; /* a short-lived connection of a watch */
     int64_t busy_timeout;
+    int64_t ddl_until; /* see db_driver.ddl_wait */
     /* Idle limit in a transaction, in microseconds; 0: default. */
     int64_t silence;
     const struct catalog_name *host_tables; /* scripts may not write them */
@@ -134,6 +135,9 @@ struct db_session {
 enum status mysql_connect_open(struct db_session *session,
                                struct diag *diag) MUST_CHECK;
 void mysql_connect_close(struct db_session *session);
+enum status mysql_connect_busy_timeout(struct db_session *session,
+                                       int64_t timeout,
+                                       struct diag *diag) MUST_CHECK;
 /** A connection without the session's settings, or NULL. The caller closes it.
  */
 MYSQL *mysql_connect_plain(const struct mysql_url *url);

@@ -1,6 +1,9 @@
 #include "driver/db/mysql/mysql_session.h"
 
+#include "base/clock.h"
+
 #include <mysqld_error.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 enum status mysql_statement_run(struct db_session *session, const char *text,
@@ -293,6 +296,10 @@ static enum status run_briefly(struct db_session *session, struct text sql,
                                enum db_origin origin, struct diag *diag)
 {
     struct mysql_scan scan = {sql.data, sql.data + sql.len};
+    const int64_t seconds = (session->ddl_until - clock_monotonic() +
+                             CLOCK_SECOND / 10) /
+                            CLOCK_SECOND;
+    char limit[96];
     struct diag ignored;
     enum status status;
 
@@ -300,10 +307,11 @@ static enum status run_briefly(struct db_session *session, struct text sql,
         !accept_token(&scan, "RENAME") && !accept_token(&scan, "TRUNCATE") &&
         !(accept_token(&scan, "CREATE") && !accept_token(&scan, "TABLE")))
         return run_one(session, sql, origin, diag);
-    status = mysql_statement_run(session,
-                                 "SET @moontide_wait = @@lock_wait_timeout, "
-                                 "lock_wait_timeout = 1",
-                                 diag);
+    (void)snprintf(
+        limit, sizeof(limit),
+        "SET @moontide_wait = @@lock_wait_timeout, lock_wait_timeout = %lld",
+        (long long)(seconds > 1 ? seconds : 1));
+    status = mysql_statement_run(session, limit, diag);
     if (status == STATUS_OK)
         status = run_one(session, sql, origin, diag);
     if (status != STATUS_LOST)

@@ -41,6 +41,11 @@ static enum status connect_server(const struct db_options *options,
     return STATUS_OK;
 }
 
+static int socket_of(const struct db_session *session)
+{
+    return PQsocket(session->conn);
+}
+
 static uint64_t server_id(const struct db_session *session)
 {
     return hash_fnv1a64(text_of(session->server_identity));
@@ -94,6 +99,25 @@ static const char *lock_wait(struct db_session *session, enum db_wait wait)
         return wait_statement(session, wait);
     session->first_wait = wait_statement(session, wait);
     return NULL;
+}
+
+/* A lock timeout does not name its table, so this takes every table that the
+ * DDL names, directly or through an index. */
+static const char DDL_BLOCKERS[] =
+    "SELECT DISTINCT l.virtualtransaction"
+    " FROM regexp_split_to_array(lower(?1::text), '[^[:alnum:]_]+') AS words,"
+    " pg_catalog.pg_class AS c"
+    " LEFT JOIN pg_catalog.pg_index AS i ON i.indexrelid = c.oid"
+    " JOIN pg_catalog.pg_locks AS l ON l.relation = coalesce(i.indrelid, c.oid)"
+    " JOIN pg_catalog.pg_database AS d ON d.oid = l.database"
+    " WHERE d.datname = current_database() AND l.mode <> 'SIReadLock'"
+    " AND l.pid IS DISTINCT FROM pg_backend_pid()"
+    " AND lower(c.relname) = ANY (words) AND (pg_table_is_visible(c.oid)"
+    " OR c.relnamespace::regnamespace::text = ANY (words))";
+
+static void ddl_wait(struct db_session *session, int64_t until)
+{
+    session->ddl_until = until;
 }
 
 static int64_t round_trips(const struct db_session *session)
@@ -281,7 +305,8 @@ const struct db_driver db_postgres_driver = {
     .connect = connect_server,
     .disconnect = disconnect,
     .reconnect = reconnect,
-    .suspend = postgres_connect_close,
+    .socket = socket_of,
+    .busy_timeout = postgres_connect_busy_timeout,
     .server_id = server_id,
     .unproven = unproven,
     .check_writable = postgres_connect_writable,
@@ -307,6 +332,8 @@ const struct db_driver db_postgres_driver = {
     .round_trips = round_trips,
     .deadline = set_deadline,
     .lock_wait = lock_wait,
+    .ddl_blockers = DDL_BLOCKERS,
+    .ddl_wait = ddl_wait,
     .traits = &postgres_traits,
     .forget_tables = postgres_columns_forget,
     .alter_table = postgres_shape_alter,

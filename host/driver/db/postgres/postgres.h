@@ -56,6 +56,9 @@ enum status postgres_connect_writable(struct db_session *session,
 enum status postgres_connect_open(struct db_session *session,
                                   struct diag *diag) MUST_CHECK;
 void postgres_connect_close(struct db_session *session);
+enum status postgres_connect_busy_timeout(struct db_session *session,
+                                          int64_t timeout,
+                                          struct diag *diag) MUST_CHECK;
 /** Returns the statement that applies the settings to each transaction, or NULL
  * if the session keeps them. */
 const char *postgres_connect_settings(struct db_session *session);

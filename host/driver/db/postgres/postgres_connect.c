@@ -280,6 +280,16 @@ static enum status set_up(struct db_session *session, struct diag *diag)
     return status;
 }
 
+enum status postgres_connect_busy_timeout(struct db_session *session,
+                                          int64_t timeout, struct diag *diag)
+{
+    if (timeout == session->busy_timeout)
+        return STATUS_OK;
+    session->busy_timeout = timeout;
+    buffer_clear(&session->settings);
+    return session->prepare ? set_up(session, diag) : STATUS_OK;
+}
+
 #define IS_READ_ONLY "current_setting('default_transaction_read_only')::boolean"
 
 #define ABOUT_SERVER                                                           \

@@ -150,6 +150,7 @@ struct db_session {
     bool foreign; /* see struct db_options */
     bool prepare;
     int64_t busy_timeout;
+    int64_t ddl_until; /* see db_driver.ddl_wait */
     /* Idle limit in a transaction, in microseconds; 0: IDLE_LIMIT. */
     int64_t silence;
     const struct catalog_name *host_tables; /* scripts may not write them */

@@ -1,5 +1,6 @@
 #include "driver/db/postgres/postgres.h"
 
+#include "base/clock.h"
 #include "base/memory.h"
 #include "base/sizes.h"
 
@@ -256,6 +257,25 @@ static void add_part(struct parts *parts, const char *at)
     parts->starts[parts->count++] = at;
 }
 
+/* A script is sent at once, so the server computes the time that is left for
+ * each statement. */
+#define LONG_WAIT                                                              \
+    "SELECT set_config('lock_timeout', greatest(250, 1000 * extract(epoch"     \
+    " FROM current_setting('moontide.ddl_until')::timestamptz"                 \
+    " - clock_timestamp()))::bigint::text, true)"
+
+static enum status send_end_of_wait(struct db_session *session,
+                                    struct diag *diag)
+{
+    buffer_clear(&session->text);
+    buffer_printf(&session->text,
+                  "SELECT set_config('moontide.ddl_until', (clock_timestamp()"
+                  " + interval '%lld microseconds')::text, true)",
+                  (long long)(session->ddl_until - clock_monotonic()));
+    return postgres_pipe_text(session, PG_SENT_SETTING, session->text.data,
+                              diag);
+}
+
 static enum status send_part(struct db_session *session, struct text part,
                              enum db_origin origin, size_t item,
                              struct diag *diag)
@@ -268,8 +288,9 @@ static enum status send_part(struct db_session *session, struct text part,
     /* Readers queue behind a statement that waits. The limit stays, because
      * they also wait for the rest of the transaction. */
     if (status == STATUS_OK && postgres_guard_blocks(part))
-        status = postgres_pipe_text(session, PG_SENT_SETTING, PG_BRIEF_WAIT,
-                                    diag);
+        status = postgres_pipe_text(
+            session, PG_SENT_SETTING,
+            session->ddl_until != 0 ? LONG_WAIT : PG_BRIEF_WAIT, diag);
     if (status != STATUS_OK)
         return status;
     buffer_clear(&session->text);
@@ -312,11 +333,16 @@ static enum status run_script(struct db_session *session, struct text script,
         return status;
     if (own)
         status = postgres_pipe_text(session, PG_SENT_SETTING, "BEGIN", diag);
+    if (status == STATUS_OK && session->ddl_until != 0)
+        status = send_end_of_wait(session, diag);
     if (status == STATUS_OK)
         status = postgres_pipe_text(session, PG_SENT_SETTING, SCRIPT_LOCK,
                                     diag);
     if (status == STATUS_OK)
         status = send_parts(session, script, origin, parts, diag);
+    if (status == STATUS_OK && session->ddl_until != 0)
+        status = postgres_pipe_text(session, PG_SENT_SETTING, PG_BRIEF_WAIT,
+                                    diag);
     if (status == STATUS_OK && own)
         status = postgres_pipe_text(session, PG_SENT_COMMIT, "COMMIT", diag);
     if (status == STATUS_LOST) {
