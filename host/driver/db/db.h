@@ -128,10 +128,6 @@ enum status db_reopen(struct db *db, struct diag *diag) MUST_CHECK;
 /** A connection that has no work for this long should be closed. */
 #define DB_IDLE_US INT64_C(5000000)
 
-/** Closes the connection to a server, outside a transaction. If it returns
- * true, every call returns LOST until db_reopen. */
-bool db_suspend(struct db *db);
-
 /** Runs `check` after each db_reopen, which returns UNAVAILABLE if the check
  * fails. The connection then stays lost. */
 void db_check_reopened(struct db *db,
