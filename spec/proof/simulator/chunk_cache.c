@@ -2,6 +2,7 @@
  * instead of at every start of a process. */
 #include "base/buffer.h"
 #include "base/memory.h"
+#include "crash.h"
 
 #include <lauxlib.h>
 
@@ -35,6 +36,10 @@ int luaL_loadbufferx(lua_State *L, const char *buff, size_t sz,
     struct chunk *chunk;
     int error;
 
+    if (strstr(name, "crash.lua") != NULL) {
+        lua_pushcfunction(L, crash_module);
+        return 0;
+    }
     for (chunk = chunks; chunk != NULL; chunk = chunk->next) {
         if (!text_equal(buffer_text(&chunk->source), text) ||
             strcmp(chunk->name.data, name) != 0)

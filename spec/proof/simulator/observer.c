@@ -105,6 +105,8 @@ void observer_open(const struct plan *plan)
             "INSERT INTO undeclared VALUES ('rekeyed'), ('accepted')");
     if ((plan->parts & PLAN_CHANGES) != 0)
         load(plan, "changes.sql");
+    if ((plan->parts & PLAN_CRASHES) != 0)
+        load(plan, "crashes.sql");
     if ((plan->parts & PLAN_ARCHIVES) != 0)
         load(plan, "archives.sql");
     if ((plan->parts & PLAN_PEOPLE) != 0)

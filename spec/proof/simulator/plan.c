@@ -1,6 +1,7 @@
 #include "plan.h"
 
 #include "chance.h"
+#include "crash.h"
 #include "front/features.h"
 #include "trace.h"
 
@@ -40,6 +41,9 @@ enum aim { AIM_MARKS, AIM_LEASES, AIM_CLAIMS, AIM_REBUILDS, AIM_OUTAGES, AIMS };
 /* These seeds aim at deadlines. */
 #define DEADLINE_SEEDS_FIRST 90
 #define DEADLINE_SEEDS_LAST  94
+/* These seeds, and every nineteenth one after them, crash in a script. */
+#define CRASH_SEEDS_FIRST 95
+#define CRASH_SEEDS_LAST  106
 
 static void take_aim(struct plan *plan, enum aim aim)
 {
@@ -150,6 +154,20 @@ static void plan_deadlines(struct plan *plan)
     (void)setenv("MOONTIDE_INBOX_WAIT", "none", 1);
 }
 
+/* Six consecutive seeds have each site with and without a supervisor. */
+static void plan_crashes(struct plan *plan, uint64_t seed)
+{
+    static const char *const sites[] = {"key", "handler", "deadline"};
+
+    plan->nodes = 1;
+    plan->workers[0] = seed % 2 == 0 ? 0 : 1;
+    plan->actions = plan->failovers = 0;
+    plan->deploys = false;
+    plan->parts = PLAN_CRASHES;
+    plan->faults = (struct fault_plan){.odds = 0};
+    crash_at(sites[seed % 3]);
+}
+
 void plan_draw(struct plan *plan, uint64_t seed)
 {
     static const int batches[] = {1, 3, 8, 500};
@@ -175,6 +193,9 @@ void plan_draw(struct plan *plan, uint64_t seed)
     plan->faults.thaws = chance_one_in(2);
     if (seed >= DEADLINE_SEEDS_FIRST && seed <= DEADLINE_SEEDS_LAST)
         plan_deadlines(plan);
+    else if (seed >= CRASH_SEEDS_FIRST &&
+             (seed <= CRASH_SEEDS_LAST || seed % 19 == 0))
+        plan_crashes(plan, seed);
     else if (seed >= CHANGE_SEEDS_FIRST &&
              (seed <= CHANGE_SEEDS_LAST || seed % 10 == 3))
         plan_changes(plan);

@@ -14,14 +14,15 @@
 #define PLAN_RELEASES 3
 #define PLAN_LEASE_US (2 * CLOCK_SECOND)
 
-/** The optional files of app/handlers. */
+/** The optional files of app/handlers. Only the first two can be combined. */
 enum plan_part {
     PLAN_SAGAS = 1,
     PLAN_EXTRAS = 2,
     PLAN_KEYS = 4,
     PLAN_ARCHIVES = 8,
     PLAN_PEOPLE = 16,
-    PLAN_CHANGES = 32
+    PLAN_CHANGES = 32,
+    PLAN_CRASHES = 64
 };
 
 struct plan {

@@ -201,15 +201,16 @@ WHERE attempt > 1 + (payload ->> 'flaky' AND consumer IN ('relay', 'work')) AND 
   AND NOT EXISTS (SELECT 1 FROM faults WHERE kind NOT IN ('deny', 'disk-full', 'read-only'));
 
 -- A scan waits for ever if a failover has lost its parcel. The version that a side-by-side
--- rebuild has replaced keeps its undelivered messages for a rollback.
+-- rebuild has replaced keeps its undelivered messages for a rollback. crashes.sql has the rules for `fragile`.
 CREATE TEMP VIEW "finally: no work is left" AS
 SELECT consumer_name AS kind, resolved_key || ' ' || status || ' ' || ifnull(failure_reason, '') AS item
   FROM consumer_undelivered_messages JOIN consumers ON consumers.id = consumer_id
   WHERE resolved_key NOT IN (
     SELECT 'association:label=' || (n / 2) FROM events WHERE type = 'Scanned'
     EXCEPT SELECT 'association:label=' || (n / 2) FROM events WHERE type = 'Packed')
+  AND consumer_name <> 'fragile'
   AND consumer_name NOT IN (SELECT projection || '@shadow' FROM moontide_rebuilds WHERE phase = 'KEPT')
-UNION ALL SELECT 'deadline', saga_type || ' ' || saga_id || ' ' || status FROM saga_deadlines
+UNION ALL SELECT 'deadline', saga_type || ' ' || saga_id || ' ' || status FROM saga_deadlines WHERE saga_type <> 'fragile'
 UNION ALL SELECT 'job', listener || ' ' || status FROM moontide_jobs WHERE status <> 'done'
 UNION ALL SELECT 'outbox', outbox_route || ' ' || status FROM outbox WHERE status NOT IN ('published', 'cancelled')
 UNION ALL SELECT 'job request', status FROM moontide_job_requests
