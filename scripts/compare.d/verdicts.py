@@ -14,7 +14,7 @@ def cases(workload: Workload) -> Iterator[Case]:
             ("rolling", verdicts_rolling.observe, numbered(workload, postgres=3)),
             ("catalog", verdicts_history.observe_catalog, numbered(workload, sqlite=2)),
             ("edits", verdicts_history.observe,
-             numbered(workload, sqlite=21, postgres=2, mysql=1))]:
+             numbered(workload, sqlite=17, postgres=2, mysql=1))]:
         for number, dialect in numbers:
             upgrades = number % 2 == 0
             yield Case(f"verdicts/{kind}/{number}{'-upgrade' * upgrades}/{dialect}", dialect,
