@@ -78,8 +78,7 @@ class Clock:
     def idle_threads(self, session: int, idle_ports: set[int]) -> dict[int, int]:
         """The result of sleeping_threads if only time can wake them, and otherwise empty."""
         begun, waits = self.words[WAITS_BEGUN], self.waits()
-        if not waits or any(wait.deadline <= self.now or wait.port not in idle_ports | {0}
-                            for wait in waits):
+        if not waits or any(wait.port not in idle_ports | {0} for wait in waits):
             return {}
         # During one pass, a thread could wake another that was already seen asleep.
         threads = sleeping_threads(session)
@@ -87,10 +86,14 @@ class Clock:
             return {}
         return threads if (begun, waits) == (self.words[WAITS_BEGUN], self.waits()) else {}
 
-    def advance(self, threads: dict[int, int], least: int, limit: int) -> None:
-        """Moves to the next deadline, but by `least` or more, and not past `limit`."""
-        due = min((wait.deadline for wait in self.waits()), default=self.now)
-        self.words[NOW] = min(max(due, self.now + least), limit)
-        for wait in self.waits():
-            if wait.deadline <= self.now and wait.thread in threads:
-                LIBC.tgkill(threads[wait.thread], wait.thread, signal.SIGURG)
+    def advance(self, threads: dict[int, int], least: int, limit: int) -> bool:
+        """Ends only the first wait, because simultaneous timers would race. If the clock must move,
+        it moves by `least` or more. Returns false if no wait is due by `limit`."""
+        deadline, thread = min(((wait.deadline, wait.thread) for wait in self.waits()
+                                if wait.thread in threads), default=(limit + 1, 0))
+        if deadline > self.now:
+            self.words[NOW] = min(max(deadline, self.now + least), limit)
+        if deadline > limit:
+            return False
+        LIBC.tgkill(threads[thread], thread, signal.SIGURG)
+        return True

@@ -90,6 +90,7 @@ class Host:
               step: float = 0) -> bool:
         """Lets time pass until `done`, and returns it. A `step` in seconds merges timers."""
         limit = self.clock.now + seconds * SECOND
-        while (threads := self.settle()) and not done() and self.clock.now < limit:
-            self.clock.advance(threads, int(step * SECOND), limit)
+        while (threads := self.settle()) and not done():
+            if not self.clock.advance(threads, int(step * SECOND), limit):
+                break
         return done()

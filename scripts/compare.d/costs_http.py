@@ -145,7 +145,7 @@ def observe_idle(trial: Trial) -> Observation:
     client = Client(trial, "saga")
     host = client.host
     with host.counting("one minute") as counts:
-        host.spend(60, step=0.1)
+        host.spend(60, step=0.25)
     seen = {"one minute": counts | {"open connections": len(host.meter.connections)}}
     for name in ROUTES:
         client.request(name)
