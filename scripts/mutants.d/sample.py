@@ -2,6 +2,7 @@
 
 import collections
 import concurrent.futures
+import dataclasses
 import itertools
 import os
 import pathlib
@@ -45,15 +46,38 @@ def compiled(builder: Builder, candidates: Iterable[Mutation],
             yield mutation, target
 
 
-def judge(order: list[str], run: Callable[[str], parts.Result]) -> tuple[str, str]:
-    """Returns a verdict and its reason."""
-    for part in order:
-        result = run(part)
+@dataclasses.dataclass
+class Trial:
+    mutation: Mutation
+    order: list[str]  # the parts that execute the line
+    run: Callable[[str], parts.Result]
+    passed: int = 0
+
+    def advance(self) -> tuple[str, str] | None:
+        """Runs the next part. Returns a verdict and its reason, once there is one."""
+        if self.passed == len(self.order):
+            return "survived" if self.order else "not executed", f"{self.passed} parts passed"
+        part = self.order[self.passed]
+        result = self.run(part)
         if result.timed_out:
             return "undecided", f"`{part}` had no result after {parts.REAL_SECONDS} seconds"
         if result.failure:
             return "caught", f"by `{part}`: {result.failure[:REASON_LENGTH]}"
-    return "survived" if order else "not executed", f"{len(order)} parts execute the line"
+        self.passed += 1
+        return None
+
+
+def judge(trials: list[Trial],
+          pool: concurrent.futures.Executor) -> Iterator[tuple[Mutation, str, str]]:
+    """The trials take turns, so that survivors do not delay the other verdicts."""
+    running = {pool.submit(trial.advance): trial for trial in trials}
+    while running:
+        future = next(concurrent.futures.as_completed(running))
+        trial = running.pop(future)
+        if ended := future.result():
+            yield trial.mutation, ended[0], ended[1]
+        else:
+            running[pool.submit(trial.advance)] = trial
 
 
 def try_first(count: int, candidates: list[Mutation]) -> None:
@@ -62,18 +86,18 @@ def try_first(count: int, candidates: list[Mutation]) -> None:
     with tempfile.TemporaryDirectory(prefix="moontide-mutants-") as scratch, new_pool() as pool:
         counts = LineCounts(builder, files(), pool)
 
-        def attempt(mutant: tuple[Mutation, pathlib.Path]) -> str:
+        def prepare(mutant: tuple[Mutation, pathlib.Path]) -> Trial:
             mutation, code = mutant
             order = promising(counts.of(mutation.file), mutation.lines, counts.cpu_seconds)
             if order:
                 builder.link(code.parent, code)
-            verdict, reason = judge(order, lambda part: parts.run(part, code.parent))
-            print(f"{verdict}: {mutation.place}: {mutation.change}\n  {reason}\n"
-                  f"  repeat: scripts/mutants --at {mutation.place}\n", end="", flush=True)
-            return verdict
+            return Trial(mutation, order, lambda part: parts.run(part, code.parent))
 
-        mutants = compiled(builder, candidates, pathlib.Path(scratch))
-        verdicts.update(pool.map(attempt, itertools.islice(mutants, count)))
+        mutants = itertools.islice(compiled(builder, candidates, pathlib.Path(scratch)), count)
+        for mutation, verdict, reason in judge(list(pool.map(prepare, mutants)), pool):
+            verdicts[verdict] += 1
+            print(f"{verdict}: {mutation.place}: {mutation.change}", reason,
+                  f"repeat: scripts/mutants --at {mutation.place}", sep="\n  ", flush=True)
     print(", ".join(f"{verdicts[verdict]} {verdict}" for verdict in VERDICTS))
     if verdicts.total() < count:
         sys.exit(f"only {verdicts.total()} of the changes compile and change the object code")

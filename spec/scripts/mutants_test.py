@@ -62,7 +62,7 @@ class Ordering(unittest.TestCase):
 
     def test_runs_nothing_for_a_line_that_is_not_executed(self):
         order = promising({7: {}}, range(7, 8), self.SECONDS)
-        self.assertEqual("not executed", sample.judge(order, self.fail)[0])
+        self.assertEqual("not executed", sample.Trial(None, order, self.fail).advance()[0])
 
     def test_runs_everything_for_a_line_without_a_counter(self):
         self.assertCountEqual(self.SECONDS, promising({}, range(7, 8), self.SECONDS))
@@ -70,7 +70,9 @@ class Ordering(unittest.TestCase):
 
 class Judging(unittest.TestCase):
     def judge(self, *scripts):
-        return sample.judge(list(scripts), lambda script: parts.execute(["sh", "-c", script]))
+        trial = sample.Trial(None, scripts, lambda script: parts.execute(["sh", "-c", script]))
+        with sample.new_pool() as pool:
+            return next(sample.judge([trial], pool))[1:]
 
     def test_reports_the_first_failure(self):
         self.assertEqual(("caught", "by `echo FAIL one; exit 1`: one"),
