@@ -107,6 +107,15 @@ function actions.declared_arguments()
   end
 end
 
+function actions.expect_version()
+  local id = kit.pick(IDS)
+  local last = streams[id].count - 1
+  local expected = kit.pick { last, last, last + 1, "none" }
+  kit.command(("command thing %s add --expected %s '%s'"):format(id, expected,
+    moontide.json.encode { events = { { type = "Added", payload = { n = 1 } } } }))
+  if expected == last then note(id, 1) end
+end
+
 function actions.snapshot()
   local id = kit.pick(IDS)
   host:command("thing", id, "add", { events = { { type = "Added", payload = { n = 1 } } } })

@@ -106,6 +106,13 @@ kit.perform(actions, 4, function()
     kit.add(seen, row.position .. row.key, { row.type, row.unresolved, row.failures })
   end
   kit.same(filter, expected, seen)
+  local events = {}
+  for _, letter in ipairs(letters) do events[letter.event.position] = letter.event end
+  for _, row in ipairs(host:dead_letters()) do
+    local event = events[row.position]
+    kit.has("a letter's copy", { id = event.fields[1], type = event.type, payload = event.payload }, row.message)
+    assert(row.stack_trace:find "%.lua:%d", "a letter lacks its stack trace")
+  end
   kit.has("the totals", { total = #letters, grouped = #letters }, host:call "dead-letters.groups")
   kit.same("old letters", 0, #host:dead_letters { older_than = "1h" })
   kit.same("new letters", #letters, #host:dead_letters { newer_than = "1h" })

@@ -7,7 +7,7 @@ return {
   moontide.projection "desk" { key = people, fields = { desk = t.integer { unique = true, optional = true },
     phone = t.text { unique = true, optional = true } },
     on = { Moved = function(_, event, ctx) return event.payload.states[ctx.key] or moontide.delete end } },
-  moontide.projection "desks" { key = people, on = { Moved = note } },
+  moontide.projection "desks" { key = people, topic = true, on = { Moved = note } },
   moontide.projection "mirror" { source = "read-model:desk", on = {
     ["read-model.Changed"] = function(_, event) return event.payload end,
     ["read-model.Deleted"] = function() return moontide.delete end } },
@@ -54,6 +54,16 @@ function actions.read()
 end
 
 function actions.rebuild() host:rebuild "desk" end
+
+function actions.read_topic()
+  local last = 0
+  for _, message in ipairs(kit.events { topic = "read-model:desks" }) do
+    local cause = message.payload.seen[#message.payload.seen]
+    assert(cause >= last, "the topic is not in the order of the events")
+    last = cause
+  end
+  kit.same("the cause of the last message", count, last)
+end
 
 function actions.rebuild_keys() host:rebuild("desk", { keys = { unpack(kit.shuffled(PEOPLE), 3) } }) end
 

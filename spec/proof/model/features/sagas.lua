@@ -22,14 +22,17 @@ local function saga_type(name, restart)
         saga:request("out", "ask", e.payload, { timeout = e.payload.seconds, reply_to = "in" })
       end,
       Answered = function(saga, e) log(saga, e.metadata.command_id) end,
-      Closed = function(saga) saga:complete() end,
+      Closed = function(saga)
+        saga:associate("label", "past " .. saga.id)
+        saga:complete()
+      end,
     },
     deadlines = { a = due, b = due, ask = due } }
 end
 return { moontide.publisher "out" { to = "stdout:" }, saga_type("again", true), saga_type "once" }]]
 
 local IDS, TYPES = { "p1", "p2", "q1" }, { "again", "once" }
-local revision, sagas, requests, serial, actions = 0, {}, {}, 0, {}
+local revision, sagas, requests, ignored, serial, actions = 0, {}, {}, {}, 0, {}
 kit.script(SCRIPT, { revision = revision })
 local host = kit.start { sagas = { keep = "10d" } }
 
@@ -59,10 +62,12 @@ end
 
 function actions.open()
   for _, id in ipairs { unpack(kit.shuffled(IDS), 2) } do
-    send("Opened", {}, id)
+    local position = kit.append(id, "Opened", {}).position
+    if sagas["once" .. id] and sagas["once" .. id].state == "completed" then ignored[#ignored + 1] = position end
     for _, name in ipairs(TYPES) do
       if not sagas[name .. id] or name == "again" and sagas[name .. id].state == "completed" then
-        sagas[name .. id] = { type = name, id = id, state = "active", begun_at = host:now(), log = {}, deadlines = {} }
+        sagas[name .. id] = { type = name, id = id, state = "active", begun_at = host:now(), log = {}, deadlines = {},
+          past = sagas[name .. id] and { name = "label", released = true, value = "past " .. id } }
       end
     end
   end
@@ -181,7 +186,8 @@ local function check_saga(saga)
   kit.same({ saga.type, saga.id }, { saga.state, saga.begun_at, saga.log, saga.deadlines },
     { shown.state, shown.begun_at, shown.data.log, seen })
   if saga.state == "completed" then return end
-  kit.same("associations", { { name = "label", released = false, value = "of " .. saga.id } }, shown.associations)
+  kit.same("associations", { { name = "label", released = false, value = "of " .. saga.id }, saga.past },
+    shown.associations)
 end
 
 local function check()
@@ -200,6 +206,8 @@ end
 actions.open()
 check()
 kit.perform(actions, 5, check)
+local times, last = table.concat(host:call("status").notes):match "ignored (%d+) start.-position (%d+)"
+kit.same("the ignored starts", { #ignored, ignored[#ignored] }, { tonumber(times) or 0, tonumber(last) })
 host:advance "11d"
 for _, saga in ipairs(find(function(saga) return saga.state == "completed" end)) do
   sagas[saga.type .. saga.id] = nil

@@ -2,18 +2,20 @@
 local moontide = require "moontide"
 local kit = require "kit"
 
-kit.script [[
+local SECONDS, WORDS = unpack(kit.pick { { 3600, "60 min" }, { 3599, "3599 s" } })
+local SCRIPT = [[
 return { moontide.publisher "out" { to = "stdout:" },
   moontide.saga "order" { id = moontide.by "order", starts = { "Placed" }, restart = true,
     retry = { attempts = 2, delay = "1s", max_delay = "1s" },
     steps = {
-      { name = "pay", to = "out", command = "Pay", timeout = "1h", succeeds = "Paid", fails = "Declined",
+      { name = "pay", to = "out", command = "Pay", timeout = $seconds, succeeds = "Paid", fails = "Declined",
         compensate = { command = "Void", succeeds = "Voided" } },
-      { name = "ship", to = "out", command = "Ship", timeout = "1h", succeeds = "Shipped", fails = "Lost",
+      { name = "ship", to = "out", command = "Ship", timeout = $seconds, succeeds = "Shipped", fails = "Lost",
         pivot = true },
     } } }]]
 
 local STEP = { Pay = "pay", Void = "pay", Ship = "ship" }
+kit.script(SCRIPT, { seconds = SECONDS })
 local host, outcomes, used, order = kit.start(), {}, {}, nil
 
 ---@return table
@@ -60,7 +62,8 @@ local function expect(command, round, resend, state)
     sent[1].metadata)
   local prefix = command == "Void" and "compensation_" or ""
   set(command, round, { state = state, [kind .. "_id"] = id, [prefix .. "sends"] = resend + 1,
-    [prefix .. "sent_at"] = resend == 0 and host:now() or nil, deadline_at = kit.in_minutes(60) })
+    [prefix .. "sent_at"] = resend == 0 and host:now() or nil,
+      deadline_at = moontide.date.add(host:now(), SECONDS, "second") })
   check_history()
   kit.has("the current step", { step = STEP[command], step_state = state }, show())
   for _, filter in ipairs { "stuck", "overdue" } do
@@ -128,8 +131,10 @@ end
 
 local function time_out()
   host:advance "1h"
+  set("Pay", 1, { failure_reason = "no answer within " .. WORDS })
   compensate(1)
   host:run()
+  order.rows.pay1.failure_reason = nil -- a late failure replaces it
 end
 
 -- Each returns the saga's outcome.
