@@ -26,7 +26,7 @@ def check(target: product.Target, feature: str, seed: int, number: int) -> list[
             del environment["TEST_CLOCK"]
         done = subprocess.run(
             [target.program, "lua", str(product.HERE / "features_driver.lua"), feature,
-             str(zlib.crc32(f"{seed}/{number}".encode()))],
+             str(zlib.crc32(f"{seed}/{number}".encode())), str(number)],
             cwd=folder, capture_output=True, text=True, errors="replace",
             env=environment, timeout=product.TIME_LIMIT)
     if done.returncode != 0:

@@ -47,7 +47,7 @@ return moontide.sql_projection "tables" { tables = "tables.sql",
       ctx:upsert("sums", { k = event.payload.key }, values)
     end,
   } }]]
-local key_type = kit.pick(kit.keys(KEYS))
+local key_type = kit.keys(KEYS)[kit.number % 4 + 1]
 local ddl = TABLES:gsub("$key", key_type)
 kit.write("tables.sql", (ddl:gsub("#", "")))
 local host = kit.start()
@@ -89,6 +89,10 @@ for _ = 1, 3 do
     if kit.maybe(true, 0.3) then check() end
   end
 end
+check()
+host:query "CREATE TRIGGER keep BEFORE DELETE ON sums BEGIN SELECT RAISE(ABORT, 'the rows stay'); END"
+kit.refused("the rows stay", "rebuild", "tables", { force = kit.maybe(true) })
+host:query "DROP TRIGGER keep"
 check()
 host:query "UPDATE items SET n = n + 1"
 host:rebuild("tables", { side_by_side = true })

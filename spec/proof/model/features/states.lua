@@ -45,6 +45,7 @@ local function check()
     end
   end
   kit.has("the state", { state = word(), halt_reason = word() == "HALTED" and state }, kit.status "lists")
+  if state == "RUNNING" then kit.has("the lag", { messages = 0 }, kit.status("lists").lag) end
   kit.same("the projection", seen, kit.noted("lists").k or {})
   kit.same("the projection that continues", lenient, kit.noted("lenient").k or {})
 end

@@ -104,6 +104,11 @@ end
 ---@param round integer
 local function compensate(round)
   expect("Void", round, 0, "COMPENSATING")
+  if kit.maybe(true, 0.3) then
+    local without = kit.maybe(SCRIPT:gsub('"pay"', '"charge"'), 0.5) or SCRIPT:gsub("(compensate = )%b{}", "%1false")
+    kit.script(without, { seconds = SECONDS })
+    kit.refused("pay", "reload")
+  end
   if round > 1 then
     give "Placed"
     kit.run()
