@@ -13,9 +13,11 @@
 /* A request waits this long for a ping before it opens another connection. */
 #define AWAIT_PING_US (CLOCK_SECOND / 4)
 
-/* Changing the lock wait costs a round trip, so reads and writes that alternate
- * faster than this get separate connections. */
-#define CHANGE_AFTER_US CLOCK_SECOND
+/* Changing the lock wait costs a round trip, and a new connection about four.
+ * Reads and writes get separate connections if they alternate more often than
+ * that without a pause. */
+#define CHANGES_MAX      4
+#define CHANGES_PAUSE_US CLOCK_SECOND
 
 /* If the server refuses a connection: the pause before the next attempt, and
  * how long a thread waits for the connection of another thread. */
@@ -32,6 +34,7 @@ struct admin_connection {
     unsigned needs;                /* of that user */
     unsigned losses; /* admin_connections.losses when it last answered */
     int64_t used_at, answered_at;
+    unsigned changes; /* of `needs` since the last pause */
     bool taken;
 };
 
@@ -144,11 +147,12 @@ static struct admin_connection *find_idle(const struct admin_connections *all,
     for (struct admin_connection *c = all->first; c != NULL; c = c->next) {
         if (c->taken)
             continue;
+        if (now - c->used_at >= CHANGES_PAUSE_US)
+            c->changes = 0;
         if (c->user == loan)
             return c;
-        if (c->needs == needs ||
-            (found == NULL &&
-             (now < all->refused_until || now - c->used_at >= CHANGE_AFTER_US)))
+        if (c->needs == needs || (found == NULL && (now < all->refused_until ||
+                                                    c->changes < CHANGES_MAX)))
             found = c;
     }
     return found;
@@ -272,6 +276,7 @@ enum status admin_connections_take(struct admin_connections *all,
             return status;
         c = loan->connection;
         c->user = loan;
+        c->changes += c->needs != needs;
         c->needs = needs;
         loan->era = c->era;
         handle = *db != NULL ? *db

@@ -10,6 +10,8 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#define WIDE_GAP 256 /* positions; a power of four */
+
 struct anchor {
     int64_t position; /* 0: none */
     struct uuid id;
@@ -56,6 +58,24 @@ static enum status probe(struct application *app, const char *topic,
     }
 }
 
+/* Restarts the search at the topic's end, if the client's position is past it.
+ * A source's known end may be outdated. */
+static enum status skip_to_end(struct application *app, const char *topic,
+                               int64_t *upto, int64_t *width, struct diag *diag)
+{
+    struct high_water_mark mark = {.end = *upto};
+    enum status status = STATUS_OK;
+
+    if (topic_table_source(topic) == NULL)
+        status = high_water_mark_read(app->db, app->catalog, topic, &mark,
+                                      diag);
+    if (mark.end < *upto) {
+        *upto = mark.end;
+        *width = 1;
+    }
+    return status;
+}
+
 /* Finds the last message in (floor, upto]. The gap after it can have any size,
  * so the window grows until it has a message, and the rest is bisected. */
 static enum status find_anchor(struct application *app, const char *topic,
@@ -81,6 +101,8 @@ static enum status find_anchor(struct application *app, const char *topic,
             width = (upto - floor + 1) / 2;
         else if (width <= INT64_MAX / 4)
             width *= 4;
+        if (status == STATUS_OK && anchor->position == 0 && width == WIDE_GAP)
+            status = skip_to_end(app, topic, &upto, &width, diag);
     }
     event_page_free(&page);
     return status;
