@@ -192,6 +192,7 @@ def conda_server_jobs() -> Iterator[Job]:
 def jobs(full: bool) -> Iterator[Job]:
     """Yields the long jobs first, so that the lanes finish together."""
     yield wide("check", "", partial(check, full), alone=True, tools=("lint",))
+    yield wide("compare", "", partial(script, "scripts/compare"), alone=True)
     yield Job("check-self", "", partial(script, "scripts/check --self-test"))
     yield from mutant_jobs()
     yield quick("mutants-apply", "", partial(script, "scripts/mutants --check"))
