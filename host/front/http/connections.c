@@ -35,11 +35,12 @@ struct admin_connection {
     unsigned losses; /* admin_connections.losses when it last answered */
     int64_t used_at, answered_at;
     unsigned changes; /* of `needs` since the last pause */
-    bool taken;
+    bool taken, taken_long;
 };
 
 struct waiter {
     struct waiter *next;
+    const struct admin_loan *loan;
     struct admin_connection *given;
 };
 
@@ -51,7 +52,7 @@ struct admin_connections {
     struct admin_connection *first;
     struct waiter *waiters; /* in order of arrival */
     unsigned eras, losses;
-    int64_t refused_until;
+    int64_t refused_until, reserved_until;
     bool pinging, closing;
 };
 
@@ -100,6 +101,26 @@ static void discard(struct admin_connections *all, struct admin_connection *c)
     pthread_mutex_lock(&all->mutex);
 }
 
+/* The server may refuse another connection, so slow queries must not take the
+ * last one from commands and health checks. */
+static bool may_take(const struct admin_connections *all,
+                     const struct admin_loan *loan)
+{
+    size_t others = 0;
+
+    if (loan->use != ADMIN_USE_LONG || clock_monotonic() >= all->reserved_until)
+        return true;
+    for (const struct admin_connection *c = all->first; c != NULL; c = c->next)
+        others += !c->taken_long;
+    return others > 1;
+}
+
+static void take(struct admin_connection *c, const struct admin_loan *loan)
+{
+    c->taken = true;
+    c->taken_long = loan->use == ADMIN_USE_LONG;
+}
+
 /* A waiter gets the connection directly, or a busy thread would retake it. */
 static void release(struct admin_connections *all, struct admin_connection *c,
                     bool works)
@@ -112,12 +133,15 @@ static void release(struct admin_connections *all, struct admin_connection *c,
     c->losses = all->losses;
     identify(all, c);
     c->answered_at = clock_monotonic();
-    c->taken = all->waiters != NULL;
-    if (c->taken) {
-        all->waiters->given = c;
-        all->waiters = all->waiters->next;
-        pthread_cond_broadcast(&all->given);
-    }
+    c->taken = c->taken_long = false;
+    for (struct waiter **at = &all->waiters; *at != NULL; at = &(*at)->next)
+        if (may_take(all, (*at)->loan)) {
+            take(c, (*at)->loan);
+            (*at)->given = c;
+            *at = (*at)->next;
+            pthread_cond_broadcast(&all->given);
+            return;
+        }
 }
 
 /* Also fails on a former primary that has kept its connections. */
@@ -144,6 +168,8 @@ static struct admin_connection *find_idle(const struct admin_connections *all,
     const int64_t now = clock_monotonic();
     struct admin_connection *found = NULL;
 
+    if (!may_take(all, loan))
+        return NULL;
     for (struct admin_connection *c = all->first; c != NULL; c = c->next) {
         if (c->taken)
             continue;
@@ -159,9 +185,10 @@ static struct admin_connection *find_idle(const struct admin_connections *all,
 }
 
 static struct admin_connection *await_release(struct admin_connections *all,
+                                              const struct admin_loan *loan,
                                               int64_t until)
 {
-    struct waiter self = {.given = NULL}, **at = &all->waiters;
+    struct waiter self = {.loan = loan}, **at = &all->waiters;
 
     while (*at != NULL)
         at = &(*at)->next;
@@ -184,6 +211,18 @@ static bool has_open(const struct admin_connections *all)
     return false;
 }
 
+/* The cause of another connection's loss may have hit this one too. After a
+ * pause, a ping finds a silent loss much sooner than a request would. */
+static bool is_doubtful(const struct admin_connections *all,
+                        const struct admin_connection *c,
+                        const struct admin_loan *loan)
+{
+    const int64_t now = clock_monotonic();
+
+    return c->losses != all->losses || (loan->use != ADMIN_USE_BACKGROUND &&
+                                        now - loan->ended_at >= DB_IDLE_US);
+}
+
 /* Returns NULL if the thread should open a connection. */
 static struct admin_connection *reuse(struct admin_connections *all,
                                       const struct admin_loan *loan,
@@ -194,15 +233,14 @@ static struct admin_connection *reuse(struct admin_connections *all,
         const int64_t now = clock_monotonic();
 
         if (c == NULL && now < all->refused_until && has_open(all))
-            c = await_release(all, all->refused_until);
+            c = await_release(all, loan, all->refused_until);
         else if (c == NULL && all->pinging)
-            c = await_release(all, now + AWAIT_PING_US);
+            c = await_release(all, loan, now + AWAIT_PING_US);
         if (c == NULL)
             return NULL;
-        c->taken = true;
-        /* The cause of another connection's loss may have hit this one too. */
+        take(c, loan);
         if (db_lend_is_open(c->socket) &&
-            (c->losses == all->losses || ping(all, c)))
+            (!is_doubtful(all, c, loan) || ping(all, c)))
             return c;
         discard(all, c);
     }
@@ -270,7 +308,11 @@ enum status admin_connections_take(struct admin_connections *all,
         enum status status;
 
         pthread_mutex_lock(&all->mutex);
+        if (loan->use == ADMIN_USE_BRIEF)
+            all->reserved_until = clock_monotonic() + DB_IDLE_US;
         status = obtain(all, needs, &options, loan, diag);
+        if (status == STATUS_OK)
+            take(loan->connection, loan);
         pthread_mutex_unlock(&all->mutex);
         if (status != STATUS_OK)
             return status;
@@ -303,7 +345,7 @@ void admin_connections_return(struct admin_connections *all,
     loan->connection = NULL;
     works = db_lend_end(c->db, db);
     pthread_mutex_lock(&all->mutex);
-    c->used_at = clock_monotonic();
+    loan->ended_at = c->used_at = clock_monotonic();
     release(all, c, works && (!suspect || ping(all, c)));
     pthread_mutex_unlock(&all->mutex);
 }

@@ -9,8 +9,16 @@
 
 struct admin_connections;
 
-/** One thread's use of the connections. Starts as all zero. */
+enum admin_use {
+    ADMIN_USE_BACKGROUND,
+    ADMIN_USE_BRIEF,
+    ADMIN_USE_LONG, /* leaves a connection to recent brief uses */
+};
+
+/** One thread's use of the connections. All but `use` starts as zero. */
 struct admin_loan {
+    enum admin_use use;
+    int64_t ended_at;                    /* monotonic */
     struct admin_connection *connection; /* NULL between batches */
     /* Two connections have the same era if the server cannot have been replaced
      * between them. It is never 0. */

@@ -323,6 +323,9 @@ static int start_thread(struct admin_pool *pool, struct lane *lane,
         .delay_us = (int64_t)index * OVERTAKE_US,
         .session.slot = mem_alloc(ATTEMPT_SLOT_SIZE),
         .session.connections = pool->connections,
+        .session.loan.use = lane == &pool->lanes[ADMIN_LANE_QUERY]
+                                ? ADMIN_USE_LONG
+                                : ADMIN_USE_BRIEF,
         .session.no_wait = lane == &pool->lanes[ADMIN_LANE_READ] ||
                            lane == &pool->lanes[ADMIN_LANE_LOCKED_READ],
     };

@@ -72,6 +72,23 @@ dialect.servers(function(database)
     assert.equal(200, read:response().code)
   end)
 
+  if postgres then
+    it("lets no slow query take the last connection from other requests on a full server", function()
+      app:write("handlers/slow.lua", [[return require("moontide").query "slow" { time_limit = "1m",
+        fields = { n = require("moontide").types.integer() },
+        sql = "SELECT count(*) AS n FROM pg_sleep(50)" }]])
+      local refuse = serve_as_user()
+      assert.equal(200, api:get("/readyz").code)
+      refuse()
+      for _ = 1, 3 do
+        assert.equal(200, api:get("/readyz").code)
+        api:send("GET", "/v1/queries/slow")
+        assert.equal(200, api:post(ADD, { by = 1 }).code)
+      end
+      app.db:execute(("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = '%s'"):format(user))
+    end)
+  end
+
   it("opens another connection while an unrelated table is locked", function()
     api = http.serve(app)
     api:stream "" -- keeps the first connection in use
