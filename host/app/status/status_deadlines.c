@@ -122,12 +122,30 @@ static const struct status_consumer *saga_of(const struct status_report *report,
     return NULL;
 }
 
+/* Returns a table of another program whose last rows the saga may not read yet.
+ */
+static const struct status_topic *gap_of(const struct status_report *report,
+                                         const struct status_consumer *consumer)
+{
+    for (size_t i = 0; i < report->ntopics; i++) {
+        const struct status_topic *t = &report->topics[i];
+
+        for (size_t s = 0; s < consumer->nsources; s++)
+            if (t->rule != NULL && t->mark < t->end &&
+                strcmp(t->name, consumer->sources[s].name) == 0)
+                return t;
+    }
+    return NULL;
+}
+
 /* Reports overdue deadlines, with the cause if it can be determined. */
 static void overdue_problem(const struct status_report *report,
                             const struct status_deadlines *d,
                             struct buffer *sentence)
 {
     const struct status_consumer *consumer = saga_of(report, d->type);
+    const struct status_topic *gap = consumer != NULL ? gap_of(report, consumer)
+                                                      : NULL;
 
     buffer_printf(sentence, "saga '%s' has ", d->type);
     status_word_count(sentence, d->overdue, "overdue deadline");
@@ -145,6 +163,11 @@ static void overdue_problem(const struct status_report *report,
             sentence,
             "; none fires before the messages that are already stored, and %s",
             status_problem_held_mark(report, consumer));
+    else if (gap != NULL)
+        buffer_printf(sentence,
+                      "; none fires before the rows of %s after position %lld, "
+                      "which wait behind a gap under the rule `%s`",
+                      gap->name, (long long)gap->mark, gap->rule);
     else
         buffer_append_string(sentence,
                              "; it is still processing them, or messages that "

@@ -11,6 +11,7 @@
 #include "base/telemetry/telemetry.h"
 #include "engine/core/applier.h"
 #include "engine/core/batch_target.h"
+#include "engine/core/end_readings.h"
 #include "engine/rows/checkpoint.h"
 #include "engine/rows/renewed_ids.h"
 #include "engine/rows/skipped.h"
@@ -90,9 +91,10 @@ struct consumer_fire {
     int64_t not_before; /* no poll before this consumer_time; limits the cost of
                            empty polls */
     bool yields; /* the last step fired, so the next step applies a page */
-    /* For each source: the deadline_clock before its end was last read, or 0,
-     * and whether a thread is reading it again. */
-    int64_t end_at;
+    /* For each source: its ends by deadline_clock, the clock_monotonic of the
+     * latest, and whether a thread is reading another. */
+    struct end_readings ends;
+    int64_t read_at;
     bool end_asked;
     /* The turn (fire_schedule.h): the deadlines up to `until` fire once each
      * source is applied up to its `through`. */

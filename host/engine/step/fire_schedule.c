@@ -4,6 +4,9 @@
 #include "engine/core/sources.h"
 #include "engine/step/poll_rest.h"
 
+/* While a turn waits for a mark, the end is read this often for later turns. */
+#define READ_AGAIN_US (CLOCK_SECOND / 4)
+
 void fire_poll_now(struct consumer *c)
 {
     c->fire.next_at = INT64_MIN;
@@ -46,7 +49,7 @@ void fire_allow(struct consumer *c, int64_t until)
     c->fire.not_before = 0;
     c->fire.has_turn = false;
     for (; c != NULL; c = c->sources.next)
-        c->fire.end_at = 0;
+        c->fire.ends.count = 0;
 }
 
 static bool is_allowed(const struct consumer *c, int64_t due_at)
@@ -86,13 +89,16 @@ static int64_t due_in(const struct consumer *c)
 
 static bool lacks_end(const struct consumer *c, const struct consumer *source)
 {
-    return !c->fire.has_turn && source->fire.end_at < c->fire.next_at;
+    return !c->fire.has_turn && c->fire.next_at != INT64_MIN &&
+           end_readings_find(&source->fire.ends, c->fire.next_at) == NULL;
 }
 
 bool fire_needs_end(struct consumer *source)
 {
     const struct consumer *c = sources_first(source);
 
+    if (fire_mark_wait(source) >= 0)
+        return clock_monotonic() - source->fire.read_at >= READ_AGAIN_US;
     return fire_can(c) && lacks_end(c, source) && due_in(c) <= 0;
 }
 
@@ -101,17 +107,22 @@ void fire_end_asked(struct consumer *source)
     source->fire.end_asked = true;
 }
 
-void fire_end_read(struct consumer *source, int64_t at)
-{
-    source->fire.end_at = at;
-    source->fire.end_asked = false;
-}
-
 static int64_t end_of(const struct consumer *source)
 {
     const struct high_water_mark *mark = source->sources.mark;
 
     return mark->end > mark->mark ? mark->end : mark->mark;
+}
+
+void fire_end_read(struct consumer *source, int64_t at)
+{
+    if (!fire_can(sources_first(source)))
+        return;
+    end_readings_add(&source->fire.ends,
+                     (struct end_reading){at, end_of(source)},
+                     source->sources.mark->mark);
+    source->fire.read_at = clock_monotonic();
+    source->fire.end_asked = false;
 }
 
 /* The end of another program's table falls if its last rows are deleted. */
@@ -158,14 +169,19 @@ static void begin_turn(struct consumer *c)
 
     f->until = f->allowed_until != 0 ? f->allowed_until : INT64_MAX;
     for (struct consumer *s = c; s != NULL; s = s->sources.next) {
+        const struct end_reading *reading = end_readings_find(&s->fire.ends,
+                                                              f->next_at);
+
         if (lacks_end(c, s))
             return;
-        if (s->fire.end_at < f->until)
-            f->until = s->fire.end_at;
-        s->fire.through = end_of(s);
         /* Only a deadline that is known to be due is worth a wait. */
-        only_polls |= f->next_at == INT64_MIN &&
-                      s->fire.through > s->sources.mark->mark;
+        only_polls = reading == NULL || (f->next_at == INT64_MIN &&
+                                         reading->end > s->sources.mark->mark);
+        if (only_polls)
+            break;
+        if (reading->at < f->until)
+            f->until = reading->at;
+        s->fire.through = reading->end;
     }
     for (struct consumer *s = c; only_polls && s != NULL; s = s->sources.next)
         s->fire.through = f->until = 0;

@@ -48,7 +48,7 @@ void fire_allow(struct consumer *consumer, int64_t until);
 bool fire_is_held(const struct consumer *consumer);
 
 /** Whether the host must read the end of this consumer's source, because a
- * deadline has become due since the last reading. */
+ * deadline has become due since the last reading, or waits for the mark. */
 bool fire_needs_end(struct consumer *source);
 /** Reports that a thread has been asked for that end. */
 void fire_end_asked(struct consumer *source);

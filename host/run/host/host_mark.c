@@ -127,7 +127,7 @@ static bool is_unchanged(const struct host *host,
                          const struct host_topic *topic)
 {
     return host->options.supervised && !topic->announced &&
-           !host_deadlines_need_mark(host, topic) &&
+
            high_water_mark_kind_of(topic->name) != HIGH_WATER_MARK_KINDS &&
            clock_monotonic() - topic->marked_at <
                host->app->settings->poll_max_us;

@@ -99,6 +99,21 @@ dialect.only("postgres", function(database)
       assert.same({ "unpaid" }, voided())
     end)
   end)
+
+  it("a due deadline waits behind a source's gap, and status names its rule", function()
+    app = source.new(database, { rule = 'settle = "1h", ', others = SAGA:format 'source = "table:shop",' })
+    app:add { { "paid", 1, type = "'Placed'" }, { "unpaid", 2, type = "'Placed'" } }
+    app:drain()
+    app:add { { "paid", 4, type = "'Paid'", at = 4 } }
+    app:ok("deadlines", "fire", "--all")
+    app:start "run"
+    process.wait_until(function()
+      return app:moontide("--json", "status").out:find '2 overdue deadlines[^"]*after position 2[^"]*`settle`'
+    end, 60)
+    app:add { { "other", 3, at = 3 } }
+    await_deadlines(0)
+    assert.same({ "unpaid" }, voided())
+  end)
 end)
 
 dialect.each(function(database)
