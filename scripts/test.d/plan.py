@@ -210,6 +210,7 @@ def jobs(full: bool) -> Iterator[Job]:
         yield Job("faults", f"sources {dialect}", partial(faults, "sources", dialect))
         yield Job("model", dialect, partial(model, dialect), any_build=True,
                   tier=Tier.QUICK if dialect == "sqlite" else Tier.FULL)
+    yield wide("model-sources", "", partial(script, "scripts/model --features sources"))
     yield quick("simulate", "", partial(script, "scripts/simulate"),
                 targets=("product", "simulator"))
     yield wide("every-file", "", specs.every_file_runs)
