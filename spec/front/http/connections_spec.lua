@@ -45,7 +45,7 @@ dialect.servers(function(database)
     app:write("handlers/spec.lua", (http.HANDLERS:gsub("nothing =", "skip =")))
     app:ok "reload"
     refuse()
-    process.pause(6000) -- longer than the idle time of a connection
+    process.pause(12000) -- twice the idle time of a connection, because a sample of the history may use it
     await.few_connections(setmetatable(server(), { __index = api.host }), app.db.url, 1)
     local requests = {}
     for _ = 1, 5 do
