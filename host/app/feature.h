@@ -38,7 +38,7 @@ enum feature_finding {
 struct feature_deploy {
     enum status (*phase[FEATURE_PHASES])(struct application *,
                                          const struct script *, struct diag *);
-    /** Only reads; see INSPECTIONS in app/deploy/plan.c. */
+    /** Only reads; see INSPECTIONS in app/deploy/plan/plan.c. */
     enum status (*plan[FEATURE_FINDINGS])(struct plan *, struct diag *);
     /** Writes in the transaction that claims the consumers. */
     enum status (*record)(const struct state_table *, const struct script *,

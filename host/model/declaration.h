@@ -190,7 +190,7 @@ struct declaration {
     struct fingerprint fingerprint; /* projections only */
     char version[DIGEST_LEN + 1];   /* see engine/rows/owner.h */
     /* Digest of all that the key function can read, or "". It is in no
-     * fingerprint; see app/deploy/manifest.h. */
+     * fingerprint; see app/deploy/facts/manifest.h. */
     const char *key_reach;
     /* The same without the names of locals, or "" if the key is no function of
      * the scripts. */

@@ -1,6 +1,6 @@
 #include "app/status/status_keys.h"
 
-#include "app/deploy/needed_rights.h"
+#include "app/deploy/plan/needed_rights.h"
 #include "app/status/status_word.h"
 #include "store/schema/keys.h"
 #include "store/schema/table_swap.h"

@@ -1,6 +1,6 @@
 #include "app/status/status_plan.h"
 
-#include "app/deploy/plan.h"
+#include "app/deploy/plan/plan.h"
 #include "app/status/status_word.h"
 
 static bool is_reported(const struct finding *f,

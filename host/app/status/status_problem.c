@@ -1,6 +1,6 @@
 #include "app/status/status_problem.h"
 
-#include "app/deploy/undeclared.h"
+#include "app/deploy/plan/undeclared.h"
 #include "app/status/status_declaration.h"
 #include "app/status/status_owner.h"
 #include "app/status/status_rate.h"

@@ -1,6 +1,6 @@
 #include "app/status/status_saga.h"
 
-#include "app/deploy/undeclared.h"
+#include "app/deploy/plan/undeclared.h"
 #include "app/status/status_word.h"
 #include "model/saga/saga_declared.h"
 #include "model/saga/saga_restart.h"

@@ -1,7 +1,7 @@
 #include "app/status/status_scripts.h"
 
-#include "app/deploy/script_record.h"
-#include "app/deploy/script_version.h"
+#include "app/deploy/facts/script_record.h"
+#include "app/deploy/facts/script_version.h"
 #include "app/status/status_word.h"
 #include "sql_statements.h"
 

@@ -1,7 +1,7 @@
 #include "feature/archive/archive.h"
 
-#include "app/deploy/closing.h"
-#include "app/deploy/needed_rights.h"
+#include "app/deploy/plan/closing.h"
+#include "app/deploy/plan/needed_rights.h"
 #include "app/optional_tables.h"
 #include "app/tagging.h"
 #include "feature/archive/archive_commit.h"

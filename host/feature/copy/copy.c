@@ -1,6 +1,6 @@
 #include "feature/copy/copy.h"
 
-#include "app/deploy/deploy_tables.h"
+#include "app/deploy/apply/deploy_tables.h"
 #include "app/rebuild/projection_rename.h"
 #include "app/running_hosts.h"
 #include "driver/db/url.h"

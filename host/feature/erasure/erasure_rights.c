@@ -1,6 +1,6 @@
 #include "feature/erasure/erasure_rights.h"
 
-#include "app/deploy/needed_rights.h"
+#include "app/deploy/plan/needed_rights.h"
 #include "app/optional_tables.h"
 #include "app/typed_events.h"
 #include "driver/db/shape.h"

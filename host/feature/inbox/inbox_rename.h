@@ -6,8 +6,8 @@
 #ifndef HOST_FEATURE_INBOX_INBOX_RENAME_H
 #define HOST_FEATURE_INBOX_INBOX_RENAME_H
 
-#include "app/deploy/deployment.h"
-#include "app/deploy/plan.h"
+#include "app/deploy/apply/deployment.h"
+#include "app/deploy/plan/plan.h"
 
 enum status inbox_rename_inspect(struct plan *plan,
                                  struct diag *diag) MUST_CHECK;

@@ -5,7 +5,7 @@
 #ifndef HOST_FEATURE_JOBS_JOB_TYPES_H
 #define HOST_FEATURE_JOBS_JOB_TYPES_H
 
-#include "app/deploy/plan.h"
+#include "app/deploy/plan/plan.h"
 
 /** Compares the tables and reads every waiting job, changing nothing. CONFIG
  * names the first problem. */

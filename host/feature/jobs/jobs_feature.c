@@ -1,7 +1,7 @@
 /* The hooks of this feature; see app/feature.h. */
-#include "app/deploy/contest.h"
-#include "app/deploy/deployment.h"
-#include "app/deploy/script_record.h"
+#include "app/deploy/apply/contest.h"
+#include "app/deploy/apply/deployment.h"
+#include "app/deploy/facts/script_record.h"
 #include "app/feature.h"
 #include "app/ops/ops.h"
 #include "app/tries.h"

@@ -4,7 +4,7 @@
 #ifndef HOST_FEATURE_JOBS_PLAN_JOBS_H
 #define HOST_FEATURE_JOBS_PLAN_JOBS_H
 
-#include "app/deploy/plan.h"
+#include "app/deploy/plan/plan.h"
 
 enum status plan_jobs_listeners(struct plan *plan,
                                 struct diag *diag) MUST_CHECK;

@@ -4,7 +4,7 @@
 #ifndef HOST_FEATURE_QUERY_PLAN_QUERIES_H
 #define HOST_FEATURE_QUERY_PLAN_QUERIES_H
 
-#include "app/deploy/plan.h"
+#include "app/deploy/plan/plan.h"
 
 enum status plan_queries(struct plan *plan, struct diag *diag) MUST_CHECK;
 

@@ -1,8 +1,8 @@
 #include "front/kit/test_host.h"
 
 #include "app/command/emit.h"
-#include "app/deploy/deploy_tables.h"
-#include "app/deploy/plan_apply.h"
+#include "app/deploy/apply/deploy_tables.h"
+#include "app/deploy/apply/plan_apply.h"
 #include "base/memory.h"
 #include "front/features.h"
 #include "front/kit/test_http.h"

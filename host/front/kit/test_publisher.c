@@ -1,6 +1,6 @@
 #include "front/kit/test_publisher.h"
 
-#include "app/deploy/needed_rights.h"
+#include "app/deploy/plan/needed_rights.h"
 #include "app/optional_tables.h"
 #include "feature/outbox/host_outbox.h"
 #include "feature/outbox/publishing.h"

@@ -1,8 +1,8 @@
 #include "run/host/host.h"
 
 #include "app/call_connection.h"
-#include "app/deploy/deploy_tables.h"
-#include "app/deploy/deployment.h"
+#include "app/deploy/apply/deploy_tables.h"
+#include "app/deploy/apply/deployment.h"
 #include "app/running_hosts.h"
 #include "base/memory.h"
 #include "engine/batch/pending_commit.h"

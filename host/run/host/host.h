@@ -25,10 +25,10 @@ struct host_options {
     /** This worker replaces another in a running host. Halted consumers stay
      * halted, because only a start of the whole host retries them. */
     bool replaces;
-    /** An earlier worker has deployed these scripts (app/deploy/deployment.h).
-     * This one changes no projection's table, and runs only the consumers that
-     * the scripts still own. The application is opened without
-     * APPLICATION_TABLES.
+    /** An earlier worker has deployed these scripts
+     * (app/deploy/apply/deployment.h). This one changes no projection's table,
+     * and runs only the consumers that the scripts still own. The application
+     * is opened without APPLICATION_TABLES.
      */
     bool deployed;
     /** The start has left the deployment to hosts with later scripts; it

@@ -1,7 +1,7 @@
 /* Starts, steps and frees the consumers of a host. */
 #include "app/declared_table.h"
-#include "app/deploy/consumer_rename.h"
-#include "app/deploy/deploy_tables.h"
+#include "app/deploy/apply/deploy_tables.h"
+#include "app/deploy/plan/consumer_rename.h"
 #include "app/rebuild/projection_rename.h"
 #include "app/rebuild/rebuild_run.h"
 #include "base/memory.h"

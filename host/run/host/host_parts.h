@@ -6,8 +6,8 @@
 #define HOST_RUN_HOST_HOST_PARTS_H
 
 #include "app/declared_consumer.h"
-#include "app/deploy/adoption.h"
-#include "app/deploy/deployment.h"
+#include "app/deploy/apply/adoption.h"
+#include "app/deploy/apply/deployment.h"
 #include "app/feature.h"
 #include "base/backoff.h"
 #include "engine/batch/pending_commit.h"

@@ -2,7 +2,7 @@
  * Reconnects a host. After a failover, the new primary may lack the latest
  * commits, so nothing in memory is trusted.
  */
-#include "app/deploy/deploy_tables.h"
+#include "app/deploy/apply/deploy_tables.h"
 #include "app/running_hosts.h"
 #include "driver/db/traits.h"
 #include "engine/step/checkpoint_cache.h"

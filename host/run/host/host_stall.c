@@ -1,5 +1,5 @@
-#include "app/deploy/contest.h"
-#include "app/deploy/deployment.h"
+#include "app/deploy/apply/contest.h"
+#include "app/deploy/apply/deployment.h"
 #include "engine/recovery/recovery.h"
 #include "engine/step/checkpoint_cache.h"
 #include "engine/step/fire.h"

@@ -1,7 +1,7 @@
 #include "run/host/reload.h"
 
-#include "app/deploy/deploy_tables.h"
-#include "app/deploy/plan_apply.h"
+#include "app/deploy/apply/deploy_tables.h"
+#include "app/deploy/apply/plan_apply.h"
 #include "app/tries.h"
 #include "base/log_limit.h"
 #include "driver/db/traits.h"

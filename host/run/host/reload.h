@@ -8,9 +8,9 @@
 #ifndef HOST_RUN_HOST_RELOAD_H
 #define HOST_RUN_HOST_RELOAD_H
 
-#include "app/deploy/contest.h"
-#include "app/deploy/deployment.h"
-#include "app/deploy/script_version.h"
+#include "app/deploy/apply/contest.h"
+#include "app/deploy/apply/deployment.h"
+#include "app/deploy/facts/script_version.h"
 #include "run/host/host.h"
 
 /** Freed with reload_report_free. */

@@ -1,8 +1,8 @@
 #include "run/host/start.h"
 
-#include "app/deploy/contest.h"
-#include "app/deploy/plan_apply.h"
-#include "app/deploy/plan_database.h"
+#include "app/deploy/apply/contest.h"
+#include "app/deploy/apply/plan_apply.h"
+#include "app/deploy/plan/plan_database.h"
 #include "app/installation_name.h"
 #include "base/system.h"
 

@@ -11,7 +11,7 @@
 #define HOST_RUN_SUPERVISOR_MAINTENANCE_H
 
 #include "app/config/settings.h"
-#include "app/deploy/script_record.h"
+#include "app/deploy/facts/script_record.h"
 #include "base/uuid.h"
 #include "engine/recovery/crash_record.h"
 

@@ -6,7 +6,7 @@
 #ifndef HOST_RUN_SUPERVISOR_RELOAD_FOLDERS_H
 #define HOST_RUN_SUPERVISOR_RELOAD_FOLDERS_H
 
-#include "app/deploy/script_version.h"
+#include "app/deploy/facts/script_version.h"
 #include "run/supervisor/watch.h"
 
 #include <stdbool.h>

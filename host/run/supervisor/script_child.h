@@ -6,7 +6,7 @@
 #ifndef HOST_RUN_SUPERVISOR_SCRIPT_CHILD_H
 #define HOST_RUN_SUPERVISOR_SCRIPT_CHILD_H
 
-#include "app/deploy/script_version.h"
+#include "app/deploy/facts/script_version.h"
 #include "app/ipc/channel.h"
 #include "run/supervisor/supervisor.h"
 

@@ -1,12 +1,12 @@
 /*
- * Script queue -- maintains SCRIPT_VERSIONS (app/deploy/script_record.h). The
- * loop queues each version that the host accepts or refuses, and the
+ * Script queue -- maintains SCRIPT_VERSIONS (app/deploy/facts/script_record.h).
+ * The loop queues each version that the host accepts or refuses, and the
  * maintenance thread writes it.
  */
 #ifndef HOST_RUN_SUPERVISOR_SCRIPT_QUEUE_H
 #define HOST_RUN_SUPERVISOR_SCRIPT_QUEUE_H
 
-#include "app/deploy/script_record.h"
+#include "app/deploy/facts/script_record.h"
 
 #include <pthread.h>
 

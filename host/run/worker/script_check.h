@@ -11,7 +11,7 @@
 #define HOST_RUN_WORKER_SCRIPT_CHECK_H
 
 #include "app/config/settings.h"
-#include "app/deploy/script_version.h"
+#include "app/deploy/facts/script_version.h"
 
 #include <sys/types.h>
 

@@ -1,8 +1,8 @@
 #include "app/ops/operate/op_consumers.h"
 
-#include "app/deploy/consumer_rename.h"
-#include "app/deploy/plan_consumer.h"
-#include "app/deploy/undeclared.h"
+#include "app/deploy/plan/consumer_rename.h"
+#include "app/deploy/plan/plan_consumer.h"
+#include "app/deploy/plan/undeclared.h"
 #include "app/ops/operate/op_seek.h"
 #include "app/rebuild/side_by_side.h"
 #include "app/status/status_json.h"

@@ -1,6 +1,6 @@
 #include "app/ops/operate/op_scripts.h"
 
-#include "app/deploy/plan.h"
+#include "app/deploy/plan/plan.h"
 #include "app/ipc/control.h"
 #include "base/json.h"
 

@@ -1,6 +1,6 @@
 #include "app/ops/read/read_progress.h"
 
-#include "app/deploy/manifest.h"
+#include "app/deploy/facts/manifest.h"
 #include "app/key_progress.h"
 #include "base/hash.h"
 #include "base/memory.h"

@@ -1,6 +1,6 @@
 #include "feature/erasure/copies/erasure_tables.h"
 
-#include "app/deploy/manifest.h"
+#include "app/deploy/facts/manifest.h"
 #include "app/typed_events.h"
 #include "model/typed/typed_store.h"
 #include "script/value/sql_text.h"

@@ -1,6 +1,6 @@
 #include "feature/erasure/events/erasure_checks.h"
 
-#include "app/deploy/manifest.h"
+#include "app/deploy/facts/manifest.h"
 #include "feature/erasure/events/erasure_due.h"
 #include "feature/erasure/events/json_splice.h"
 

@@ -1,5 +1,5 @@
 /* `moontide plan` -- prints what a deployment of the scripts would do. */
-#include "app/deploy/plan.h"
+#include "app/deploy/plan/plan.h"
 
 #include "front/cli/printer.h"
 #include "store/schema/schema.h"

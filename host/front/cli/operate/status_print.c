@@ -1,6 +1,6 @@
 #include "front/cli/operate/status_print.h"
 
-#include "app/deploy/script_version.h"
+#include "app/deploy/facts/script_version.h"
 #include "feature/archive/status_streams.h"
 #include "feature/inbox/status_inbox.h"
 #include "feature/jobs/status_jobs.h"

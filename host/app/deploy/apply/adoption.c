@@ -1,0 +1,177 @@
+#include "app/deploy/apply/adoption.h"
+
+#include "app/deploy/apply/claim.h"
+#include "app/deploy/facts/runners.h"
+#include "app/deploy/facts/type_change.h"
+
+enum outcome { KEPT, ADOPTED, UNEVEN };
+
+static enum status watch_absence(struct application *app,
+                                 const struct declaration *d,
+                                 const struct owner *owner,
+                                 struct adoption *adoption, bool *abandoned,
+                                 struct diag *diag)
+{
+    struct runners runners = {.any = false};
+    const struct consumer_name name = {declaration_consumer_type(d), d->name};
+    enum status status = runners_add(app, &name, &runners, diag);
+
+    if (status != STATUS_OK || runners.any ||
+        (owner_allows(owner, d->version) && !owner_is_stand_in(owner)))
+        adoption->since = 0;
+    else if (adoption->since == 0 ||
+             strcmp(owner->version, adoption->owner.version) != 0)
+        *adoption = (struct adoption){.owner = *owner,
+                                      .since = clock_monotonic()};
+    *abandoned = adoption->since != 0 &&
+                 clock_monotonic() - adoption->since >=
+                     2 * app->settings->lease_heartbeat_us;
+    return status;
+}
+
+static void await_deadlines(struct claims *all, struct claim *claim)
+{
+    const struct declaration *d = claim->declaration;
+    struct owner_awaited *awaited = &claim->awaited;
+    size_t count;
+    const struct text *names = manifest_list_read(
+        manifest_get(&all->manifest, d->name, MANIFEST_DEADLINES), &all->arena,
+        &count);
+    struct text *list = arena_alloc(&all->arena, (awaited->count + count + 1) *
+                                                     sizeof(*list));
+
+    awaited->types = memcpy(list, awaited->types,
+                            awaited->count * sizeof(*list));
+    for (size_t i = 0; i < count; i++)
+        if (!type_change_handles(d, names[i]))
+            list[awaited->count++] = names[i];
+}
+
+/* Whether the scripts may take the consumer. If so, it sets the types that they
+ * await. */
+static bool fits(struct claims *all, struct claim *claim, bool abandoned)
+{
+    const struct declaration *d = claim->declaration;
+    const struct predecessor *former = &claim->former;
+    const struct type_change change = {all->deployment->app, d, former,
+                                       &all->arena};
+    const bool later = all->release.number > former->release;
+
+    if (owner_allows(&former->owner, d->version) ||
+        owner_is_retired(&former->owner))
+        return false;
+    if (!former->known || !all->state.writable)
+        return abandoned && strncmp(former->owner.version, d->version,
+                                    FINGERPRINT_VERSION_PREFIX) == 0;
+    if (!(later || abandoned) || !predecessor_reads_same(former, d) ||
+        !predecessor_keeps_key_text(former, d) ||
+        strcmp(former->shape, d->fingerprint.part[FINGERPRINT_SHAPE]) != 0 ||
+        (!later && predecessor_has_other_key(former, d)))
+        return false;
+    claim->must_fit = true;
+    claim->awaited.types = type_change_dropped(&change, later,
+                                               &claim->awaited.count);
+    for (size_t i = 0; i < claim->awaited.count; i++)
+        if (text_equal(claim->awaited.types[i], DECLARATION_ANY_TYPE) ||
+            !type_change_applies(&change))
+            return false;
+    if (!later && type_change_applies(&change))
+        await_deadlines(all, claim);
+    return true;
+}
+
+static enum status adopt(const struct deployment *deployment,
+                         const struct declaration *d, const struct owner *seen,
+                         bool abandoned, enum outcome *outcome,
+                         struct diag *diag)
+{
+    struct db *db = deployment->app->db;
+    struct claims all = {.deployment = deployment};
+    enum status status = claims_begin(&all, d, 1, diag);
+    struct claim *claim = all.list;
+
+    if (status == STATUS_OK && strcmp(claim->version, d->version) == 0 &&
+        strcmp(claim->former.owner.version, seen->version) == 0 &&
+        fits(&all, claim, abandoned)) {
+        status = claims_take(&all, diag);
+        if (status == STATUS_OK)
+            status = db_commit(db, NULL, diag);
+        if (status == STATUS_OK)
+            *outcome = claim->uneven ? UNEVEN : ADOPTED;
+    }
+    db_rollback(db);
+    if (*outcome == UNEVEN)
+        *diag = all.why;
+    claims_free(&all);
+    return status == STATUS_CONFLICT ? STATUS_OK : status;
+}
+
+static enum status record_stop(struct application *app,
+                               const struct declaration *d,
+                               struct adoption *adoption, const char *reason,
+                               struct diag *diag)
+{
+    enum status status = db_begin(app->db, diag);
+
+    if (status == STATUS_OK)
+        status = owner_await(app->db, app->catalog, adoption->owner.consumer_id,
+                             reason, diag);
+    if (status == STATUS_OK)
+        status = db_commit(app->db, NULL, diag);
+    db_rollback(app->db);
+    if (status == STATUS_OK && !adoption->logged)
+        log_write(&app->log, LOG_WARN, &(struct log_about){.consumer = d->name},
+                  "has stopped: %s", reason != NULL ? reason : OWNER_ABANDONED);
+    adoption->logged |= status == STATUS_OK;
+    return status;
+}
+
+enum status adoption_try(struct application *app, const struct declaration *d,
+                         struct adoption *adoption, struct diag *diag)
+{
+    const struct deployment deployment = {.app = app, .script = app->script};
+    const struct consumer_name name = {declaration_consumer_type(d), d->name};
+    struct claims known = {.deployment = &deployment};
+    struct claim claim = {.declaration = d};
+    enum outcome outcome = KEPT;
+    struct moves moves;
+    bool abandoned = false;
+    struct diag why;
+    enum status status = claims_read(&known, diag);
+
+    if (status == STATUS_OK)
+        status = predecessor_read(&known.state, &known.manifest, &name,
+                                  &known.arena, &claim.former, diag);
+    if (status == STATUS_OK)
+        status = watch_absence(app, d, &claim.former.owner, adoption,
+                               &abandoned, diag);
+    /* The lock would disturb the owner's hosts, so it is taken only for a
+     * likely claim. */
+    if (status == STATUS_OK && fits(&known, &claim, abandoned)) {
+        /* Only a deployment changes both sides of a move at once. */
+        status = claims_find_moves(&known, &moves, diag);
+        if (status == STATUS_OK && !moves_involve(&moves, d->name, TEXT_NONE))
+            status = adopt(&deployment, d, &claim.former.owner, abandoned,
+                           &outcome, diag);
+    }
+    claims_free(&known);
+    if (outcome == UNEVEN)
+        why = *diag;
+    if (outcome == ADOPTED)
+        log_write(&app->log, LOG_WARN, &(struct log_about){.consumer = d->name},
+                  "%s; continuing with this host's code%s",
+                  known.release.number > claim.former.release &&
+                          claim.former.known
+                      ? "earlier scripts owned it"
+                      : "no host runs the code that was deployed last",
+                  claim.awaited.count > 0
+                      ? " until an event arrives that only that code handles"
+                      : "");
+    else if (status == STATUS_OK && abandoned)
+        status = record_stop(app, d, adoption,
+                             outcome == UNEVEN ? why.message : NULL, diag);
+    if (status != STATUS_OK || outcome != UNEVEN)
+        return status;
+    *diag = why;
+    return STATUS_REFUSED;
+}

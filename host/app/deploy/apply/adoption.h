@@ -1,0 +1,29 @@
+/*
+ * Adoption -- lets a running host claim a consumer that other scripts own, if
+ * that is safe without an operator. Later scripts claim it at once. Others wait
+ * until no instance has run it for two heartbeats, and need the same key and
+ * tables.
+ */
+#ifndef HOST_APP_DEPLOY_APPLY_ADOPTION_H
+#define HOST_APP_DEPLOY_APPLY_ADOPTION_H
+
+#include "app/application.h"
+#include "engine/rows/owner.h"
+
+/** What adoption_try has seen of one consumer. Initially zero. */
+struct adoption {
+    struct owner owner;
+    /* monotonic time since which no instance has run the consumer, or 0 */
+    int64_t since;
+    bool logged;
+};
+
+/** Call it repeatedly for a consumer that this host may not run. If no host
+ * can, the consumer is recorded as abandoned (owner_await). REFUSED while its
+ * former scripts must bring its partitions to one position. */
+enum status adoption_try(struct application *app,
+                         const struct declaration *declaration,
+                         struct adoption *adoption,
+                         struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,362 @@
+#include "app/deploy/apply/claim.h"
+
+#include "app/archived_reads.h"
+#include "app/deploy/apply/undelivered_rekey.h"
+#include "app/deploy/facts/added_sources.h"
+#include "app/deploy/facts/runners.h"
+#include "app/deploy/facts/type_change.h"
+#include "app/rebuild/side_by_side.h"
+#include "engine/rows/checkpoint.h"
+#include "model/saga/saga_declared.h"
+
+static struct consumer_name name_of(const struct declaration *d)
+{
+    return (struct consumer_name){declaration_consumer_type(d), d->name};
+}
+
+/* Chooses the script version that owns the consumer. Older versions keep the
+ * consumer while the declaration cannot run: during a side-by-side rebuild, or
+ * while sagas need a step that the declaration lacks. The latter lets both
+ * versions run, which two key functions must never do. */
+static enum status choose_version(struct application *app,
+                                  const struct claim *claim,
+                                  const char **version, struct diag *diag)
+{
+    const struct declaration *d = claim->declaration;
+    const struct predecessor *former = &claim->former;
+    struct buffer missing = BUFFER_EMPTY;
+    struct shadow shadow = shadow_step_of(app, d->name);
+    bool waits = false;
+    enum status status = STATUS_OK;
+
+    if (declaration_is_projection(d)) {
+        status = shadow_read(&shadow, diag);
+        waits = status == STATUS_OK && side_by_side_defers(&shadow, d);
+    } else if (!predecessor_has_other_key(former, d)) {
+        status = saga_declared_inspect(app->db, app->catalog, d, &missing,
+                                       diag);
+        waits = missing.len > 0;
+    }
+    *version = waits ? OWNER_ANY : d->version;
+    buffer_free(&missing);
+    shadow_free(&shadow);
+    return status;
+}
+
+static enum status lock(struct claims *all, struct claim *claim, bool *locked,
+                        struct diag *diag)
+{
+    struct application *app = all->deployment->app;
+    const struct declaration *d = claim->declaration;
+    const struct consumer_name name = name_of(d);
+    const struct owner *owner = &claim->former.owner;
+    const char *version;
+    enum status status = predecessor_read(&all->state, &all->manifest, &name,
+                                          &all->arena, &claim->former, diag);
+
+    claim->version[0] = '\0';
+    if (status != STATUS_OK || owner->consumer_id[0] == '\0' ||
+        strcmp(owner->version, d->version) == 0)
+        return status;
+    status = choose_version(app, claim, &version, diag);
+    if (status != STATUS_OK || strcmp(owner->version, version) == 0)
+        return status;
+    memcpy(claim->version, version, strlen(version) + 1);
+    *locked = true;
+    /* Checkpoints are locked before leases, as in a batch. */
+    return checkpoint_lock_all(app->db, app->catalog, owner->consumer_id, diag);
+}
+
+static enum status read_manifest(struct claims *all, struct diag *diag)
+{
+    enum status status = manifest_read(&all->state, &all->arena, &all->manifest,
+                                       diag);
+
+    return status == STATUS_OK ? release_read(&all->state, &all->manifest,
+                                              all->deployment->script,
+                                              &all->arena, &all->release, diag)
+                               : status;
+}
+
+enum status claims_read(struct claims *all, struct diag *diag)
+{
+    struct application *app = all->deployment->app;
+    enum status status = state_table_open(&all->state, app->db, app->catalog,
+                                          &app->settings->names, diag);
+
+    return status == STATUS_OK ? read_manifest(all, diag) : status;
+}
+
+enum status claims_begin(struct claims *all, const struct declaration *list,
+                         size_t count, struct diag *diag)
+{
+    struct application *app = all->deployment->app;
+    bool locked = false;
+    enum status status = state_table_open(&all->state, app->db, app->catalog,
+                                          &app->settings->names, diag);
+
+    all->list = arena_alloc_zero(&all->arena, (count + 1) * sizeof(*all->list));
+    all->count = count;
+    if (status == STATUS_OK)
+        status = db_begin(app->db, diag);
+    /* Another deployment may have ended during the wait for the locks. */
+    for (int pass = 0; status == STATUS_OK && pass <= (int)locked; pass++) {
+        status = read_manifest(all, diag);
+        for (size_t i = 0; status == STATUS_OK && i < count; i++) {
+            all->list[i].declaration = &list[i];
+            status = lock(all, &all->list[i], &locked, diag);
+        }
+    }
+    return status;
+}
+
+static struct type_change types_of(struct claims *all,
+                                   const struct claim *claim)
+{
+    return (struct type_change){all->deployment->app, claim->declaration,
+                                &claim->former, &all->arena};
+}
+
+/* Stores the projection's new types or sources in its fingerprint. */
+static enum status keep_read_models(struct claims *all,
+                                    const struct claim *claim,
+                                    struct diag *diag)
+{
+    struct application *app = all->deployment->app;
+    const struct declaration *d = claim->declaration;
+    const struct consumer_name name = name_of(d);
+    const struct type_change change = types_of(all, claim);
+    char text[FINGERPRINT_MAX + 1];
+    struct fingerprint before;
+    struct consumer_row row;
+    bool harmless = false;
+    enum status status = registry_read(app->db, app->catalog, &name, &row,
+                                       diag);
+
+    if (status != STATUS_OK ||
+        fingerprint_compare(registry_fingerprint(&row), &d->fingerprint)
+                .verdict != FINGERPRINT_CHANGED)
+        return status;
+    harmless = added_sources_explain(&change, &row, &before);
+    if (!harmless)
+        status = type_change_is_harmless(&change, &row, &before, &harmless,
+                                         diag);
+    if (status != STATUS_OK)
+        return status;
+    if (!harmless || !fingerprint_rename(registry_fingerprint(&row), &before,
+                                         &d->fingerprint, text))
+        return diag_set(diag, STATUS_CONFLICT,
+                        "projection '%s' has passed an event of a changed type",
+                        d->name);
+    return registry_fingerprint_set(app->db, app->catalog, &row, text, diag);
+}
+
+/* Only hosts that still run have passed the latest events. */
+static enum status settle_types(struct claims *all, const struct claim *claim,
+                                struct diag *diag)
+{
+    struct application *app = all->deployment->app;
+    const struct type_change change = types_of(all, claim);
+    bool passes = false;
+    enum status status = STATUS_OK;
+
+    if (declaration_is_projection(claim->declaration))
+        return claim->must_fit ? keep_read_models(all, claim, diag) : STATUS_OK;
+    if (type_change_applies(&change))
+        status = runners_are_working(app, claim->declaration, &passes, diag);
+    return status == STATUS_OK && passes ? type_change_settle(&change, diag)
+                                         : status;
+}
+
+/* The former scripts keep the consumer, but must not pass the types that the
+ * new ones add. They stop before the first such event, which also brings the
+ * partitions to one position. */
+static enum status reserve_types(struct claims *all, const struct claim *claim,
+                                 struct diag *diag)
+{
+    struct application *app = all->deployment->app;
+    const struct consumer_name name = name_of(claim->declaration);
+    const struct type_change change = types_of(all, claim);
+    struct owner owner = claim->former.owner;
+    struct owner_awaited awaited = {.count = 0};
+    enum status status = STATUS_OK;
+
+    if (strlen(owner.version) == DIGEST_LEN && !owner_is_stand_in(&owner))
+        status = type_change_added(&change, &awaited, diag);
+    if (status != STATUS_OK || awaited.count == 0)
+        return status;
+    owner_mark_stand_in(owner.version);
+    status = owner_awaited_write(&all->state, owner.consumer_id, &awaited,
+                                 diag);
+    if (status == STATUS_OK)
+        status = owner_write(app->db, app->catalog, owner.consumer_id,
+                             owner.version, true, diag);
+    return status == STATUS_OK
+               ? deployment_fence(all->deployment, &name, true, diag)
+               : status;
+}
+
+static enum status take(struct claims *all, struct claim *claim,
+                        struct diag *diag)
+{
+    const struct deployment *deployment = all->deployment;
+    struct application *app = deployment->app;
+    const struct consumer_name name = name_of(claim->declaration);
+    const struct owner *owner = &claim->former.owner;
+    const struct key_change change = {app, deployment->script,
+                                      claim->declaration, &claim->former,
+                                      deployment->accept};
+    bool rekeys = false;
+    enum status status;
+
+    if (strcmp(claim->version, OWNER_ANY) == 0)
+        return owner_write(app->db, app->catalog, owner->consumer_id, OWNER_ANY,
+                           true, diag);
+    status = key_change_detect(&change, &rekeys, diag);
+    if (status == STATUS_OK && rekeys)
+        status = key_change_check(&change, diag);
+    claim->uneven = status == STATUS_REFUSED && key_change_is_indirect(&change);
+    if (claim->uneven) {
+        all->why = *diag;
+        return reserve_types(all, claim, diag);
+    }
+    if (status == STATUS_OK && rekeys)
+        status = key_change_prepare(&change, diag);
+    if (status == STATUS_OK && rekeys)
+        status = undelivered_rekey_all(&change, &all->state, diag);
+    /* Without a former key function, each partition settles alone, which a new
+     * key does not allow. */
+    if (status == STATUS_OK && (!rekeys || claim->former.own_key))
+        status = settle_types(all, claim, diag);
+    if (status == STATUS_OK &&
+        (claim->awaited.count > 0 || owner_is_stand_in(owner)))
+        status = owner_awaited_write(&all->state, owner->consumer_id,
+                                     &claim->awaited, diag);
+    if (claim->awaited.count > 0)
+        owner_mark_stand_in(claim->version);
+    if (status == STATUS_OK)
+        status = owner_write(app->db, app->catalog, owner->consumer_id,
+                             claim->version, true, diag);
+    /* Two key functions must never run at the same time, and unsaved progress
+     * may have passed an event of a projection's new type. */
+    return status == STATUS_OK
+               ? deployment_fence(deployment, &name, rekeys || claim->must_fit,
+                                  diag)
+               : status;
+}
+
+static enum status record_claim(struct claims *all, const struct claim *claim,
+                                struct diag *diag)
+{
+    const struct declaration *d = claim->declaration;
+    const bool stays = claim->version[0] == '\0' &&
+                       claim->former.release > all->release.number;
+    enum status status = STATUS_OK;
+
+    if (claim->uneven ||
+        manifest_get(&all->manifest, d->name, CLAIM_UNEVEN) != NULL)
+        status = manifest_put(
+            &all->state, &all->manifest,
+            &(struct state_row){d->name, CLAIM_UNEVEN,
+                                claim->uneven ? "true" : "false"},
+            diag);
+    if (status == STATUS_OK)
+        status = archived_reads_note(&all->state, d, diag);
+    if (status != STATUS_OK || claim->uneven)
+        return status;
+    return manifest_put(
+        &all->state, &all->manifest,
+        &(struct state_row){d->name, MANIFEST_FACTS,
+                            predecessor_facts(d,
+                                              stays ? claim->former.release
+                                                    : all->release.number,
+                                              &all->arena)},
+        diag);
+}
+
+/* Whether the entries of a name are to describe these scripts. */
+static bool is_recorded(const struct claims *all, const char *name)
+{
+    for (size_t i = 0; i < all->count; i++)
+        if (strcmp(all->list[i].declaration->name, name) == 0)
+            return !all->list[i].uneven;
+    return all->whole;
+}
+
+enum status claims_take(struct claims *all, struct diag *diag)
+{
+    const struct manifest next = manifest_describe(all->deployment->script,
+                                                   &all->arena);
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < all->count; i++) {
+        if (all->list[i].version[0] != '\0')
+            status = take(all, &all->list[i], diag);
+        if (status == STATUS_OK)
+            status = record_claim(all, &all->list[i], diag);
+    }
+    for (size_t i = 0; status == STATUS_OK && i < next.count; i++)
+        if (is_recorded(all, next.entries[i].name))
+            status = manifest_put(&all->state, &all->manifest, &next.entries[i],
+                                  diag);
+    return status;
+}
+
+enum status claims_find_moves(struct claims *all, struct moves *moves,
+                              struct diag *diag)
+{
+    *moves = (struct moves){.app = all->deployment->app,
+                            .script = all->deployment->script,
+                            .state = &all->state,
+                            .manifest = &all->manifest,
+                            .arena = &all->arena,
+                            .release = all->release};
+    return moves_find(moves, diag);
+}
+
+enum status claims_lock_moves(struct claims *all, struct moves *m,
+                              struct diag *diag)
+{
+    enum status status = claims_find_moves(all, m, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < 2 * m->count; i++) {
+        const struct party *p = i % 2 ? m->list[i / 2].to : m->list[i / 2].from;
+
+        if (p->row.exists)
+            status = checkpoint_lock_all(m->app->db, m->app->catalog, p->row.id,
+                                         diag);
+    }
+    if (status != STATUS_OK || m->count == 0)
+        return status;
+    /* Another host may have made the same moves during the wait. */
+    status = read_manifest(all, diag);
+    return status == STATUS_OK ? claims_find_moves(all, m, diag) : status;
+}
+
+void claims_free(struct claims *all)
+{
+    arena_free(&all->arena);
+}
+
+enum status claim_types(const struct deployment *deployment,
+                        const struct declaration *d, struct diag *diag)
+{
+    struct claims all = {.deployment = deployment};
+    enum status status = claims_begin(&all, d, 1, diag);
+
+    all.list->must_fit = true;
+    /* It continues instead of being rebuilt side by side. */
+    if (strcmp(all.list->version, OWNER_ANY) == 0)
+        memcpy(all.list->version, d->version, strlen(d->version) + 1);
+    if (status == STATUS_OK)
+        status = release_number(&all.state, deployment->script,
+                                deployment->script != deployment->app->script,
+                                &all.release, diag);
+    if (status == STATUS_OK)
+        status = claims_take(&all, diag);
+    if (status == STATUS_OK)
+        status = db_commit(deployment->app->db, NULL, diag);
+    db_rollback(deployment->app->db);
+    claims_free(&all);
+    return status;
+}

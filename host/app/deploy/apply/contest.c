@@ -1,0 +1,207 @@
+#include "app/deploy/apply/contest.h"
+
+#include "app/deploy/apply/claim.h"
+#include "app/deploy/facts/runners.h"
+#include "app/deploy/facts/script_record.h"
+#include "app/deploy/plan/consumer_rename.h"
+#include "app/feature.h"
+#include "app/rebuild/side_by_side.h"
+
+/* The declarations of the running scripts that another version owns. */
+struct contest_rivals {
+    const char *kind, *name; /* of the first one */
+    size_t count;
+    struct runners runners;
+    /* A projection that these scripts can own again only after a rollback. It
+     * is not counted among the rivals. */
+    const struct declaration *switched;
+};
+
+void contest_count_rival(struct contest_rivals *rivals, const char *kind,
+                         const char *name)
+{
+    if (rivals->count++ > 0)
+        return;
+    rivals->kind = kind;
+    rivals->name = name;
+}
+
+static enum status add_rival(struct application *app,
+                             const struct declaration *d,
+                             struct contest_rivals *rivals, struct diag *diag)
+{
+    const struct consumer_name name = {declaration_consumer_type(d), d->name};
+    struct shadow shadow = shadow_step_of(app, d->name);
+    struct arena arena = ARENA_EMPTY;
+    const char *successor = NULL;
+    struct owner owner;
+    enum status status = owner_read(app->db, app->catalog, &name, &owner, diag);
+
+    if (status == STATUS_OK && declaration_is_projection(d))
+        status = shadow_read(&shadow, diag);
+    else if (status == STATUS_OK && owner.consumer_id[0] == '\0')
+        status = consumer_rename_successor(app, app->script, d, &arena,
+                                           &successor, diag);
+    if (status == STATUS_OK && side_by_side_defers(&shadow, d) &&
+        side_by_side_is_previous(&shadow, d)) {
+        rivals->switched = d;
+    } else if (status == STATUS_OK && !owner_allows(&owner, d->version)) {
+        contest_count_rival(rivals, declaration_consumer_type(d), d->name);
+        status = runners_add(app, &name, &rivals->runners, diag);
+    } else if (status == STATUS_OK &&
+               (owner_is_stand_in(&owner) || successor != NULL)) {
+        contest_count_rival(rivals, declaration_consumer_type(d), d->name);
+    }
+    shadow_free(&shadow);
+    arena_free(&arena);
+    return status;
+}
+
+static void write_note(const struct contest_rivals *rivals,
+                       struct contest *contest)
+{
+    bool takes = contest->verdict == CONTEST_TAKE;
+    struct buffer note = BUFFER_EMPTY;
+
+    if (rivals->count > 0) {
+        buffer_printf(&note, "%s %s '%s'",
+                      takes ? "took back" : "other hosts run", rivals->kind,
+                      rivals->name);
+        if (rivals->count > 1)
+            buffer_printf(&note, " (and %zu more)", rivals->count - 1);
+        buffer_append_string(
+            &note, takes ? " from a later deployment"
+                         : " with scripts that were deployed later; to go back "
+                           "to this host's scripts, run `moontide reload "
+                           "--accept`");
+    }
+    if (rivals->switched != NULL)
+        buffer_printf(
+            &note,
+            "%sprojection '%s' is not in effect, because its scripts "
+            "match the table from before its side-by-side rebuild; to "
+            "use them, run `moontide rebuild %s` with --rollback or "
+            "--side-by-side",
+            note.len > 0 ? "; " : "", rivals->switched->name,
+            rivals->switched->name);
+    text_clean(buffer_text(&note), contest->note, sizeof(contest->note));
+    buffer_free(&note);
+}
+
+/* A killed host keeps its lease for a while, so only a heartbeat proves that a
+ * host is alive. */
+static enum contest_verdict judge(const struct application *app,
+                                  const struct runners *runners,
+                                  struct contest *contest)
+{
+    if (contest->since == 0) {
+        contest->since = clock_monotonic();
+        contest->heartbeat = runners->heartbeat;
+    }
+    if (runners->heartbeat > contest->heartbeat)
+        return CONTEST_LEAVE;
+    return runners->any &&
+                   clock_monotonic() - contest->since < runners_silence(app)
+               ? CONTEST_WAIT
+               : CONTEST_TAKE;
+}
+
+enum status contest_reload(struct application *app, bool force,
+                           struct contest *contest, struct diag *diag)
+{
+    size_t count, leased;
+    const struct declaration *list = script_declarations(app->script, &count);
+    struct contest_rivals rivals = {.count = 0};
+    bool alone = true;
+    enum status status = db_begin_read(app->db, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        status = add_rival(app, &list[i], &rivals, diag);
+    leased = rivals.count;
+    FEATURE_EACH (f, app->settings, status == STATUS_OK)
+        if (f->deploy.rivals != NULL)
+            status = f->deploy.rivals(app, &rivals, diag);
+    /* No lease tells whether the hosts of the features' rivals are gone. */
+    if (status == STATUS_OK && rivals.count > leased)
+        status = script_record_is_alone(app, app->script, &alone, diag);
+    db_rollback(app->db);
+    if (status != STATUS_OK)
+        return status;
+    if (rivals.count == 0 || (!alone && !force))
+        contest->verdict = CONTEST_LEAVE;
+    else
+        contest->verdict = force ? CONTEST_TAKE
+                                 : judge(app, &rivals.runners, contest);
+    write_note(&rivals, contest);
+    return STATUS_OK;
+}
+
+/* Adds the instances that run a consumer for a later release. */
+static enum status add_later(struct claims *known, const struct declaration *d,
+                             struct runners *runners, bool *awaits,
+                             struct diag *diag)
+{
+    const struct consumer_name name = {declaration_consumer_type(d), d->name};
+    const char *uneven = manifest_get(&known->manifest, d->name, CLAIM_UNEVEN);
+    struct predecessor former;
+    enum status status = predecessor_read(&known->state, &known->manifest,
+                                          &name, &known->arena, &former, diag);
+
+    if (status == STATUS_OK && owner_allows(&former.owner, d->version))
+        *awaits |= uneven != NULL && strcmp(uneven, "true") == 0;
+    else if (status == STATUS_OK && former.release > known->release.number)
+        status = runners_add(known->deployment->app, &name, runners, diag);
+    return status;
+}
+
+/* Sets *found if a deployment has renamed the consumer, and ended before its
+ * claim. These scripts must still start, because the others may be refused
+ * until a consumer has caught up. */
+static enum status find_unclaimed_rename(struct claims *known,
+                                         const struct declaration *d,
+                                         bool *found, struct diag *diag)
+{
+    struct application *app = known->deployment->app;
+    const char *successor = NULL;
+    enum status status;
+
+    if (declaration_is_projection(d) || known->release.number == 0)
+        return STATUS_OK;
+    status = consumer_rename_successor(app, app->script, d, &known->arena,
+                                       &successor, diag);
+    for (size_t i = 0; successor != NULL && i < d->nrenamed_from; i++)
+        if (text_equal(d->renamed_from[i], text_of(successor)))
+            successor = NULL;
+    *found |= successor != NULL &&
+              release_of_name(&known->manifest, successor) ==
+                  known->release.number;
+    return status;
+}
+
+enum status contest_start(struct application *app, bool levels,
+                          struct contest *contest, struct diag *diag)
+{
+    const struct deployment deployment = {.app = app, .script = app->script};
+    struct claims known = {.deployment = &deployment};
+    struct runners runners = {.any = false};
+    size_t count;
+    const struct declaration *list = script_declarations(app->script, &count);
+    bool followed = false, awaits = false;
+    enum status status = claims_read(&known, diag);
+    const bool older = known.release.number > 0 &&
+                       known.release.number < known.release.newest;
+
+    for (size_t i = 0; status == STATUS_OK && older && i < count; i++)
+        status = add_later(&known, &list[i], &runners, &awaits, diag);
+    if (status == STATUS_OK && older && !runners.any)
+        status = release_is_followed(app, &known.release, &followed, diag);
+    for (size_t i = 0; status == STATUS_OK && !older && i < count; i++)
+        status = find_unclaimed_rename(&known, &list[i], &followed, diag);
+    contest->levels = levels && awaits;
+    contest->verdict = followed || contest->levels
+                           ? CONTEST_LEAVE
+                           : judge(app, &runners, contest);
+    contest->newest = known.release.newest;
+    claims_free(&known);
+    return status;
+}

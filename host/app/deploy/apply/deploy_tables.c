@@ -1,0 +1,294 @@
+#include "app/deploy/apply/deploy_tables.h"
+
+#include "app/declared_table.h"
+#include "app/deploy/plan/closing.h"
+#include "app/deploy/plan/contracts.h"
+#include "app/deploy/plan/needed_rights.h"
+#include "app/feature.h"
+#include "app/optional_tables.h"
+#include "app/rebuild/old_rows.h"
+#include "app/rebuild/projection_rename.h"
+#include "app/rebuild/side_by_side.h"
+#include "app/rebuild/table_setup.h"
+#include "app/tagging.h"
+#include "app/typed_events.h"
+#include "driver/net/http_client.h"
+#include "engine/rows/former.h"
+#include "script/value/sql_text.h"
+#include "store/schema/statistics.h"
+#include "store/topic/read_model_topic.h"
+
+static bool has_shape_of(const struct script *previous,
+                         const struct declaration *declaration)
+{
+    size_t count = 0;
+    const struct declaration *list = previous != NULL
+                                         ? script_declarations(previous, &count)
+                                         : NULL;
+
+    for (size_t i = 0; i < count; i++)
+        if (strcmp(list[i].name, declaration->name) == 0)
+            return strcmp(list[i].fingerprint.part[FINGERPRINT_SHAPE],
+                          declaration->fingerprint.part[FINGERPRINT_SHAPE]) ==
+                   0;
+    return false;
+}
+
+enum status deploy_tables_inspect(const struct deploy_tables *t,
+                                  const struct declaration *d, bool *creates,
+                                  struct diag *diag)
+{
+    bool skips = false;
+    enum status status;
+
+    *creates = false;
+    if (t->exist || has_shape_of(t->previous, d))
+        return STATUS_OK;
+    status = declared_table_on_change(t->app, d, &skips, diag);
+    if (status == STATUS_OK && !skips)
+        status = side_by_side_read_defers(t->app, d, &skips, diag);
+    if (status != STATUS_OK || skips)
+        return status;
+    *creates = true;
+    return d->kind == DECLARATION_PROJECTION
+               ? declared_table_check(t->app, d, creates, diag)
+               : STATUS_OK;
+}
+
+static enum status inspect_projection(const struct deploy_tables *t,
+                                      const struct declaration *d,
+                                      struct old_rows *found, bool *creates,
+                                      struct diag *diag)
+{
+    enum status status;
+
+    /* This is a replacement worker; a later deployment may have changed the
+     * table. */
+    if (t->previous == t->script)
+        return STATUS_OK;
+    status = old_rows_check(t->app, t->script, d, found, diag);
+    return status == STATUS_OK && !found->renamed
+               ? deploy_tables_inspect(t, d, creates, diag)
+               : status;
+}
+
+static enum status locate(const struct declaration *d, enum status status,
+                          struct diag *diag)
+{
+    return status != STATUS_OK && d != NULL
+               ? diag_wrap(diag, "%s:%d", d->file, d->line)
+               : status;
+}
+
+/* The tables that the scripts require, or that their files name. */
+static table_bits host_tables(const struct table_setup *setup)
+{
+    const struct names *names = &setup->app->settings->names;
+    table_bits tables = needed_rights_tables(setup->app, setup->script);
+
+    for (size_t i = 0; i < setup->count; i++) {
+        const struct text sql = setup->items[i].declaration->tables_sql;
+
+        for (enum table_id id = TABLE_FIRST_OPTIONAL; id < TABLE_COUNT; id++)
+            if (sql.len > 0 && sql_text_names(sql, names->table[id]))
+                tables |= TABLE_BIT(id);
+    }
+    return tables;
+}
+
+/* A starting host retries a rename with its projection. A side-by-side reader
+ * of the topic cannot wait, because its source would count as changed. */
+static bool may_defer_renames(const struct plan *plan)
+{
+    size_t count;
+    const struct declaration *list;
+
+    if (plan == NULL || plan->occasion != PLAN_START)
+        return false;
+    list = script_declarations(plan->script, &count);
+    for (const struct declaration *d = list; d < list + count; d++)
+        for (size_t i = 0; d->side_by_side && i < d->nsources; i++) {
+            const char *read = read_model_topic_projection(d->sources[i]);
+
+            if (read != NULL && plan_has(plan, CHANGE_RENAMED, read))
+                return false;
+        }
+    return plan_has(plan, CHANGE_RENAMED, NULL);
+}
+
+static enum status run_setup(struct deploy_tables *t,
+                             const struct table_setup_item *items, size_t count,
+                             struct diag *diag)
+{
+    const bool creates = !t->exist && t->app->settings->schema_create;
+    struct table_setup setup = {.app = t->app,
+                                .script = t->script,
+                                .items = items,
+                                .count = count,
+                                .typed = creates,
+                                .renames = t->plan != NULL,
+                                .defers = may_defer_renames(t->plan)};
+    enum status status;
+
+    if (creates && !t->app->tables_surveyed)
+        setup.host_tables = host_tables(&setup);
+    status = table_setup_run(&setup, diag);
+    t->committed = status == STATUS_OK;
+    if (setup.failed != NULL &&
+        (status == STATUS_REFUSED || status == STATUS_FAILED)) {
+        diag->status = STATUS_REFUSED;
+        status = diag_wrap(diag, "on_change");
+    }
+    return locate(setup.failed, status, diag);
+}
+
+/* Prepares the first `ntyped` listeners of typed events, and `list`. */
+static enum status prepare_declared(struct deploy_tables *t, size_t ntyped,
+                                    const struct declaration *list,
+                                    size_t count, struct diag *diag)
+{
+    const size_t total = ntyped + count;
+    struct arena arena = ARENA_EMPTY;
+    struct table_setup_item *items = arena_alloc_zero(
+        &arena, (total + 1) * sizeof(*items));
+    struct old_rows *found = arena_alloc_zero(&arena,
+                                              (total + 1) * sizeof(*found));
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < total; i++) {
+        const struct declaration *d = i < ntyped
+                                          ? &script_event_types(t->script)
+                                                 ->listeners[i]
+                                          : &list[i - ntyped];
+
+        items[i].declaration = d;
+        items[i].tried = t->plan != NULL &&
+                         d->kind == DECLARATION_SQL_PROJECTION &&
+                         plan_has(t->plan, CHANGE_REBUILD, d->name);
+        if (declaration_is_projection(d))
+            status = inspect_projection(t, d, &found[i], &items[i].creates,
+                                        diag);
+        else
+            items[i].creates = !t->exist;
+        status = locate(d, status, diag);
+    }
+    if (status == STATUS_OK)
+        status = run_setup(t, items, total, diag);
+    for (size_t i = 0; status == STATUS_OK && i < total; i++)
+        if (found[i].returns)
+            status = old_rows_subscribe(t->app, items[i].declaration, &found[i],
+                                        diag);
+    arena_free(&arena);
+    return status;
+}
+
+enum status deploy_tables_restore(struct application *app,
+                                  const struct declaration *d, bool *lost,
+                                  struct diag *diag)
+{
+    const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
+    struct deploy_tables tables = {.app = app, .script = app->script};
+    const char *successor = NULL;
+    struct arena arena = ARENA_EMPTY;
+    struct consumer_row row;
+    enum status status = db_begin_read(app->db, diag);
+
+    if (status == STATUS_OK)
+        status = registry_read(app->db, app->catalog, &name, &row, diag);
+    if (status == STATUS_OK && !row.exists)
+        status = former_read(app->db, app->catalog, d->name, &arena, &successor,
+                             diag);
+    db_rollback(app->db);
+    *lost = status == STATUS_OK && !row.exists && successor == NULL;
+    arena_free(&arena);
+    if (!*lost)
+        return status;
+    status = projection_rename(app, app->script, diag);
+    return status == STATUS_OK ? prepare_declared(&tables, 0, d, 1, diag)
+                               : status;
+}
+
+static enum status prepare_call_keys(struct application *app, struct diag *diag)
+{
+    struct http_options *http = http_client_options(app->http);
+    enum status status = optional_tables_try(app, TABLE_BIT(TABLE_CALL_KEYS),
+                                             &http->keeps_keys, diag);
+
+    if (status == STATUS_OK)
+        http->reads_keys = http->keeps_keys ||
+                           optional_tables_can_read(app, TABLE_CALL_KEYS);
+    return status;
+}
+
+static enum status prepare_host_tables(struct application *app,
+                                       const struct script *script,
+                                       struct diag *diag)
+{
+    bool has_state;
+    enum status status = optional_tables_require(
+        app, needed_rights_tables(app, script), diag);
+
+    if (status == STATUS_OK)
+        status = feature_run(FEATURE_PREPARE_TABLES, app, script, diag);
+    if (status == STATUS_OK)
+        status = typed_events_create(app, script, diag);
+    if (status == STATUS_OK)
+        status = optional_tables_try(app, TABLE_BIT(TABLE_FAILURE_TRACES),
+                                     &app->has_failure_traces, diag);
+    if (status == STATUS_OK)
+        status = optional_tables_try(app, TABLE_BIT(TABLE_STATE), &has_state,
+                                     diag);
+    if (status == STATUS_OK && app->settings->http_allow != NULL &&
+        app->settings->http_allow[0] != NULL)
+        status = prepare_call_keys(app, diag);
+    return status == STATUS_OK ? typed_events_record(app, script, diag)
+                               : status;
+}
+
+enum status deploy_tables_create(struct deploy_tables *t, struct diag *diag)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(t->script, &count);
+    enum status status = t->exist ? STATUS_OK
+                                  : optional_tables_survey(t->app, diag);
+
+    if (status == STATUS_OK)
+        status = prepare_declared(t, script_event_types(t->script)->nlisteners,
+                                  list, count, diag);
+    if (status == STATUS_OK && !t->exist)
+        status = prepare_host_tables(t->app, t->script, diag);
+    t->app->tables_surveyed = false;
+    return status;
+}
+
+enum status deploy_tables_record(const struct deploy_tables *t,
+                                 struct diag *diag)
+{
+    struct application *app = t->app;
+    const struct script *script = t->script;
+    enum status status = t->previous == script
+                             ? tagging_add(app, script, diag)
+                             : tagging_prepare(app, script, diag);
+
+    if (status == STATUS_OK)
+        status = closing_prepare(app, script, diag);
+    if (status == STATUS_OK)
+        status = typed_names_update(app, script, diag);
+    if (status == STATUS_OK)
+        status = contracts_store(app, script, diag);
+    if (status == STATUS_OK && t->previous == NULL)
+        status = statistics_refresh(app->db, &app->settings->names, diag);
+    return status;
+}
+
+enum status deploy_tables_prepare(struct application *app,
+                                  const struct script *script,
+                                  const struct script *previous,
+                                  struct diag *diag)
+{
+    struct deploy_tables tables = {
+        .app = app, .script = script, .previous = previous};
+    enum status status = deploy_tables_create(&tables, diag);
+
+    return status == STATUS_OK ? deploy_tables_record(&tables, diag) : status;
+}

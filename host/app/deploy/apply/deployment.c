@@ -1,0 +1,127 @@
+#include "app/deploy/apply/deployment.h"
+
+#include "app/deploy/apply/claim.h"
+#include "app/deploy/plan/handover.h"
+#include "app/deploy/plan/unhandled.h"
+#include "app/feature.h"
+#include "app/first_names.h"
+#include "app/running_hosts.h"
+#include "model/aggregate/applied_types.h"
+#include "sql_statements.h"
+
+/* Missing leases are created first, so that none can be taken unfenced. */
+enum status deployment_fence(const struct deployment *deployment,
+                             const struct consumer_name *name, bool all,
+                             struct diag *diag)
+{
+    struct application *app = deployment->app;
+    const struct text type = text_of(name->type),
+                      consumer = text_of(name->name);
+    const struct db_value insert[] = {db_texts(&type, 1),
+                                      db_texts(&consumer, 1),
+                                      db_integer(app->settings->partitions)};
+    const struct db_value update[] = {
+        db_text_value(type), db_text_value(consumer),
+        db_texts(deployment->instances, all ? 0 : deployment->ninstances)};
+    enum status status = db_queue(
+        app->db, catalog_sql(app->catalog, SQL_OWNERSHIP_INSERT), insert, 3,
+        DB_ANY_ROWS, -1, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    return db_queue(app->db, catalog_sql(app->catalog, SQL_OWNERSHIP_FENCE),
+                    update, 3, DB_ANY_ROWS, -1, diag);
+}
+
+static enum status record_features(const struct deployment *deployment,
+                                   const struct state_table *state,
+                                   struct diag *diag)
+{
+    enum status status = first_names_record(state, deployment->script, diag);
+
+    if (status == STATUS_OK)
+        status = running_hosts_review(deployment->app, state,
+                                      deployment->script, diag);
+    FEATURE_EACH (f, deployment->app->settings, status == STATUS_OK)
+        if (f->deploy.record != NULL)
+            status = f->deploy.record(state, deployment->script, diag);
+    return status;
+}
+
+/* Ends the transaction, and lets the features claim their work. */
+static enum status finish(const struct deployment *deployment,
+                          enum status status, struct diag *diag)
+{
+    struct application *app = deployment->app;
+
+    if (status == STATUS_OK)
+        status = db_commit(app->db, NULL, diag);
+    db_rollback(app->db);
+    FEATURE_EACH (f, app->settings, status == STATUS_OK)
+        if (f->deploy.claim != NULL)
+            status = f->deploy.claim(deployment, diag);
+    return status;
+}
+
+enum status deployment_claim(const struct deployment *deployment,
+                             struct diag *diag)
+{
+    const struct script *script = deployment->script;
+    struct claims claims = {.deployment = deployment, .whole = true};
+    struct moves moves;
+    size_t count, naggregates;
+    const struct declaration *list = script_declarations(script, &count);
+    const struct declaration *aggregates = script_aggregates(script,
+                                                             &naggregates);
+    enum status status = claims_begin(&claims, list, count, diag);
+
+    if (status == STATUS_OK)
+        status = claims_lock_moves(&claims, &moves, diag);
+    if (status == STATUS_OK && deployment->newest > 0 &&
+        claims.release.newest > deployment->newest &&
+        claims.release.number > 0 &&
+        claims.release.number < claims.release.newest)
+        status = diag_set(diag, STATUS_CONFLICT,
+                          "later scripts were deployed during this start");
+    if (status == STATUS_OK)
+        status = running_hosts_note_former(
+            deployment->app, &claims.state, script,
+            claims.manifest.count > 0 && claims.release.count == 0, diag);
+    if (status == STATUS_OK)
+        status = release_write(&claims.state, &claims.manifest, script,
+                               script != deployment->app->script,
+                               &claims.release, diag);
+    if (status == STATUS_OK)
+        status = claims_take(&claims, diag);
+    if (status == STATUS_OK)
+        status = handover_apply(&claims, &moves, diag);
+    if (status == STATUS_OK)
+        status = unhandled_record(&moves, deployment->accept, diag);
+    if (status == STATUS_OK)
+        status = applied_types_write(&claims.state, aggregates, naggregates,
+                                     diag);
+    if (status == STATUS_OK)
+        status = record_features(deployment, &claims.state, diag);
+    status = finish(deployment, status, diag);
+    claims_free(&claims);
+    return status == STATUS_OK ? status
+                               : diag_append(diag, DEPLOYMENT_INTERRUPTED);
+}
+
+enum status deployment_claim_features(const struct deployment *deployment,
+                                      struct diag *diag)
+{
+    struct application *app = deployment->app;
+    struct state_table state;
+    enum status status = state_table_open(&state, app->db, app->catalog,
+                                          &app->settings->names, diag);
+
+    if (status == STATUS_OK)
+        status = db_begin(app->db, diag);
+    if (status == STATUS_OK)
+        status = running_hosts_note_former(app, &state, deployment->script,
+                                           false, diag);
+    if (status == STATUS_OK)
+        status = record_features(deployment, &state, diag);
+    return finish(deployment, status, diag);
+}

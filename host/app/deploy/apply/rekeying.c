@@ -1,0 +1,119 @@
+#include "app/deploy/apply/rekeying.h"
+
+#include "app/deploy/facts/key_change.h"
+#include "base/system.h"
+#include "engine/rows/checkpoint.h"
+#include "engine/step/narrow.h"
+
+#define PAUSE_US (CLOCK_SECOND / 50)
+
+static struct consumer_name name_of(const struct declaration *d)
+{
+    return (struct consumer_name){declaration_consumer_type(d), d->name};
+}
+
+static enum status lock_owner(struct application *app,
+                              const struct consumer_name *name,
+                              struct owner *owner, struct diag *diag)
+{
+    enum status status = db_begin(app->db, diag);
+
+    if (status == STATUS_OK)
+        status = owner_read(app->db, app->catalog, name, owner, diag);
+    if (status != STATUS_OK || owner->consumer_id[0] == '\0')
+        return status;
+    status = checkpoint_lock_all(app->db, app->catalog, owner->consumer_id,
+                                 diag);
+    return status == STATUS_OK
+               ? owner_read(app->db, app->catalog, name, owner, diag)
+               : status;
+}
+
+static enum status try_hold(const struct deployment *deployment,
+                            struct rekeying *hold, struct diag *diag)
+{
+    struct application *app = deployment->app;
+    const struct declaration *d = hold->declaration;
+    const struct consumer_name name = name_of(d);
+    const struct key_change change = {app, deployment->script, d, &hold->former,
+                                      deployment->accept};
+    enum status status = lock_owner(app, &name, &hold->before, diag);
+
+    if (status != STATUS_OK || strcmp(hold->before.version, d->version) == 0 ||
+        strlen(hold->before.version) < FINGERPRINT_VERSION_PREFIX) {
+        db_rollback(app->db);
+        return status;
+    }
+    if (strcmp(hold->before.version, hold->former.owner.version) != 0)
+        hold->former = (struct predecessor){.owner = hold->before};
+    status = hold->waits ? key_change_check_level(&change, diag)
+                         : key_change_check(&change, diag);
+    if (status == STATUS_OK) {
+        /* This version has the owner's key, and code that no host has. */
+        hold->held = hold->before;
+        memcpy(hold->held.version + FINGERPRINT_VERSION_PREFIX, "!",
+               sizeof("!"));
+        status = owner_write(app->db, app->catalog, hold->held.consumer_id,
+                             hold->held.version, true, diag);
+    }
+    if (status == STATUS_OK)
+        status = deployment_fence(deployment, &name, true, diag);
+    if (status == STATUS_OK)
+        status = db_commit(app->db, NULL, diag);
+    db_rollback(app->db);
+    return status;
+}
+
+/* Makes the consumer's hosts write all its checkpoints for a while. */
+static enum status ask_to_level(const struct deployment *deployment,
+                                const struct rekeying *hold, struct diag *diag)
+{
+    struct application *app = deployment->app;
+    const struct consumer_name name = name_of(hold->declaration);
+    struct owner owner;
+    enum status status = lock_owner(app, &name, &owner, diag);
+
+    if (status == STATUS_OK)
+        status = deployment_fence(deployment, &name, true, diag);
+    if (status == STATUS_OK)
+        status = db_commit(app->db, NULL, diag);
+    db_rollback(app->db);
+    return status;
+}
+
+enum status rekeying_hold(const struct deployment *deployment,
+                          struct rekeying *holds, size_t count,
+                          struct diag *diag)
+{
+    enum status status = STATUS_OK;
+    int64_t until;
+
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        if (holds[i].waits)
+            status = ask_to_level(deployment, &holds[i], diag);
+    until = clock_monotonic() + NARROW_FENCED_US;
+    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
+        while ((status = try_hold(deployment, &holds[i], diag)) ==
+                   STATUS_REFUSED &&
+               holds[i].waits && clock_monotonic() < until)
+            system_sleep(PAUSE_US);
+        if (status == STATUS_REFUSED && holds[i].optional)
+            status = STATUS_OK;
+    }
+    return status;
+}
+
+void rekeying_release(struct application *app, const struct rekeying *hold)
+{
+    const struct consumer_name name = name_of(hold->declaration);
+    struct owner owner;
+    struct diag ignored;
+
+    if (hold->held.version[0] != '\0' &&
+        lock_owner(app, &name, &owner, &ignored) == STATUS_OK &&
+        strcmp(owner.version, hold->held.version) == 0 &&
+        owner_write(app->db, app->catalog, owner.consumer_id,
+                    hold->before.version, true, &ignored) == STATUS_OK)
+        (void)!db_commit(app->db, NULL, &ignored);
+    db_rollback(app->db);
+}

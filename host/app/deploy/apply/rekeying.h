@@ -1,0 +1,31 @@
+/*
+ * Rekeying -- stops the consumers that get other keys on all hosts, so that
+ * their partitions cannot move apart and make deployment_claim refuse a
+ * half-applied deployment. After a crash, adoption_try ends the hold.
+ */
+#ifndef HOST_APP_DEPLOY_APPLY_REKEYING_H
+#define HOST_APP_DEPLOY_APPLY_REKEYING_H
+
+#include "app/deploy/apply/deployment.h"
+#include "app/deploy/facts/predecessor.h"
+
+struct rekeying {
+    const struct declaration *declaration;
+    /* The previous keys are unknown, so the hosts that have them must first
+     * bring the partitions to one position. */
+    bool waits;
+    bool optional;             /* see key_change_is_indirect */
+    struct predecessor former; /* as the plan has read it */
+    struct owner before, held; /* zero until the consumer is held */
+};
+
+/** REFUSED: see app/deploy/facts/key_change.h. Release all holds after a
+ * failure. */
+enum status rekeying_hold(const struct deployment *deployment,
+                          struct rekeying *holds, size_t count,
+                          struct diag *diag) MUST_CHECK;
+
+/** Returns a held consumer to its owner, if the database allows that. */
+void rekeying_release(struct application *app, const struct rekeying *hold);
+
+#endif

@@ -1,0 +1,54 @@
+/*
+ * Key change -- guards a new key function that takes effect without a rebuild.
+ * A consumer's partitions can be at different positions. A message between
+ * those positions would be skipped or applied twice if the new function moved
+ * it to another partition.
+ */
+#ifndef HOST_APP_DEPLOY_FACTS_KEY_CHANGE_H
+#define HOST_APP_DEPLOY_FACTS_KEY_CHANGE_H
+
+#include "app/application.h"
+#include "app/deploy/facts/predecessor.h"
+
+struct key_change {
+    /* If the application's running scripts have the owner's key function, that
+     * function determines which messages were applied. Otherwise every message
+     * counts as unsafe. */
+    struct application *app;
+    struct script *script; /* the scripts that are being deployed */
+    const struct declaration *declaration; /* in `script` */
+    const struct predecessor *former;
+    bool accept; /* a changed projection keeps its read models */
+};
+
+/** Whether the function's text is unchanged, and the previous keys cannot be
+ * computed. A refusal then stops only the consumer, so that a host can always
+ * restart. */
+bool key_change_is_indirect(const struct key_change *change);
+
+/** In the caller's transaction: sets *applies if the declaration replaces the
+ * owner's key function without a rebuild. */
+enum status key_change_detect(const struct key_change *change, bool *applies,
+                              struct diag *diag) MUST_CHECK;
+
+/** In the caller's transaction: REFUSED if the change could skip a message or
+ * apply it twice. */
+enum status key_change_check(const struct key_change *change,
+                             struct diag *diag) MUST_CHECK;
+
+/** Like key_change_check, but every message counts as unsafe. */
+enum status key_change_check_level(const struct key_change *change,
+                                   struct diag *diag) MUST_CHECK;
+
+/** Like key_change_check, but locks the checkpoints. It also advances lagging
+ * partitions that have no message to apply, where the change needs that. */
+enum status key_change_prepare(const struct key_change *change,
+                               struct diag *diag) MUST_CHECK;
+
+/** In the caller's transaction: REFUSED if a saga that has applied messages
+ * would undo states that it never added, because it `rekeys` or has gained its
+ * handler for retractions. */
+enum status key_change_check_undoing(const struct key_change *change,
+                                     bool rekeys, struct diag *diag) MUST_CHECK;
+
+#endif

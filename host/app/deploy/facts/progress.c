@@ -1,0 +1,88 @@
+#include "app/deploy/facts/progress.h"
+
+#include "store/topic/topic_mark.h"
+
+bool progress_can_search(const char *source)
+{
+    return strcmp(source, TOPIC_EVENT_STORE) == 0 ||
+           strcmp(source, TOPIC_EVENT_CAPTURE) == 0;
+}
+
+enum status progress_read(struct progress *s, const char *consumer_id,
+                          struct arena *arena, struct diag *diag)
+{
+    struct application *app = s->app;
+    const int partitions = app->settings->partitions;
+    struct checkpoint_lock lock;
+    enum status status = STATUS_REFUSED;
+
+    s->checkpoints = (struct checkpoints){
+        partitions,
+        arena_alloc_zero(arena, (size_t)partitions * sizeof(int64_t))};
+    if (*consumer_id != '\0')
+        status = checkpoint_read(app->db, app->catalog, consumer_id,
+                                 s->d->source, &s->checkpoints, &lock, diag);
+    s->subscribed = status == STATUS_OK;
+    if (status != STATUS_OK || !progress_can_search(s->d->source))
+        return status == STATUS_REFUSED ? STATUS_OK : status;
+    status = topic_mark_read(&app->topics, app->db, app->catalog, s->d->source,
+                             &s->mark, diag);
+    s->mark.mark = high_water_mark_readable(app->db, &s->mark);
+    return status;
+}
+
+struct event_filter progress_filter(const struct progress *s,
+                                    const struct text *types, size_t count)
+{
+    struct event_filter filter = {.types = types,
+                                  .ntypes = count,
+                                  .aggregates = s->d->aggregates,
+                                  .naggregates = s->d->naggregates};
+
+    for (size_t i = 0; i < count; i++)
+        if (text_equal(types[i], DECLARATION_ANY_TYPE))
+            filter.ntypes = 0;
+    return filter;
+}
+
+enum status progress_find(const struct progress *s, const struct text *types,
+                          size_t count, int64_t partition, int64_t after,
+                          int64_t upto, int64_t *position, struct diag *diag)
+{
+    struct event_filter filter = progress_filter(s, types, count);
+    struct event_range range = {after > 0 ? after : 0, upto, 1, 1};
+    struct event_page page = {.count = 0};
+    enum status status = STATUS_OK;
+
+    *position = upto + 1;
+    if (count == 0 || range.after >= upto)
+        return STATUS_OK;
+    if (!progress_can_search(s->d->source)) {
+        *position = range.after + 1;
+        return STATUS_OK;
+    }
+    filter.partitions = &partition;
+    filter.npartitions = s->own_key || partition == PROGRESS_ALL ? 0 : 1;
+    while (status == STATUS_OK && page.count == 0 && range.after < upto) {
+        status = event_page_read(topics_find(&s->app->topics, s->d->source),
+                                 s->app->db, &filter, &range, &page, diag);
+        range.after = page.through;
+    }
+    if (status == STATUS_OK && page.count > 0)
+        *position = page.messages[0].position;
+    event_page_free(&page);
+    return status;
+}
+
+enum status progress_find_unread(const struct progress *s, struct text type,
+                                 int64_t upto, int64_t *position,
+                                 struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    *position = upto + 1;
+    for (int p = 0; status == STATUS_OK && p < s->checkpoints.partitions; p++)
+        status = progress_find(s, &type, 1, p, s->checkpoints.position[p],
+                               *position - 1, position, diag);
+    return status;
+}

@@ -1,0 +1,183 @@
+#include "app/deploy/facts/type_change.h"
+
+#include "app/deploy/facts/progress.h"
+#include "script/declare/fingerprint_compute.h"
+#include "store/topic/events/archived_streams.h"
+
+bool type_change_handles(const struct declaration *d, struct text type)
+{
+    for (size_t i = 0; i < d->ndeadlines; i++)
+        if (text_equal(d->deadlines[i], type))
+            return true;
+    return d->nstored == 0 || declaration_reads(d, type);
+}
+
+bool type_change_applies(const struct type_change *change)
+{
+    const struct declaration *d = change->declaration;
+
+    for (size_t i = 0; i < d->nsources; i++)
+        if (!progress_can_search(d->sources[i]))
+            return false;
+    return predecessor_reads_same(change->former, d);
+}
+
+const struct text *type_change_dropped(const struct type_change *change,
+                                       bool only_awaited, size_t *count)
+{
+    const struct predecessor *former = change->former;
+    struct text *types = arena_alloc(change->arena,
+                                     (former->ntypes + 1) * sizeof(*types));
+
+    *count = 0;
+    for (size_t i = only_awaited ? former->nread : 0; i < former->ntypes; i++)
+        if (!type_change_handles(change->declaration, former->types[i]))
+            types[(*count)++] = former->types[i];
+    return types;
+}
+
+static bool adds_types(const struct type_change *change)
+{
+    const struct declaration *d = change->declaration;
+
+    for (size_t i = 0; i < d->nstored; i++)
+        if (!predecessor_takes(change->former, d->stored[i]))
+            return true;
+    return d->nstored == 0 &&
+           !predecessor_takes(change->former, DECLARATION_ANY_TYPE);
+}
+
+static enum status open_source(const struct type_change *change, size_t index,
+                               struct progress *s, struct diag *diag)
+{
+    *s = (struct progress){.app = change->app,
+                           .d = declaration_source(change->declaration, index),
+                           .own_key = change->former->own_key};
+    return progress_read(s, change->former->owner.consumer_id, change->arena,
+                         diag);
+}
+
+enum status type_change_added(const struct type_change *change,
+                              struct owner_awaited *added, struct diag *diag)
+{
+    const struct declaration *d = change->declaration;
+    struct text *types = arena_alloc(change->arena,
+                                     (d->nstored + 1) * sizeof(*types));
+    enum status status = STATUS_OK;
+
+    *added = (struct owner_awaited){.types = types, .after = INT64_MAX};
+    if (!type_change_applies(change))
+        return STATUS_OK;
+    for (size_t i = 0; i < d->nstored; i++)
+        if (!predecessor_takes(change->former, d->stored[i]) &&
+            !text_equal(d->stored[i], DECLARATION_ANY_TYPE))
+            types[added->count++] = d->stored[i];
+    for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++) {
+        struct progress s;
+
+        status = open_source(change, i, &s, diag);
+        if (checkpoints_highest(&s.checkpoints) < added->after)
+            added->after = checkpoints_highest(&s.checkpoints);
+    }
+    return status;
+}
+
+enum status type_change_settle(const struct type_change *change,
+                               struct diag *diag)
+{
+    const struct predecessor *former = change->former;
+    struct application *app = change->app;
+    enum status status = STATUS_OK;
+
+    if (!type_change_applies(change) || !adds_types(change))
+        return STATUS_OK;
+    for (size_t i = 0; status == STATUS_OK && i < change->declaration->nsources;
+         i++) {
+        struct progress s;
+
+        status = open_source(change, i, &s, diag);
+        for (int64_t p = 0; status == STATUS_OK && p < s.checkpoints.partitions;
+             p++) {
+            const int64_t at = s.checkpoints.position[p];
+            int64_t first;
+
+            /* A partition that has missed deleted messages must still detect
+             * the loss. */
+            if (s.mark.start > 0 && at < s.mark.start)
+                continue;
+            status = progress_find(&s, former->types, former->ntypes, p, at,
+                                   s.mark.mark, &first, diag);
+            if (status == STATUS_OK && first - 1 > at && first > 1)
+                status = checkpoint_advance(
+                    app->db, app->catalog, former->owner.consumer_id,
+                    s.d->source, &p, 1, first - 1, diag);
+            if (status == STATUS_OK)
+                status = db_flush(app->db, NULL, diag);
+        }
+    }
+    return status;
+}
+
+/* Clears *harmless if an event of the types lies, or may have lain, below the
+ * highest checkpoint. */
+static enum status check_unseen(const struct progress *s, struct arena *arena,
+                                const struct text *types, size_t count,
+                                bool *harmless, struct diag *diag)
+{
+    struct application *app = s->app;
+    const struct event_filter filter = progress_filter(s, types, count);
+    struct archived_streams archived = {
+        .db = app->db, .catalog = app->catalog, .arena = arena};
+    const int64_t highest = checkpoints_highest(&s->checkpoints);
+    int64_t first = 0;
+    enum status status = archived_streams_read(&archived, diag);
+
+    if (status == STATUS_OK && filter.ntypes > 0 && s->mark.start == 0 &&
+        !archived_streams_match(&archived, &filter, NULL))
+        status = progress_find(s, types, count, PROGRESS_ALL, 0, highest,
+                               &first, diag);
+    *harmless = s->subscribed && first > highest;
+    return status;
+}
+
+enum status type_change_is_harmless(const struct type_change *change,
+                                    const struct consumer_row *row,
+                                    struct fingerprint *before, bool *harmless,
+                                    struct diag *diag)
+{
+    const struct declaration *d = change->declaration;
+    struct declaration was = *d;
+    struct text *differ = arena_alloc(change->arena,
+                                      (d->nstored + change->former->nread + 1) *
+                                          sizeof(*differ));
+    size_t count = 0;
+    enum status status = STATUS_OK;
+
+    *harmless = false;
+    if (!type_change_applies(change) || row->state == CONSUMER_REBUILDING)
+        return STATUS_OK;
+    was.stored = change->former->types;
+    was.nstored = change->former->nread;
+    fingerprint_compute_sources(&was);
+    *before = was.fingerprint;
+    for (size_t i = 0; i < d->nstored + was.nstored; i++) {
+        const struct text type = i < d->nstored ? d->stored[i]
+                                                : was.stored[i - d->nstored];
+
+        if (declaration_reads(d, type) != declaration_reads(&was, type))
+            differ[count++] = type;
+    }
+    *harmless = count > 0 && row->has_fingerprint &&
+                fingerprint_compare(registry_fingerprint(row), before)
+                        .verdict != FINGERPRINT_CHANGED;
+    for (size_t i = 0; status == STATUS_OK && *harmless && i < d->nsources;
+         i++) {
+        struct progress s;
+
+        status = open_source(change, i, &s, diag);
+        if (status == STATUS_OK)
+            status = check_unseen(&s, change->arena, differ, count, harmless,
+                                  diag);
+    }
+    return status;
+}

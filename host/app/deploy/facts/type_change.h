@@ -1,0 +1,53 @@
+/*
+ * Type change -- settles a consumer's checkpoints when it gains or loses event
+ * types. It needs the predecessor's facts, and covers the event store and the
+ * captured events. Every function runs in the caller's transaction.
+ */
+#ifndef HOST_APP_DEPLOY_FACTS_TYPE_CHANGE_H
+#define HOST_APP_DEPLOY_FACTS_TYPE_CHANGE_H
+
+#include "app/application.h"
+#include "app/deploy/facts/predecessor.h"
+
+struct type_change {
+    struct application *app;
+    const struct declaration *declaration;
+    const struct predecessor *former;
+    struct arena *arena;
+};
+
+/** Whether all sources are covered, and only the types may differ. */
+bool type_change_applies(const struct type_change *change);
+
+/** Whether it reads the type. A stand-in also awaits deadlines, so their names
+ * count too. */
+bool type_change_handles(const struct declaration *declaration,
+                         struct text type);
+
+/** Lists the types that the predecessor reads or awaits, and the declaration
+ * does not. With `only_awaited`, it omits the first kind. The list may hold
+ * "*". */
+const struct text *type_change_dropped(const struct type_change *change,
+                                       bool only_awaited, size_t *count);
+
+/** Lists the added types, and the highest checkpoint. "*" cannot be awaited,
+ * and is left out. */
+enum status type_change_added(const struct type_change *change,
+                              struct owner_awaited *added,
+                              struct diag *diag) MUST_CHECK;
+
+/** If types were added, advances each locked checkpoint over the positions
+ * that hold nothing for the predecessor. A running host has
+ * passed them, but saves that progress late. */
+enum status type_change_settle(const struct type_change *change,
+                               struct diag *diag) MUST_CHECK;
+
+/** Sets *harmless if a projection differs from its stored fingerprint only in
+ * types of which it has passed no event. *before is then its fingerprint with
+ * the former types. */
+enum status type_change_is_harmless(const struct type_change *change,
+                                    const struct consumer_row *row,
+                                    struct fingerprint *before, bool *harmless,
+                                    struct diag *diag) MUST_CHECK;
+
+#endif

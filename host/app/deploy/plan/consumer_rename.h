@@ -1,0 +1,48 @@
+/*
+ * Consumer rename -- `renamed_from` for listeners, sagas and routes. The
+ * consumer keeps its id, and with it its checkpoints, undelivered messages and
+ * delivery name. A host that still runs the former name has no lease under the
+ * new one.
+ */
+#ifndef HOST_APP_DEPLOY_PLAN_CONSUMER_RENAME_H
+#define HOST_APP_DEPLOY_PLAN_CONSUMER_RENAME_H
+
+#include "app/deploy/plan/plan.h"
+
+/** In the plan's transaction: sets *stored to the name under which the
+ * declaration is registered until the plan is applied. Adds the findings about
+ * its rename. */
+enum status consumer_rename_inspect(struct plan *plan,
+                                    const struct declaration *declaration,
+                                    const char **stored,
+                                    struct diag *diag) MUST_CHECK;
+
+/** Sets *successor to the registered name that a later deployment has given the
+ * declaration, or to NULL. It lives in `arena`. */
+enum status consumer_rename_successor(struct application *app,
+                                      const struct script *script,
+                                      const struct declaration *declaration,
+                                      struct arena *arena,
+                                      const char **successor,
+                                      struct diag *diag) MUST_CHECK;
+
+/** REFUSED if `name` is such a successor. A new subscription would repeat its
+ * effects. */
+enum status consumer_rename_check_unsubscribe(struct application *app,
+                                              const char *name,
+                                              struct diag *diag) MUST_CHECK;
+
+/** Whether a consumer with effects waits for a decision about its start. */
+bool consumer_rename_is_held(const struct consumer_row *row);
+
+/** Applies the plan's renames. A start also registers each new consumer that
+ * takes a type as held, until app/deploy/plan/handover.h releases it. */
+enum status consumer_rename_apply(const struct plan *plan,
+                                  struct diag *diag) MUST_CHECK;
+
+/** Repeats a rename of the running scripts that a failover has lost. */
+enum status consumer_rename_restore(struct application *app,
+                                    const struct declaration *declaration,
+                                    struct diag *diag) MUST_CHECK;
+
+#endif

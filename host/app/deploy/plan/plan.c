@@ -1,0 +1,361 @@
+#include "app/deploy/plan/plan.h"
+
+#include "app/deploy/plan/closing.h"
+#include "app/deploy/plan/contracts.h"
+#include "app/deploy/plan/handover.h"
+#include "app/deploy/plan/plan_consumer.h"
+#include "app/deploy/plan/plan_database.h"
+#include "app/deploy/plan/plan_first_names.h"
+#include "app/deploy/plan/plan_prefixes.h"
+#include "app/deploy/plan/plan_sources.h"
+#include "app/deploy/plan/plan_values.h"
+#include "app/deploy/plan/undeclared.h"
+#include "app/feature.h"
+#include "app/optional_tables.h"
+#include "base/json.h"
+
+#include <stdio.h>
+
+#define SHOWN_MAX (DIAG_MESSAGE_SIZE - 256)
+
+static const struct {
+    const char *word;
+    enum verdict start, reload;
+} CHANGES[] = {
+#define CHANGE_ROW(name, word, start, reload)                                  \
+    {word, VERDICT_##start, VERDICT_##reload},
+    CHANGE_MAP(CHANGE_ROW)
+#undef CHANGE_ROW
+};
+
+enum verdict plan_verdict(enum change change, enum plan_occasion occasion)
+{
+    return occasion == PLAN_RELOAD ? CHANGES[change].reload
+                                   : CHANGES[change].start;
+}
+
+bool plan_is_deployable(const struct plan *plan)
+{
+    for (size_t i = 0; i < plan->count; i++)
+        if (CHANGES[plan->findings[i].change].start >= VERDICT_HALT ||
+            CHANGES[plan->findings[i].change].reload >= VERDICT_HALT)
+            return false;
+    return true;
+}
+
+static void finding_members(struct result *r, const void *value)
+{
+    const struct finding *f = value;
+    static const char *const words[] = {"allow", "warn",   "rebuild",
+                                        "halt",  "accept", "refuse"};
+
+    result_string(r, "change", CHANGES[f->change].word);
+    result_string(r, "name|null", f->name);
+    result_string(r, "start", words[CHANGES[f->change].start]);
+    result_string(r, "reload", words[CHANGES[f->change].reload]);
+    result_string(r, "message", f->message);
+}
+
+const struct result_type plan_finding_type = RESULT(NULL, struct finding,
+                                                    finding_members);
+
+void plan_write(const struct plan *plan, size_t limit, struct buffer *json)
+{
+    struct buffer items = BUFFER_EMPTY;
+    char rest[64];
+
+    for (size_t i = 0; i < plan->count; i++) {
+        const size_t len = items.len;
+
+        result_add(&items, &plan_finding_type, &plan->findings[i]);
+        if (items.len < limit)
+            continue;
+        items.len = len;
+        snprintf(rest, sizeof(rest), "%zu more; see `moontide plan`",
+                 plan->count - i);
+        result_add(
+            &items, &plan_finding_type,
+            &(struct finding){.change = CHANGE_NOT_CHECKED, .message = rest});
+        break;
+    }
+    buffer_printf(json, "[%s]", buffer_text(&items).data);
+    buffer_free(&items);
+}
+
+static void write_member(struct json_value item, const char *name,
+                         struct buffer *out)
+{
+    struct json_members members = json_members_of(item);
+    struct buffer scratch = BUFFER_EMPTY;
+    struct json_value value;
+    struct text key;
+
+    while (json_members_next(&members, &scratch, &key, &value))
+        if (value.kind == JSON_STRING && text_equal(key, text_of(name)))
+            json_decode_string(value, out);
+    buffer_free(&scratch);
+}
+
+void plan_write_lines(struct text json, struct buffer *lines)
+{
+    struct json_members items = json_members_of(json_first(json));
+    struct buffer start = BUFFER_EMPTY, reload = BUFFER_EMPTY;
+    struct json_value item;
+
+    while (json_items_next(&items, &item) && item.kind == JSON_OBJECT) {
+        buffer_clear(&start);
+        buffer_clear(&reload);
+        write_member(item, "start", &start);
+        write_member(item, "reload", &reload);
+        write_member(item, "change", lines);
+        if (text_equal(buffer_text(&start), buffer_text(&reload)))
+            buffer_printf(lines, " (%s): ", buffer_text(&start).data);
+        else
+            buffer_printf(lines, " (start: %s, reload: %s): ",
+                          buffer_text(&start).data, buffer_text(&reload).data);
+        write_member(item, "message", lines);
+        buffer_append_char(lines, '\n');
+    }
+    buffer_free(&start);
+    buffer_free(&reload);
+}
+
+void plan_add(struct plan *plan, enum change change, const char *name,
+              const char *format, ...)
+{
+    struct buffer message = BUFFER_EMPTY;
+    va_list args;
+
+    va_start(args, format);
+    buffer_vprintf(&message, format, args);
+    va_end(args);
+    plan->findings = arena_grow(&plan->arena, plan->findings, plan->count,
+                                sizeof(*plan->findings));
+    plan->findings[plan->count++] = (struct finding){
+        change, name != NULL ? arena_string(&plan->arena, text_of(name)) : NULL,
+        arena_string(&plan->arena, buffer_text(&message)), STATUS_REFUSED};
+    buffer_free(&message);
+}
+
+static bool is_refused(const struct plan *plan)
+{
+    struct diag ignored;
+
+    return plan_refusal(plan, &ignored) != STATUS_OK;
+}
+
+enum status plan_take(struct plan *plan, enum change change, const char *name,
+                      enum status status, struct diag *diag)
+{
+    if (status == STATUS_PERMANENT && diag->denied &&
+        (plan->occasion == PLAN_PREVIEW || is_refused(plan))) {
+        plan_add(plan, CHANGE_NOT_CHECKED, name, "not checked: %s",
+                 diag->message);
+        return STATUS_OK;
+    }
+    if (status != STATUS_REFUSED && status != STATUS_CONFIG)
+        return status;
+    plan_add(plan, change, name, "%s", diag->message);
+    plan->findings[plan->count - 1].status = status;
+    return STATUS_OK;
+}
+
+bool plan_has(const struct plan *plan, enum change change, const char *name)
+{
+    for (size_t i = 0; i < plan->count; i++)
+        if (plan->findings[i].change == change &&
+            (name == NULL || (plan->findings[i].name != NULL &&
+                              strcmp(plan->findings[i].name, name) == 0)))
+            return true;
+    return false;
+}
+
+/* Orders the refusals, and is 0 for other findings. One that --accept cannot
+ * override is reported first. A changed declaration explains an unfit table. */
+static int rank(const struct plan *plan, const struct finding *f)
+{
+    const enum verdict verdict = plan_verdict(f->change, plan->occasion);
+
+    if (verdict == VERDICT_REFUSE)
+        return f->change == CHANGE_TABLE && plan->occasion == PLAN_RELOAD ? 1
+                                                                          : 3;
+    return verdict == VERDICT_ACCEPT && !plan->accept ? 2 : 0;
+}
+
+enum status plan_refusal(const struct plan *plan, struct diag *diag)
+{
+    const struct finding *first = NULL;
+    size_t count = 0, length;
+
+    for (int wanted = 3; wanted > 0; wanted--)
+        for (size_t i = 0; i < plan->count; i++)
+            if (rank(plan, &plan->findings[i]) == wanted && count++ == 0)
+                first = &plan->findings[i];
+    if (first == NULL)
+        return STATUS_OK;
+    /* A list of statements is cut between two of them. */
+    length = strlen(first->message);
+    if (length > SHOWN_MAX)
+        for (length = SHOWN_MAX;
+             length > 1 && first->message[length - 1] != ';';)
+            length--;
+    diag_set(diag, first->status, "%.*s%s",
+             length > 1 ? (int)length : SHOWN_MAX, first->message,
+             first->message[length] != '\0'
+                 ? " -- `moontide plan` prints the rest"
+                 : "");
+    if (count > 1)
+        diag_append(diag, " (and %zu more; see `moontide plan`)", count - 1);
+    return first->status;
+}
+
+static enum status inspect_settings(struct plan *plan, struct diag *diag)
+{
+    enum status status = plan->for_status
+                             ? STATUS_OK
+                             : feature_run(FEATURE_CHECK_SETTINGS, plan->app,
+                                           plan->script, diag);
+
+    return status == STATUS_OK ? feature_run(FEATURE_CHECK_SCRIPTS, plan->app,
+                                             plan->script, diag)
+                               : status;
+}
+
+static enum status read_previous(struct plan *plan, struct diag *diag)
+{
+    struct application *app = plan->app;
+    size_t count;
+    const struct declaration *list = script_declarations(plan->script, &count);
+    enum status status = state_table_open(&plan->state, app->db, app->catalog,
+                                          &app->settings->names, diag);
+
+    if (status == STATUS_OK)
+        status = manifest_read(&plan->state, &plan->arena, &plan->previous,
+                               diag);
+    if (status == STATUS_OK)
+        status = release_read(&plan->state, &plan->previous, plan->script,
+                              &plan->arena, &plan->release, diag);
+    for (size_t i = 0; i < count && !plan->has_associations; i++)
+        plan->has_associations = list[i].nassociations > 0 &&
+                                 optional_tables_can_read(
+                                     app, TABLE_SAGA_ASSOCIATIONS);
+    if (plan->previous.count == 0 && plan->occasion == PLAN_RELOAD)
+        plan->previous = manifest_describe(app->script, &plan->arena);
+    return status;
+}
+
+static enum status find_moves(struct plan *plan, struct diag *diag)
+{
+    enum status status = db_begin_read(plan->app->db, diag);
+
+    plan->moves = (struct moves){.app = plan->app,
+                                 .script = plan->script,
+                                 .state = &plan->state,
+                                 .manifest = &plan->previous,
+                                 .arena = &plan->arena,
+                                 .release = plan->release};
+    if (status == STATUS_OK)
+        status = moves_find(&plan->moves, diag);
+    db_rollback(plan->app->db);
+    return status;
+}
+
+/* A start or a reload runs these, but a preview must not write. */
+static enum status list_untried(struct plan *plan, struct diag *diag)
+{
+    struct manifest next;
+
+    (void)diag;
+    if (plan->occasion != PLAN_PREVIEW)
+        return STATUS_OK;
+    next = manifest_describe(plan->script, &plan->arena);
+    for (size_t i = 0; i < next.count; i++) {
+        const struct state_row *e = &next.entries[i];
+        const char *was = manifest_get(&plan->previous, e->name, e->key);
+
+        if (strcmp(e->key, MANIFEST_FILE) == 0 &&
+            plan->app->settings->schema_create &&
+            (was == NULL || strcmp(was, e->value) != 0))
+            plan_add(plan, CHANGE_NOT_CHECKED, e->name,
+                     "not checked: the tables file of '%s', which only a "
+                     "deployment runs",
+                     e->name);
+    }
+    for (size_t i = 0, count = plan->count; i < count; i++) {
+        const struct finding f = plan->findings[i];
+
+        if (f.change == CHANGE_REBUILD || f.change == CHANGE_SIDE_BY_SIDE)
+            plan_add(plan, CHANGE_NOT_CHECKED, f.name,
+                     "not checked: the trial of rebuilding '%s', which only a "
+                     "deployment runs",
+                     f.name);
+    }
+    return STATUS_OK;
+}
+
+/* Each runs outside a transaction, and only reads. It adds its findings, or
+ * returns REFUSED or CONFIG for a CHANGE_ENVIRONMENT. */
+static const struct {
+    enum status (*run)(struct plan *, struct diag *);
+    enum feature_finding features; /* whose inspections replace a NULL `run` */
+} INSPECTIONS[] = {
+    {.run = read_previous},
+    {.run = inspect_settings},
+    {.run = plan_database_tables},
+    {.run = plan_database_routines},
+    {.run = plan_database_tags},
+    {.features = FEATURE_BEFORE_CONSUMERS},
+    {.run = find_moves},
+    {.run = plan_consumers},
+    {.run = plan_prefixes},
+    {.run = undeclared_inspect},
+    {.run = handover_inspect},
+    {.run = plan_first_names},
+    {.run = undeclared_inspect_aggregates},
+    {.run = plan_sources},
+    {.run = closing_inspect},
+    {.features = FEATURE_BEFORE_ARCHIVES},
+    {.run = closing_inspect_archives},
+    {.features = FEATURE_BEFORE_CONTRACTS},
+    {.run = contracts_inspect},
+    {.run = plan_values},
+    {.run = list_untried},
+};
+
+static enum status inspect(struct plan *plan,
+                           enum status (*run)(struct plan *, struct diag *),
+                           struct diag *diag)
+{
+    return run != NULL ? plan_take(plan, CHANGE_ENVIRONMENT, NULL,
+                                   run(plan, diag), diag)
+                       : STATUS_OK;
+}
+
+enum status plan_make(struct plan *plan, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0;
+         status == STATUS_OK && i < sizeof(INSPECTIONS) / sizeof(*INSPECTIONS);
+         i++) {
+        status = inspect(plan, INSPECTIONS[i].run, diag);
+        FEATURE_EACH (f, plan->app->settings,
+                      status == STATUS_OK && INSPECTIONS[i].run == NULL)
+            status = inspect(plan, f->deploy.plan[INSPECTIONS[i].features],
+                             diag);
+    }
+    return status;
+}
+
+enum status plan_make_first(struct plan *plan, struct diag *diag)
+{
+    plan_add(plan, CHANGE_NOT_CHECKED, NULL,
+             "this user sees no Moontide tables in the database, so only the "
+             "scripts were checked; the first start creates the tables");
+    return inspect(plan, inspect_settings, diag);
+}
+
+void plan_free(struct plan *plan)
+{
+    arena_free(&plan->arena);
+}

@@ -1,0 +1,90 @@
+/*
+ * Plan -- compares scripts with the database, and lists each change with its
+ * verdict (app/deploy/plan/verdicts.h). Making a plan only reads. A start, a
+ * reload and `moontide plan` make the same plan; app/deploy/apply/plan_apply.h
+ * applies it.
+ */
+#ifndef HOST_APP_DEPLOY_PLAN_PLAN_H
+#define HOST_APP_DEPLOY_PLAN_PLAN_H
+
+#include "app/application.h"
+#include "app/deploy/apply/rekeying.h"
+#include "app/deploy/facts/moves.h"
+#include "app/deploy/facts/release.h"
+#include "app/deploy/plan/verdicts.h"
+#include "base/result.h"
+
+enum plan_occasion {
+    PLAN_START,
+    PLAN_RELOAD,  /* app->script holds the running scripts */
+    PLAN_PREVIEW, /* for `plan` and `status`; the user may be another one */
+};
+
+struct finding {
+    enum change change;
+    const char *name;    /* of the declaration, or NULL */
+    const char *message; /* what was found, and the remedy */
+    enum status status;  /* returned if the finding refuses the deployment */
+};
+
+/** The caller sets the fields before `arena`, and zeroes the rest. */
+struct plan {
+    struct application *app;
+    struct script *script;
+    enum plan_occasion occasion;
+    bool accept;        /* `reload --accept` */
+    const char *user;   /* in a preview: the hosts' database user, or NULL */
+    bool for_status;    /* skips what depends on the hosts' own environment */
+    bool skips_sources; /* the caller inspects them itself */
+    const struct status_report *report; /* if the caller has read one */
+    struct arena arena;
+    struct state_table state;
+    /* The stored manifest. Without one, it describes the running scripts. */
+    struct manifest previous;
+    struct release release;
+    struct moves moves;
+    bool has_associations;    /* their optional table can be read */
+    struct rekeying *rekeyed; /* the consumers that get other keys */
+    size_t nrekeyed;
+    struct finding *findings;
+    size_t count;
+};
+
+/** Fails only if the database cannot be read. Call it outside a transaction,
+ * and call plan_free even after a failure. */
+enum status plan_make(struct plan *plan, struct diag *diag) MUST_CHECK;
+/** For an application that is not connected, because its database is empty. */
+enum status plan_make_first(struct plan *plan, struct diag *diag) MUST_CHECK;
+void plan_free(struct plan *plan);
+
+void plan_add(struct plan *plan, enum change change, const char *name,
+              const char *format, ...) PRINTF_LIKE(4, 5);
+
+/** Takes the result of a check. REFUSED and CONFIG become a finding with the
+ * message of `diag`, and the result is OK. In a preview or a refused plan, a
+ * missing privilege becomes CHANGE_NOT_CHECKED. Other statuses are returned. */
+enum status plan_take(struct plan *plan, enum change change, const char *name,
+                      enum status status, struct diag *diag) MUST_CHECK;
+
+/** A NULL name matches every declaration. */
+bool plan_has(const struct plan *plan, enum change change, const char *name);
+
+/** Returns the status and message of the first finding that refuses the start
+ * or the reload, or OK. */
+enum status plan_refusal(const struct plan *plan, struct diag *diag) MUST_CHECK;
+
+enum verdict plan_verdict(enum change change, enum plan_occasion occasion);
+
+/** Whether neither a start nor a reload halts, refuses or needs --accept. */
+bool plan_is_deployable(const struct plan *plan);
+
+extern const struct result_type plan_finding_type;
+
+/** Appends the findings as a JSON array. Once it would exceed `limit` bytes, a
+ * last item counts the remaining ones. */
+void plan_write(const struct plan *plan, size_t limit, struct buffer *json);
+
+/** Appends the items of such an array as lines of text. */
+void plan_write_lines(struct text json, struct buffer *lines);
+
+#endif

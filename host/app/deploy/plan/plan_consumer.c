@@ -1,0 +1,520 @@
+#include "app/deploy/plan/plan_consumer.h"
+
+#include "app/archived_reads.h"
+#include "app/declared_consumer.h"
+#include "app/deploy/apply/deploy_tables.h"
+#include "app/deploy/facts/added_sources.h"
+#include "app/deploy/facts/key_change.h"
+#include "app/deploy/facts/runners.h"
+#include "app/deploy/facts/type_change.h"
+#include "app/deploy/plan/consumer_rename.h"
+#include "app/deploy/plan/saga_names.h"
+#include "app/deploy/plan/undeclared.h"
+#include "app/deploy/plan/unhandled.h"
+#include "app/rebuild/old_rows.h"
+#include "app/rebuild/projection_rename.h"
+#include "app/rebuild/side_by_side.h"
+#include "app/rebuild/side_by_side_check.h"
+#include "engine/operate/table_readers.h"
+#include "engine/rows/dropped_source.h"
+
+/* One declaration, and what the database holds about it. */
+struct subject {
+    struct plan *plan;
+    const struct declaration *d;
+    const char *title; /* "FILE:LINE: KIND 'NAME'" */
+    struct predecessor former;
+    const char *stored_name; /* until a pending rename is applied */
+    bool rekeys;
+    struct declaration stored; /* see projection_rename_stored */
+    /* projections */
+    bool defers; /* see side_by_side_defers */
+    bool starts_rebuild;
+};
+
+/* A release that stores no manifest may have deployed other scripts since. */
+static const char *previous_entry(const struct subject *s, const char *key)
+{
+    const struct manifest *previous = &s->plan->previous;
+    const char *version = manifest_get(previous, s->stored_name,
+                                       MANIFEST_VERSION);
+
+    return version != NULL && owner_allows(&s->former.owner, version)
+               ? manifest_get(previous, s->stored_name, key)
+               : NULL;
+}
+
+/* REFUSED if the consumer would apply the same rows again under another name.
+ * Read models count twice only in totals. */
+static enum status check_sources(struct application *app, const char *id,
+                                 const struct declaration *d, struct diag *diag)
+{
+    const struct operate_env env = {.db = app->db, .catalog = app->catalog};
+    const bool rebuilds = declaration_is_projection(d);
+    struct diag found;
+    enum status status = STATUS_OK;
+
+    if (rebuilds)
+        status = table_readers_check_replaced(&env, id, d->sources, TOPIC_TABLE,
+                                              &found);
+    if (status == STATUS_OK && d->retracts)
+        status = table_readers_check_replaced(&env, id, d->sources,
+                                              TOPIC_READ_MODEL, &found);
+    if (status == STATUS_OK)
+        return status;
+    *diag = found;
+    if (status != STATUS_REFUSED)
+        return status;
+    diag_set(diag, status,
+             "%s '%s' %s, so keeping its %s could apply every row twice; "
+             "restore the source's name, or ",
+             declaration_consumer_type(d), d->name, found.message,
+             rebuilds ? "read models" : "states");
+    return rebuilds ? diag_append(diag, "run `moontide rebuild %s`", d->name)
+                    : diag_append(diag, "declare the saga under a new name");
+}
+
+/* REFUSED if the projection's totals would be wrong without a rebuild. */
+static enum status check_totals(struct application *app,
+                                const struct declaration *d,
+                                const struct consumer_row *row,
+                                const struct fingerprint_change *change,
+                                struct diag *diag)
+{
+    const char *dropped = NULL;
+    struct state_table state;
+    enum status status = fingerprint_check_accept(change, d->name, diag);
+
+    if (status == STATUS_OK)
+        status = state_table_open(&state, app->db, app->catalog,
+                                  &app->settings->names, diag);
+    if (status == STATUS_OK)
+        status = dropped_source_find(&state, row, d->sources, &dropped, diag);
+    if (dropped != NULL)
+        return diag_set(diag, STATUS_REFUSED,
+                        "projection '%s' was unsubscribed from %s, so keeping "
+                        "its read models would apply those messages twice; run "
+                        "`moontide rebuild %s`",
+                        d->name, dropped, d->name);
+    return status == STATUS_OK ? check_sources(app, row->id, d, diag) : status;
+}
+
+static void add_halt(const struct subject *s,
+                     const struct fingerprint_change *change, const char *what)
+{
+    const struct declaration *d = s->d;
+    struct buffer hint = BUFFER_EMPTY;
+
+    fingerprint_describe_tables(change, d->tables_file, d->name, &hint);
+    if (d->kind == DECLARATION_PROJECTION)
+        buffer_append_string(&hint, "; `rebuild --side-by-side` keeps the "
+                                    "table complete during the replay");
+    plan_add(s->plan, CHANGE_DECLARATION, d->name,
+             "%s would be halted with DECLARATION_CHANGED: %s changed since "
+             "its read models were derived; set on_change = \"rebuild\", or "
+             "run `moontide rebuild %s` and reload again, or keep them with "
+             "`moontide reload --accept`%s",
+             s->title, what, d->name, buffer_text(&hint).data);
+    buffer_free(&hint);
+}
+
+/* A consumer that is paused or lacks history waits for an operator. */
+static bool waits(const struct consumer_row *row)
+{
+    return row->state == CONSUMER_PAUSED ||
+           row->halt_reason == HALT_MISSING_HISTORY;
+}
+
+static enum status judge_projection(struct subject *s,
+                                    const struct shadow *shadow,
+                                    const struct declaration *stored,
+                                    struct diag *diag)
+{
+    struct plan *plan = s->plan;
+    const struct declaration *d = s->d;
+    const struct consumer_row *row = &shadow->live;
+    const struct fingerprint_change change = fingerprint_compare(
+        registry_fingerprint(row), &stored->fingerprint);
+    const bool changed = change.verdict == FINGERPRINT_CHANGED;
+    struct buffer what = BUFFER_EMPTY;
+    enum status status = STATUS_OK;
+
+    fingerprint_describe(&change, &what);
+    if (side_by_side_defers(shadow, stored)) {
+        s->starts_rebuild = shadow->phase != SHADOW_BUILDING &&
+                            !side_by_side_is_previous(shadow, stored);
+        if (!side_by_side_is_previous(shadow, stored))
+            plan_add(plan, CHANGE_SIDE_BY_SIDE, d->name,
+                     "%s is rebuilt side by side: %s changed", s->title,
+                     what.data);
+    } else if (d->rebuild_on_change && !waits(row) &&
+               (changed || change.verdict == FINGERPRINT_REBUILD_DUE)) {
+        s->starts_rebuild = true;
+        plan_add(plan, CHANGE_REBUILD, d->name,
+                 "%s is rebuilt because of on_change: %s changed", s->title,
+                 what.data);
+    } else if (changed && row->state == CONSUMER_RUNNING) {
+        status = check_totals(plan->app, stored, row, &change, diag);
+        if (status == STATUS_OK)
+            add_halt(s, &change, what.data);
+        status = plan_take(plan, CHANGE_TOTALS, d->name, status, diag);
+    } else if (changed && row->state != CONSUMER_REBUILDING) {
+        plan_add(
+            plan, CHANGE_STOPPED, d->name,
+            "%s is %s, and %s changed since its read models were derived; it "
+            "needs `moontide rebuild %s` or `moontide resume %s --accept`",
+            s->title, consumer_state_word(row->state), what.data, d->name,
+            d->name);
+    }
+    buffer_free(&what);
+    return status;
+}
+
+static enum status allow_sources(struct subject *s,
+                                 const struct consumer_row *row,
+                                 const struct fingerprint *before,
+                                 struct diag *diag)
+{
+    enum status status = check_totals(
+        s->plan->app, s->d, row,
+        &(struct fingerprint_change){.needs_rebuild = NULL}, diag);
+
+    /* judge_projection reports the refusal. */
+    if (status != STATUS_OK)
+        return status == STATUS_REFUSED ? STATUS_OK : status;
+    s->stored.fingerprint = *before;
+    plan_add(s->plan, CHANGE_SOURCES, s->d->name,
+             "%s continues, and reads each added source from its beginning",
+             s->title);
+    return STATUS_OK;
+}
+
+/* With on_change, new types still start a rebuild, which also replays the other
+ * changed code. If an archive forbids that, the projection may continue. */
+static enum status inspect_types(struct subject *s, const struct shadow *shadow,
+                                 struct diag *diag)
+{
+    const struct type_change change = {s->plan->app, s->d, &s->former,
+                                       &s->plan->arena};
+    const bool defers = side_by_side_defers(shadow, &s->stored);
+    struct fingerprint before;
+    bool harmless = false;
+    enum status status = STATUS_OK;
+
+    if (shadow->phase == SHADOW_SWITCHING ||
+        (defers && (shadow->phase == SHADOW_BUILDING ||
+                    side_by_side_is_previous(shadow, &s->stored))))
+        return STATUS_OK;
+    if (s->d->rebuild_on_change || defers) {
+        if (registry_verdict(&shadow->live, &s->stored.fingerprint) ==
+            FINGERPRINT_CHANGED)
+            status = archived_reads_judge(
+                s->plan->app, &s->stored, false,
+                &(struct archived_rebuild){.force = s->d->passes_gaps &&
+                                                    !defers},
+                diag);
+        if (status != STATUS_REFUSED)
+            return status;
+    } else if (added_sources_explain(&change, &shadow->live, &before) &&
+               !added_sources_repeat(&change, s->plan->script)) {
+        return allow_sources(s, &shadow->live, &before, diag);
+    }
+    status = type_change_is_harmless(&change, &shadow->live, &before, &harmless,
+                                     diag);
+    if (status != STATUS_OK || !harmless)
+        return status;
+    s->stored.fingerprint = before;
+    plan_add(s->plan, CHANGE_TYPES, s->d->name,
+             "%s reads other event types, but has passed no such event, so it "
+             "continues",
+             s->title);
+    return STATUS_OK;
+}
+
+static enum status inspect_projection(struct subject *s, struct diag *diag)
+{
+    struct plan *plan = s->plan;
+    struct shadow shadow;
+    enum status status = projection_rename_stored(
+        plan->app, plan->script, s->d, &plan->arena, &s->stored, diag);
+
+    if (status != STATUS_OK)
+        return plan_take(plan, CHANGE_NO_RENAME, s->d->name, status, diag);
+    if (strcmp(s->stored.name, s->d->name) != 0)
+        plan_add(plan, CHANGE_RENAMED, s->d->name,
+                 "%s continues the work of '%s'", s->title, s->stored.name);
+    shadow = shadow_step_of(plan->app, s->stored.name);
+    status = shadow_read(&shadow, diag);
+    if (status == STATUS_OK)
+        status = inspect_types(s, &shadow, diag);
+    s->defers = shadow.phase == SHADOW_SWITCHING ||
+                side_by_side_defers(&shadow, &s->stored);
+    if (status == STATUS_OK)
+        status = judge_projection(s, &shadow, &s->stored, diag);
+    shadow_free(&shadow);
+    return status;
+}
+
+/* The refusals that need no trial; see app/deploy/apply/plan_apply.c. */
+static enum status check_rebuild(const struct subject *s, struct diag *diag)
+{
+    struct application *app = s->plan->app;
+    const struct declaration *d = &s->stored;
+    enum status status = s->defers ? side_by_side_check_plan(app, d, diag)
+                                   : rebuild_run_check(app, d, false, diag);
+
+    if (status == STATUS_REFUSED)
+        diag_wrap(diag, "%s:%d: on_change", d->file, d->line);
+    return status;
+}
+
+/* Outside a transaction. */
+static enum status inspect_tables(const struct subject *s, struct diag *diag)
+{
+    struct plan *plan = s->plan;
+    const struct declaration *d = s->d;
+    enum change change = CHANGE_OLD_ROWS;
+    struct old_rows found;
+    const struct deploy_tables tables = {
+        .app = plan->app,
+        .script = plan->script,
+        .previous = plan->occasion == PLAN_RELOAD ? plan->app->script : NULL};
+    bool creates;
+    enum status status = old_rows_check(plan->app, plan->script, d, &found,
+                                        diag);
+
+    if (status == STATUS_OK && found.rebuilds)
+        plan_add(plan, CHANGE_UNSUBSCRIBED, d->name,
+                 "%s was unsubscribed, and is rebuilt", s->title);
+    if (status == STATUS_OK && d->kind == DECLARATION_PROJECTION &&
+        !found.renamed && !s->defers) {
+        change = CHANGE_TABLE;
+        status = deploy_tables_inspect(&tables, d, &creates, diag);
+    }
+    if (status == STATUS_CONFIG)
+        diag_wrap(diag, "%s:%d", d->file, d->line);
+    if (status == STATUS_OK && s->starts_rebuild) {
+        change = CHANGE_NO_REBUILD;
+        status = check_rebuild(s, diag);
+    }
+    return plan_take(plan, change, d->name, status, diag);
+}
+
+/* The fingerprint shows that the key has changed, but not why. */
+static void explain_strict(const struct subject *s)
+{
+    const char *previous = previous_entry(s, MANIFEST_STRICT);
+    const bool strict = script_is_strict(s->plan->script);
+
+    if (s->former.owner.version[0] != '\0' &&
+        !predecessor_keeps_key_text(&s->former, s->d) &&
+        strict != (previous != NULL && strcmp(previous, "true") == 0))
+        plan_add(s->plan, CHANGE_KEY_CODE, s->d->name,
+                 "%s: strict is now %s, which changes the values that its key "
+                 "reads; %s",
+                 s->title, strict ? "on" : "off",
+                 declaration_is_projection(s->d) ? "rebuild it"
+                 : s->d->kind == DECLARATION_SAGA
+                     ? "later events miss the sagas whose ids were spelled "
+                       "differently"
+                     : "deploy only while it has no lag");
+}
+
+/* Saga ids are stored, so a new function may miss the active instances. */
+static enum status warn_of_sagas(const struct subject *s, struct diag *diag)
+{
+    int64_t active;
+    enum status status = undeclared_sagas(s->plan->app,
+                                          declaration_consumer_type(s->d),
+                                          s->stored_name, &active, diag);
+
+    if (active > 0)
+        plan_add(s->plan, CHANGE_SAGA_IDS, s->d->name,
+                 "%s has a new id function, and %lld in progress; an event "
+                 "that now gives another id misses its saga, so keep their ids "
+                 "(`moontide sagas list %s` shows them)",
+                 s->title, (long long)active, s->d->name);
+    return status;
+}
+
+static enum status inspect_key(struct subject *s, struct diag *diag)
+{
+    struct plan *plan = s->plan;
+    const struct declaration *d = s->d;
+    const struct key_change change = {plan->app, plan->script, d, &s->former,
+                                      plan->accept};
+    const bool reaches = predecessor_has_other_key(&s->former, d) &&
+                         predecessor_keeps_key_text(&s->former, d);
+    /* After a rename, the former scripts could not bring the partitions to one
+     * position. */
+    const bool indirect = key_change_is_indirect(&change) &&
+                          !plan_has(plan, CHANGE_RENAMED, d->name);
+    struct declaration *stored = arena_alloc(&plan->arena, sizeof(*stored));
+    bool waits = false;
+    enum status status = key_change_detect(&change, &s->rekeys, diag);
+
+    *stored = *d;
+    stored->name = s->stored_name;
+    explain_strict(s);
+    if (status == STATUS_OK && s->rekeys &&
+        (plan->occasion != PLAN_RELOAD || indirect))
+        status = runners_are_working(plan->app, stored, &waits, diag);
+    if (status == STATUS_OK && s->rekeys &&
+        !plan_has(plan, CHANGE_KEY_CODE, d->name))
+        status = warn_of_sagas(s, diag);
+    if (status == STATUS_OK && s->rekeys && !waits)
+        status = key_change_check(&change, diag);
+    if (status == STATUS_OK && s->rekeys) {
+        plan->rekeyed = arena_grow(&plan->arena, plan->rekeyed, plan->nrekeyed,
+                                   sizeof(*plan->rekeyed));
+        plan->rekeyed[plan->nrekeyed++] = (struct rekeying){
+            .declaration = stored,
+            .waits = waits,
+            .optional = indirect,
+            .former = s->former};
+    }
+    if (reaches) {
+        s->rekeys = true;
+        plan_add(plan, CHANGE_KEY_CODE, d->name,
+                 "%s: code or values that its key depends on have changed; if "
+                 "messages get other keys, %s",
+                 s->title,
+                 declaration_is_projection(d)
+                     ? "rebuild it"
+                     : "deploy only while it has no lag");
+    }
+    if (plan->occasion != PLAN_RELOAD && (reaches || status == STATUS_REFUSED))
+        plan_add(plan, CHANGE_NOT_CHECKED, d->name,
+                 "not checked: whether the messages of '%s' keep their keys; "
+                 "only a reload has both functions to compare",
+                 d->name);
+    return plan_take(plan, indirect ? CHANGE_UNEVEN : CHANGE_KEY, d->name,
+                     status, diag);
+}
+
+/* A saga cannot be rebuilt, so its retractions must match what it added. */
+static enum status check_retractions(const struct subject *s, struct diag *diag)
+{
+    struct application *app = s->plan->app;
+    const struct key_change change = {app, s->plan->script, s->d, &s->former,
+                                      false};
+    enum status status = key_change_check_undoing(&change, s->rekeys, diag);
+
+    if (status != STATUS_OK || !s->d->applies_all ||
+        s->former.owner.consumer_id[0] == '\0' ||
+        strncmp(s->former.owner.version, s->d->version,
+                FINGERPRINT_VERSION_PREFIX) == 0)
+        return status;
+    return check_sources(app, s->former.owner.consumer_id, s->d, diag);
+}
+
+static enum status inspect_saga(const struct subject *s, struct diag *diag)
+{
+    enum status status = plan_take(s->plan, CHANGE_RETRACTIONS, s->d->name,
+                                   check_retractions(s, diag), diag);
+
+    if (status != STATUS_OK)
+        return status;
+    return saga_names_inspect(
+        &(struct saga_names){s->plan, s->d->name, s->title, &s->stored,
+                             previous_entry(s, MANIFEST_DEADLINES),
+                             previous_entry(s, MANIFEST_REPLIES)},
+        diag);
+}
+
+/* With other code, `status` already notes the older read models. */
+static void warn_of_inputs(const struct subject *s)
+{
+    const char *previous = previous_entry(s, MANIFEST_INPUTS);
+
+    if (previous != NULL && strcmp(previous, s->d->state_reach) != 0)
+        plan_add(s->plan, CHANGE_INPUTS, s->d->name,
+                 "%s depends on a setting, a library or a source's columns or "
+                 "map that has changed, and its read models keep the earlier "
+                 "results; if these differ, run `moontide rebuild %s`",
+                 s->title, s->d->name);
+}
+
+static enum status inspect(struct subject *s, struct diag *diag)
+{
+    struct plan *plan = s->plan;
+    struct application *app = plan->app;
+    const struct declaration *d = s->d;
+    struct consumer_name name = {declaration_consumer_type(d), d->name};
+    const size_t before = plan->count;
+    enum status status = db_begin_read(app->db, diag);
+
+    if (status == STATUS_OK)
+        status = predecessor_read(&plan->state, &plan->previous, &name,
+                                  &plan->arena, &s->former, diag);
+    if (status == STATUS_OK && !declaration_is_projection(d))
+        status = consumer_rename_inspect(plan, d, &name.name, diag);
+    s->stored = *d;
+    s->stored.name = s->stored_name = name.name;
+    if (status == STATUS_OK && name.name != d->name)
+        status = predecessor_read(&plan->state, &plan->previous, &name,
+                                  &plan->arena, &s->former, diag);
+    if (status == STATUS_OK && !declaration_is_projection(d))
+        status = unhandled_inspect(plan, d, s->title, diag);
+    if (status == STATUS_OK && declaration_is_projection(d))
+        status = inspect_projection(s, diag);
+    if (status == STATUS_OK)
+        status = inspect_key(s, diag);
+    if (status == STATUS_OK && d->kind == DECLARATION_SAGA)
+        status = inspect_saga(s, diag);
+    db_rollback(app->db);
+    if (status == STATUS_OK && declaration_is_projection(d))
+        status = inspect_tables(s, diag);
+    if (status != STATUS_OK || plan->count > before)
+        return status;
+    if (s->former.owner.consumer_id[0] == '\0')
+        plan_add(plan, CHANGE_ADDED, d->name, "%s is new, and starts at the %s",
+                 s->title, d->starts_now ? "latest message" : "first message");
+    else if (!predecessor_has_same_code(&s->former, d))
+        plan_add(plan, CHANGE_CODE, d->name,
+                 "%s has changed; later messages use the new code", s->title);
+    else if (declaration_is_projection(d))
+        warn_of_inputs(s);
+    return STATUS_OK;
+}
+
+enum status plan_consumers(struct plan *plan, struct diag *diag)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(plan->script, &count);
+    struct buffer title = BUFFER_EMPTY;
+    enum status status = STATUS_OK;
+
+    for (const struct declaration *d = list;
+         status == STATUS_OK && d < list + count; d++) {
+        buffer_clear(&title);
+        buffer_printf(&title, "%s:%d: %s '%s'", d->file, d->line,
+                      declaration_kind_word(d->kind), d->name);
+        status = inspect(
+            &(struct subject){.plan = plan, .d = d, .title = title.data}, diag);
+        status = plan_take(plan, CHANGE_ENVIRONMENT, d->name, status, diag);
+    }
+    buffer_free(&title);
+    return status;
+}
+
+enum status plan_consumer_accept(struct application *app,
+                                 const struct consumer_row *row,
+                                 const char *name, struct diag *diag)
+{
+    const struct declaration *d;
+    struct fingerprint_change change;
+    struct predecessor former = {
+        .known = false}; /* the previous key is unknown */
+    enum status status = declared_consumer_find(app, name, &d, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    change = fingerprint_compare(registry_fingerprint(row), &d->fingerprint);
+    status = check_totals(app, d, row, &change, diag);
+    if (status != STATUS_OK || !change.part[FINGERPRINT_KEY])
+        return status;
+    memcpy(former.owner.consumer_id, row->id, sizeof(row->id));
+    return key_change_prepare(
+        &(struct key_change){app, app->script, d, &former, true}, diag);
+}

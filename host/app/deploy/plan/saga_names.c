@@ -1,0 +1,177 @@
+#include "app/deploy/plan/saga_names.h"
+
+#include "app/deploy/plan/undeclared.h"
+#include "model/saga/saga_association_store.h"
+#include "model/saga/saga_declared.h"
+#include "model/saga/saga_table.h"
+#include "sql_statements.h"
+
+#include <inttypes.h>
+
+static enum status check_steps(const struct saga_names *s, struct diag *diag)
+{
+    struct application *app = s->plan->app;
+    struct buffer missing = BUFFER_EMPTY;
+    enum status status = saga_declared_inspect(app->db, app->catalog, s->stored,
+                                               &missing, diag);
+
+    if (missing.len > 0)
+        plan_add(s->plan, CHANGE_STEP, s->name, "%s would stall: %s", s->title,
+                 missing.data);
+    buffer_free(&missing);
+    return status;
+}
+
+static bool has_step(const struct declaration *d, struct text name)
+{
+    for (size_t i = 0; i < d->nsteps; i++)
+        if (text_equal(d->steps[i].name, name))
+            return true;
+    return false;
+}
+
+/* check_steps covers the replies of a removed step. */
+static enum status check_replies(const struct saga_names *s, struct diag *diag)
+{
+    size_t count;
+    const struct text *pairs = manifest_list_read(s->replies, &s->plan->arena,
+                                                  &count);
+    enum status status = STATUS_OK;
+    int64_t active = -1;
+
+    for (size_t i = 0; status == STATUS_OK && i + 1 < count; i += 2) {
+        if (!has_step(s->stored, pairs[i]) ||
+            declaration_reads(s->stored, pairs[i + 1]))
+            continue;
+        if (active < 0)
+            status = undeclared_sagas(s->plan->app, CONSUMER_TYPE_SAGA,
+                                      s->stored->name, &active, diag);
+        if (status == STATUS_OK && active > 0)
+            plan_add(
+                s->plan, CHANGE_UNHANDLED, s->name,
+                "%s has %" PRId64 " in progress, and its step '" TEXT_FORMAT
+                "' no longer accepts the reply '" TEXT_FORMAT
+                "'; a saga that awaits this reply would time out, so keep "
+                "it listed until they have ended",
+                s->title, active, TEXT_ARGS(pairs[i]), TEXT_ARGS(pairs[i + 1]));
+    }
+    return status;
+}
+
+static enum status check_deadlines(const struct saga_names *s,
+                                   struct diag *diag)
+{
+    struct application *app = s->plan->app;
+    size_t count;
+    const struct text *names = manifest_list_read(s->deadlines, &s->plan->arena,
+                                                  &count);
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        status = plan_take(s->plan, CHANGE_DEADLINE, s->name,
+                           saga_declared_deadline(app->db, app->catalog,
+                                                  s->stored, names[i], diag),
+                           diag);
+    return status;
+}
+
+/* This reads all associations, which is too much for `status`. */
+static enum status check_associations(const struct saga_names *s,
+                                      struct diag *diag)
+{
+    struct application *app = s->plan->app;
+
+    if (!s->plan->has_associations || s->plan->for_status)
+        return STATUS_OK;
+    return plan_take(
+        s->plan, CHANGE_ASSOCIATION, s->name,
+        saga_association_store_check(app->db, app->catalog, s->stored, diag),
+        diag);
+}
+
+struct old_states {
+    int64_t count, lowest;
+};
+
+static enum status take_old(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct old_states *old = arg;
+
+    (void)diag;
+    old->count = db_get_int64(row, 0);
+    old->lowest = old->count > 0 ? db_get_int64(row, 1) : 0;
+    return STATUS_OK;
+}
+
+/* A completed saga with steps still compensates a late success. */
+static enum status count_unreadable(struct application *app,
+                                    const struct declaration *d, bool revised,
+                                    struct old_states *old, struct diag *diag)
+{
+    const struct catalog *catalog = catalog_variant(app->catalog,
+                                                    text_of(d->name));
+    bool found;
+
+    if (revised)
+        return db_rows_each(
+            app->db, catalog_sql(catalog, SQL_SAGA_REVISIONS_OUTSIDE),
+            (struct db_value[]){db_string(d->name), db_integer(d->state_oldest),
+                                db_integer(d->state_revision),
+                                db_integer(d->nsteps > 0)},
+            4, take_old, old, diag);
+    if (d->state_oldest == 0)
+        return STATUS_OK;
+    return db_query_int64(
+        app->db, catalog_sql(catalog, SQL_SAGAS_COUNT),
+        (struct db_value[]){db_string(d->name), db_null(),
+                            d->nsteps > 0 ? db_null() : db_boolean(true),
+                            db_null(), db_null(), db_null(), db_null(),
+                            db_null(), db_null()},
+        9, &old->count, &found, diag);
+}
+
+/* This reads all instances, which is too much for `status`. */
+static enum status check_revisions(const struct saga_names *s,
+                                   struct diag *diag)
+{
+    struct application *app = s->plan->app;
+    const struct declaration *d = s->stored;
+    const struct consumer_name name = {CONSUMER_TYPE_SAGA, d->name};
+    struct old_states old = {0, 0};
+    struct consumer_row row = {.exists = false};
+    enum status status = s->plan->for_status
+                             ? STATUS_OK
+                             : registry_read(app->db, app->catalog, &name, &row,
+                                             diag);
+
+    if (status == STATUS_OK && row.exists)
+        status = count_unreadable(app, d, saga_table_is_revised(&row), &old,
+                                  diag);
+    if (old.count > 0 && old.lowest < d->state_oldest)
+        plan_add(s->plan, CHANGE_STATE, s->name,
+                 "%s cannot read the state of %" PRId64
+                 " saga%s, so their messages would fail; add the upcast steps "
+                 "from upcast[%" PRId64 "] on",
+                 s->title, old.count, old.count == 1 ? "" : "s", old.lowest);
+    else if (old.count > 0)
+        plan_add(s->plan, CHANGE_STATE, s->name,
+                 "%s has revision %d, so %" PRId64
+                 " saga%s with a newer state would wait; deploy scripts that "
+                 "know revision %" PRId64,
+                 s->title, d->state_revision, old.count,
+                 old.count == 1 ? "" : "s", old.lowest);
+    return status;
+}
+
+enum status saga_names_inspect(const struct saga_names *saga, struct diag *diag)
+{
+    enum status status = check_steps(saga, diag);
+
+    if (status == STATUS_OK)
+        status = check_replies(saga, diag);
+    if (status == STATUS_OK)
+        status = check_deadlines(saga, diag);
+    if (status == STATUS_OK)
+        status = check_associations(saga, diag);
+    return status == STATUS_OK ? check_revisions(saga, diag) : status;
+}
