@@ -1,7 +1,7 @@
 /* Starts, steps and frees the consumers of a host. */
 #include "app/declared_table.h"
 #include "app/deploy/apply/deploy_tables.h"
-#include "app/deploy/plan/consumer_rename.h"
+#include "app/deploy/apply/renaming.h"
 #include "app/rebuild/projection_rename.h"
 #include "app/rebuild/rebuild_run.h"
 #include "base/memory.h"
@@ -158,7 +158,7 @@ static enum status start_or_rename(struct application *app,
     if (declaration_is_projection(declared->declaration))
         status = projection_rename(app, app->script, diag);
     else if (!c->declaration.superseded)
-        status = consumer_rename_restore(app, declared->declaration, diag);
+        status = renaming_restore(app, declared->declaration, diag);
     return status == STATUS_OK ? start_consumer(c, diag) : status;
 }
 

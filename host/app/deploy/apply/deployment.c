@@ -1,7 +1,7 @@
 #include "app/deploy/apply/deployment.h"
 
 #include "app/deploy/apply/claim.h"
-#include "app/deploy/plan/handover.h"
+#include "app/deploy/apply/handover_apply.h"
 #include "app/deploy/plan/unhandled.h"
 #include "app/feature.h"
 #include "app/first_names.h"

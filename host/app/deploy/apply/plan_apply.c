@@ -2,7 +2,7 @@
 
 #include "app/deploy/apply/claim.h"
 #include "app/deploy/apply/deploy_tables.h"
-#include "app/deploy/plan/consumer_rename.h"
+#include "app/deploy/apply/renaming.h"
 #include "app/deploy/plan/plan.h"
 #include "app/rebuild/projection_rename.h"
 #include "app/rebuild/side_by_side.h"
@@ -163,7 +163,7 @@ static enum status apply(struct plan *plan, const struct deployment *deployment,
                               plan_has(plan, CHANGE_RENAMED, NULL)))
         status = give_up(plan, status, diag);
     if (status == STATUS_OK)
-        status = consumer_rename_apply(plan, diag);
+        status = renaming_apply(plan, diag);
     if (status == STATUS_OK)
         status = claim_changed_types(plan, deployment, diag);
     if (status == STATUS_OK)

@@ -3,7 +3,6 @@
 #include "app/deploy/facts/progress.h"
 #include "app/deploy/facts/runners.h"
 #include "app/deploy/facts/type_change.h"
-#include "app/deploy/plan/consumer_rename.h"
 #include "sql_statements.h"
 
 #include <stdlib.h>
@@ -71,9 +70,15 @@ static bool is_named(const struct party *p, const struct declaration *d,
            strcmp(p->name.type, declaration_consumer_type(d)) == 0;
 }
 
+bool moves_is_held(const struct consumer_row *row)
+{
+    return row->state == CONSUMER_HALTED &&
+           row->halt_reason == HALT_DECLARATION_CHANGED;
+}
+
 static bool is_held(const struct party *p)
 {
-    return consumer_rename_is_held(&p->row);
+    return moves_is_held(&p->row);
 }
 
 static void declare(struct moves *m, const struct declaration *d)

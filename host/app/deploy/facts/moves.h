@@ -51,6 +51,9 @@ enum status moves_find(struct moves *moves, struct diag *diag) MUST_CHECK;
 bool moves_involve(const struct moves *moves, const char *name,
                    struct text type);
 
+/** Whether a consumer with effects waits for a decision about its start. */
+bool moves_is_held(const struct consumer_row *row);
+
 /** Whether the party has handled the type, and still does. */
 bool moves_keeps(const struct moves *moves, const struct party *party,
                  struct text type);

@@ -9,6 +9,20 @@
 
 #include "app/deploy/plan/plan.h"
 
+/** The caller sets the first two members, and frees the arena. */
+struct consumer_rename {
+    const struct plan *plan;
+    const struct declaration *d;
+    struct arena arena;
+    struct consumer_row own, row; /* under the new and the former name */
+    const char *former;           /* NULL if no rename is pending */
+    const char *successor;        /* of its own name */
+    const char *missed; /* a former name, although its own has started */
+};
+
+enum status consumer_rename_find(struct consumer_rename *rename,
+                                 struct diag *diag) MUST_CHECK;
+
 /** In the plan's transaction: sets *stored to the name under which the
  * declaration is registered until the plan is applied. Adds the findings about
  * its rename. */
@@ -31,18 +45,5 @@ enum status consumer_rename_successor(struct application *app,
 enum status consumer_rename_check_unsubscribe(struct application *app,
                                               const char *name,
                                               struct diag *diag) MUST_CHECK;
-
-/** Whether a consumer with effects waits for a decision about its start. */
-bool consumer_rename_is_held(const struct consumer_row *row);
-
-/** Applies the plan's renames. A start also registers each new consumer that
- * takes a type as held, until app/deploy/plan/handover.h releases it. */
-enum status consumer_rename_apply(const struct plan *plan,
-                                  struct diag *diag) MUST_CHECK;
-
-/** Repeats a rename of the running scripts that a failover has lost. */
-enum status consumer_rename_restore(struct application *app,
-                                    const struct declaration *declaration,
-                                    struct diag *diag) MUST_CHECK;
 
 #endif

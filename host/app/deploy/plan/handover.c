@@ -4,43 +4,32 @@
 #include "app/deploy/facts/runners.h"
 #include "app/deploy/plan/undeclared.h"
 #include "engine/rows/undelivered.h"
-#include "sql_statements.h"
-
-enum obstacle { NONE, REPEATS, LAGS, RETURNS, UNDELIVERED, SAGAS, RUNS, WAITS };
 
 static const struct {
     const char *reason, *remedy;
 } OBSTACLES[] = {
-    [NONE] = {"continues at its position", NULL},
-    [REPEATS] = {"would act again on the past events",
-                 "to skip them, set start = \"now\""},
-    [LAGS] = {"would skip or repeat events, because one of the two has lag",
-              "let the deployed scripts finish first: resume both, and run "
-              "`moontide run --until-idle` with those scripts"},
-    [RETURNS] = {"would repeat events, because its other types have waited "
-                 "since its removal",
-                 "first declare it with only those types, and let it catch up"},
-    [UNDELIVERED] = {"would leave its undelivered messages without a handler",
-                     "let the deployed scripts retry them first, or remove "
-                     "them with `moontide dead-letters delete`"},
-    [SAGAS] = {"would abandon its sagas in progress",
-               "let the deployed scripts complete them first"},
-    [RUNS] = {"would act on the same events as the host that still runs it",
-              "stop that host first"},
-    [WAITS] = {"one of the two must stay with its previous scripts",
-               "deploy its new key or steps separately"},
-};
-
-/* A consumer that takes types. */
-struct taker {
-    const struct moves *moves;
-    const struct party *party;
-    const struct move
-        *move; /* the one with the obstacle, or any; may be NULL */
-    enum obstacle obstacle;
-    bool may_halt; /* no consumer passes its events meanwhile */
-    int64_t *
-        *targets; /* checkpoints by source and partition; NULL if they stay */
+    [OBSTACLE_NONE] = {"continues at its position", NULL},
+    [OBSTACLE_REPEATS] = {"would act again on the past events",
+                          "to skip them, set start = \"now\""},
+    [OBSTACLE_LAGS] =
+        {"would skip or repeat events, because one of the two has lag",
+         "let the deployed scripts finish first: resume both, and run "
+         "`moontide run --until-idle` with those scripts"},
+    [OBSTACLE_RETURNS] =
+        {"would repeat events, because its other types have waited "
+         "since its removal",
+         "first declare it with only those types, and let it catch up"},
+    [OBSTACLE_UNDELIVERED] =
+        {"would leave its undelivered messages without a handler",
+         "let the deployed scripts retry them first, or remove "
+         "them with `moontide dead-letters delete`"},
+    [OBSTACLE_SAGAS] = {"would abandon its sagas in progress",
+                        "let the deployed scripts complete them first"},
+    [OBSTACLE_RUNS] =
+        {"would act on the same events as the host that still runs it",
+         "stop that host first"},
+    [OBSTACLE_WAITS] = {"one of the two must stay with its previous scripts",
+                        "deploy its new key or steps separately"},
 };
 
 /* The events of the types are applied up to the position, and none after it. */
@@ -72,13 +61,14 @@ static enum status check_undelivered(struct taker *t, const struct move *move,
         t->moves->arena, &rows, &count, diag);
 
     for (size_t i = 0;
-         status == STATUS_OK && i < count && t->obstacle < UNDELIVERED; i++) {
+         status == STATUS_OK && i < count && t->obstacle < OBSTACLE_UNDELIVERED;
+         i++) {
         const struct message *message = NULL;
 
         status = undelivered_message(app->db, &app->settings->names,
                                      text_of(rows[i].id), &arena, &message,
                                      diag);
-        object(t, move, UNDELIVERED,
+        object(t, move, OBSTACLE_UNDELIVERED,
                message == NULL || text_equal(message->type, move->type) ||
                    text_equal(move->type, DECLARATION_ANY_TYPE));
         arena_reset(&arena);
@@ -102,22 +92,22 @@ static enum status find_cut(struct taker *t, const struct move *move,
     if (next <= cut->position)
         cut->position = next - 1;
     /* A backlog that an operator has stopped must not run by surprise. */
-    object(t, move, LAGS,
+    object(t, move, OBSTACLE_LAGS,
            next <= end &&
                (move->doubtful || giver->row.state != CONSUMER_RUNNING));
-    object(t, move, RUNS, move->doubtful && giver->runs);
+    object(t, move, OBSTACLE_RUNS, move->doubtful && giver->runs);
     for (int p = 0; status == STATUS_OK && p < from->checkpoints.partitions;
          p++) {
         const int64_t at = from->checkpoints.position[p];
 
         status = progress_find(from, &move->type, 1, p, cut->position, at,
                                &found, diag);
-        object(t, move, LAGS, found <= at);
+        object(t, move, OBSTACLE_LAGS, found <= at);
     }
     if (status == STATUS_OK && giver->d == NULL)
         status = undeclared_sagas(from->app, giver->name.type, giver->name.name,
                                   &sagas, diag);
-    object(t, move, SAGAS, sagas > 0);
+    object(t, move, OBSTACLE_SAGAS, sagas > 0);
     return status == STATUS_OK
                ? check_undelivered(t, move, from->d->source, diag)
                : status;
@@ -147,7 +137,8 @@ static enum status place(struct taker *t, const struct progress *to, int p,
          c++) {
         status = progress_find(to, c->types, c->count, p, *target, c->position,
                                &found, diag);
-        object(t, t->move, returns ? RETURNS : LAGS, found <= c->position);
+        object(t, t->move, returns ? OBSTACLE_RETURNS : OBSTACLE_LAGS,
+               found <= c->position);
     }
     return status;
 }
@@ -203,7 +194,7 @@ static enum status judge_source(struct taker *t, size_t index,
         if (party->is_new && !d->starts_now) {
             status = progress_find(&from, &move->type, 1, PROGRESS_ALL, 0,
                                    cut.position, &found, diag);
-            object(t, move, REPEATS, found <= cut.position);
+            object(t, move, OBSTACLE_REPEATS, found <= cut.position);
             continue;
         }
         if (cut.owed && (!move->doubtful || move->from->alike))
@@ -219,7 +210,7 @@ static enum status judge_source(struct taker *t, size_t index,
 
         cuts[0].position = party->is_new ? now : *at;
         /* The partition must still detect that it has missed deleted events. */
-        object(t, t->move, LAGS,
+        object(t, t->move, OBSTACLE_LAGS,
                cuts[0].count > 0 && to.mark.start > 0 && *at < to.mark.start);
         status = place(t, &to, p, cuts, count, at, diag);
     }
@@ -229,12 +220,12 @@ static enum status judge_source(struct taker *t, size_t index,
 /* Whether the deployed scripts remove the obstacle by running. */
 static bool is_passing(const struct taker *t)
 {
-    return t->obstacle == LAGS && !t->move->doubtful &&
+    return t->obstacle == OBSTACLE_LAGS && !t->move->doubtful &&
            t->move->from->row.state == CONSUMER_RUNNING &&
            (t->party->is_new || t->party->row.state == CONSUMER_RUNNING);
 }
 
-static enum status judge(struct taker *t, struct diag *diag)
+enum status handover_judge(struct taker *t, struct diag *diag)
 {
     const struct moves *m = t->moves;
     const struct declaration *d = t->party->d;
@@ -279,7 +270,7 @@ static const struct move *find_rename(const struct taker *t)
     return NULL;
 }
 
-static const char *describe(const struct taker *t)
+const char *handover_describe(const struct taker *t)
 {
     const struct party *from = t->move->from, *to = t->party;
     const struct move *renames = find_rename(t);
@@ -291,18 +282,18 @@ static const char *describe(const struct taker *t)
         to->d->file, to->d->line, to->name.type, to->d->name,
         TEXT_ARGS(t->move->type), from->d == NULL ? "the removed " : "",
         from->name.type, from->name.name,
-        t->obstacle == NONE && t->move->earlier != NULL
+        t->obstacle == OBSTACLE_NONE && t->move->earlier != NULL
             ? "repeats none of its effects"
             : OBSTACLES[t->obstacle].reason);
-    if (t->obstacle != NONE) {
+    if (t->obstacle != OBSTACLE_NONE) {
         buffer_append_string(&text, t->may_halt ? ", so a start halts it" : "");
         if (renames != NULL)
             buffer_printf(
                 &text, "; if it continues that work, set renamed_from = \"%s\"",
                 renames->from->name.name);
-        if (!t->may_halt || t->obstacle == REPEATS)
+        if (!t->may_halt || t->obstacle == OBSTACLE_REPEATS)
             buffer_printf(&text, "; %s", OBSTACLES[t->obstacle].remedy);
-        if (t->obstacle == REPEATS && t->moves->release.newest == 0 &&
+        if (t->obstacle == OBSTACLE_REPEATS && t->moves->release.newest == 0 &&
             from->runs)
             buffer_append_string(&text,
                                  " once no other host runs the removed one");
@@ -319,12 +310,12 @@ static const char *describe(const struct taker *t)
 }
 
 /* Objects to the moves of a consumer that keeps running its former scripts. */
-static void object_to_waiting(struct taker *t, const char *name)
+void handover_object_to_waiting(struct taker *t, const char *name)
 {
     for (size_t i = 0; i < t->moves->count; i++) {
         const struct move *move = &t->moves->list[i];
 
-        object(t, move, WAITS,
+        object(t, move, OBSTACLE_WAITS,
                move->to == t->party && move->earlier == NULL &&
                    (strcmp(move->to->name.name, name) == 0 ||
                     strcmp(move->from->name.name, name) == 0));
@@ -338,10 +329,10 @@ static enum status add_finding(struct plan *plan, const struct taker *t,
     enum status status = STATUS_OK;
 
     plan_add(plan,
-             t->obstacle == NONE ? CHANGE_MOVED
-             : t->may_halt       ? CHANGE_LIKELY_RENAME
-                                 : CHANGE_NO_MOVE,
-             t->party->d->name, "%s", describe(t));
+             t->obstacle == OBSTACLE_NONE ? CHANGE_MOVED
+             : t->may_halt                ? CHANGE_LIKELY_RENAME
+                                          : CHANGE_NO_MOVE,
+             t->party->d->name, "%s", handover_describe(t));
     if (plan->occasion == PLAN_START && is_passing(t))
         status = runners_add(plan->app, &t->move->from->name, &runners, diag);
     /* The start is retried while the running hosts catch up. */
@@ -361,121 +352,15 @@ enum status handover_inspect(struct plan *plan, struct diag *diag)
     for (size_t i = 0; status == STATUS_OK && i < m->nparties; i++) {
         struct taker t = {.moves = m, .party = &m->parties[i]};
 
-        status = judge(&t, diag);
+        status = handover_judge(&t, diag);
         for (size_t f = 0; f < plan->count; f++)
             if (plan->findings[f].change == CHANGE_UNEVEN ||
                 plan->findings[f].change == CHANGE_STEP)
-                object_to_waiting(&t, plan->findings[f].name);
+                handover_object_to_waiting(&t, plan->findings[f].name);
         if (status == STATUS_OK && t.move != NULL &&
-            (t.obstacle != NONE || !t.move->doubtful))
+            (t.obstacle != OBSTACLE_NONE || !t.move->doubtful))
             status = add_finding(plan, &t, diag);
     }
     db_rollback(m->app->db);
-    return status;
-}
-
-/* All partitions go to the lowest target first, which may lie behind them. */
-static enum status seek(const struct taker *t, size_t index, struct diag *diag)
-{
-    struct application *app = t->moves->app;
-    const char *source = t->party->d->sources[index];
-    const struct checkpoints to = {app->settings->partitions,
-                                   t->targets[index]};
-    const int64_t lowest = checkpoints_lowest(&to);
-    struct consumer_row row;
-    enum status status = registry_subscribe(
-        app->db, app->catalog, &t->party->name, source, to.partitions,
-        &app->ids, clock_now(&app->clock), &row, diag);
-
-    if (status == STATUS_OK)
-        status = db_execute(
-            app->db, catalog_sql(app->catalog, SQL_CHECKPOINT_SEEK),
-            (struct db_value[]){db_string(row.id), db_string(source),
-                                db_integer(lowest)},
-            3, NULL, diag);
-    for (int64_t p = 0; status == STATUS_OK && p < to.partitions; p++) {
-        if (to.position[p] > lowest)
-            status = checkpoint_advance(app->db, app->catalog, row.id, source,
-                                        &p, 1, to.position[p], diag);
-        if (status == STATUS_OK)
-            status = db_flush(app->db, NULL, diag);
-    }
-    if (status == STATUS_OK)
-        status = owner_write(app->db, app->catalog, row.id,
-                             t->party->d->version, true, diag);
-    return status == STATUS_OK ? db_flush(app->db, NULL, diag) : status;
-}
-
-/* No scripts own a removed giver, so only a deployment runs it again. */
-static enum status stop_giver(const struct deployment *deployment,
-                              const struct party *giver, struct diag *diag)
-{
-    struct application *app = deployment->app;
-    struct owner owner = giver->former.owner;
-    enum status status = STATUS_OK;
-
-    owner_mark_retired(owner.version);
-    if (giver->d == NULL)
-        status = owner_write(app->db, app->catalog, owner.consumer_id,
-                             owner.version, true, diag);
-    return status == STATUS_OK
-               ? deployment_fence(deployment, &giver->name, true, diag)
-               : status;
-}
-
-static enum status hand_over(const struct deployment *deployment,
-                             const struct taker *t, struct diag *diag)
-{
-    struct application *app = deployment->app;
-    const struct moves *m = t->moves;
-    const struct party *p = t->party;
-    const bool held = p->is_new && p->row.exists;
-    enum status status = STATUS_OK;
-
-    if (t->move == NULL && !(held && p->d->starts_now))
-        return STATUS_OK;
-    if (t->obstacle != NONE && !deployment->accept)
-        return held && t->may_halt ? STATUS_OK
-                                   : diag_set(diag,
-                                              deployment->script == app->script
-                                                  ? STATUS_CONFLICT
-                                                  : STATUS_REFUSED,
-                                              "%s", describe(t));
-    for (size_t i = 0; status == STATUS_OK && i < p->d->nsources; i++)
-        if (t->move != NULL && t->obstacle == NONE && t->targets[i] != NULL)
-            status = seek(t, i, diag);
-    for (size_t i = 0; status == STATUS_OK && i < m->count; i++)
-        if (m->list[i].to == p && !m->list[i].doubtful)
-            status = stop_giver(deployment, m->list[i].from, diag);
-    if (status == STATUS_OK && held)
-        status = registry_set_state(app->db, app->catalog, &p->row,
-                                    CONSUMER_RUNNING, HALT_NONE,
-                                    clock_now(&app->clock), diag);
-    return status == STATUS_OK
-               ? deployment_fence(deployment, &p->name, true, diag)
-               : status;
-}
-
-enum status handover_apply(const struct claims *claims, const struct moves *m,
-                           struct diag *diag)
-{
-    struct taker *takers = arena_alloc(m->arena,
-                                       (m->nparties + 1) * sizeof(*takers));
-    enum status status = STATUS_OK;
-
-    /* A taker may also give, so no checkpoint moves until all are judged. */
-    for (size_t i = 0; status == STATUS_OK && i < m->nparties; i++) {
-        takers[i] = (struct taker){.moves = m, .party = &m->parties[i]};
-        status = judge(&takers[i], diag);
-        for (size_t c = 0; c < claims->count; c++)
-            if (claims->list[c].uneven ||
-                strcmp(claims->list[c].version, OWNER_ANY) == 0)
-                object_to_waiting(&takers[i],
-                                  claims->list[c].declaration->name);
-    }
-    if (status == STATUS_OK)
-        status = moves_record(m, diag);
-    for (size_t i = 0; status == STATUS_OK && i < m->nparties; i++)
-        status = hand_over(claims->deployment, &takers[i], diag);
     return status;
 }
