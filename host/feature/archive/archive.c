@@ -1,5 +1,6 @@
 #include "feature/archive/archive.h"
 
+#include "app/deploy/apply/closing_prepare.h"
 #include "app/deploy/plan/closing.h"
 #include "app/deploy/plan/needed_rights.h"
 #include "app/optional_tables.h"

@@ -1,7 +1,7 @@
 #include "archivist.h"
 
 #include "app/command/append_batch.h"
-#include "app/deploy/plan/closing.h"
+#include "app/deploy/apply/closing_prepare.h"
 #include "app/ops/ops.h"
 #include "base/backoff.h"
 #include "chance.h"

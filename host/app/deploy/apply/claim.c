@@ -1,6 +1,7 @@
 #include "app/deploy/apply/claim.h"
 
 #include "app/archived_reads.h"
+#include "app/deploy/apply/align.h"
 #include "app/deploy/apply/undelivered_rekey.h"
 #include "app/deploy/facts/added_sources.h"
 #include "app/deploy/facts/runners.h"
@@ -164,7 +165,7 @@ static enum status settle_types(struct claims *all, const struct claim *claim,
         return claim->must_fit ? keep_read_models(all, claim, diag) : STATUS_OK;
     if (type_change_applies(&change))
         status = runners_are_working(app, claim->declaration, &passes, diag);
-    return status == STATUS_OK && passes ? type_change_settle(&change, diag)
+    return status == STATUS_OK && passes ? align_for_types(&change, diag)
                                          : status;
 }
 
@@ -221,7 +222,7 @@ static enum status take(struct claims *all, struct claim *claim,
         return reserve_types(all, claim, diag);
     }
     if (status == STATUS_OK && rekeys)
-        status = key_change_prepare(&change, diag);
+        status = align_for_key(&change, diag);
     if (status == STATUS_OK && rekeys)
         status = undelivered_rekey_all(&change, &all->state, diag);
     /* Without a former key function, each partition settles alone, which a new

@@ -1,14 +1,13 @@
 #include "app/deploy/apply/deploy_tables.h"
 
-#include "app/declared_table.h"
-#include "app/deploy/plan/closing.h"
-#include "app/deploy/plan/contracts.h"
+#include "app/deploy/apply/closing_prepare.h"
+#include "app/deploy/apply/contracts_store.h"
+#include "app/deploy/facts/table_change.h"
 #include "app/deploy/plan/needed_rights.h"
 #include "app/feature.h"
 #include "app/optional_tables.h"
 #include "app/rebuild/old_rows.h"
 #include "app/rebuild/projection_rename.h"
-#include "app/rebuild/side_by_side.h"
 #include "app/rebuild/table_setup.h"
 #include "app/tagging.h"
 #include "app/typed_events.h"
@@ -17,43 +16,6 @@
 #include "script/value/sql_text.h"
 #include "store/schema/statistics.h"
 #include "store/topic/read_model_topic.h"
-
-static bool has_shape_of(const struct script *previous,
-                         const struct declaration *declaration)
-{
-    size_t count = 0;
-    const struct declaration *list = previous != NULL
-                                         ? script_declarations(previous, &count)
-                                         : NULL;
-
-    for (size_t i = 0; i < count; i++)
-        if (strcmp(list[i].name, declaration->name) == 0)
-            return strcmp(list[i].fingerprint.part[FINGERPRINT_SHAPE],
-                          declaration->fingerprint.part[FINGERPRINT_SHAPE]) ==
-                   0;
-    return false;
-}
-
-enum status deploy_tables_inspect(const struct deploy_tables *t,
-                                  const struct declaration *d, bool *creates,
-                                  struct diag *diag)
-{
-    bool skips = false;
-    enum status status;
-
-    *creates = false;
-    if (t->exist || has_shape_of(t->previous, d))
-        return STATUS_OK;
-    status = declared_table_on_change(t->app, d, &skips, diag);
-    if (status == STATUS_OK && !skips)
-        status = side_by_side_read_defers(t->app, d, &skips, diag);
-    if (status != STATUS_OK || skips)
-        return status;
-    *creates = true;
-    return d->kind == DECLARATION_PROJECTION
-               ? declared_table_check(t->app, d, creates, diag)
-               : STATUS_OK;
-}
 
 static enum status inspect_projection(const struct deploy_tables *t,
                                       const struct declaration *d,
@@ -67,8 +29,8 @@ static enum status inspect_projection(const struct deploy_tables *t,
     if (t->previous == t->script)
         return STATUS_OK;
     status = old_rows_check(t->app, t->script, d, found, diag);
-    return status == STATUS_OK && !found->renamed
-               ? deploy_tables_inspect(t, d, creates, diag)
+    return status == STATUS_OK && !found->renamed && !t->exist
+               ? table_change_inspect(t->app, t->previous, d, creates, diag)
                : status;
 }
 

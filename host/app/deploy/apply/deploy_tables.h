@@ -15,12 +15,6 @@ struct deploy_tables {
     bool committed; /* set once a failure can no longer be undone */
 };
 
-/** Checks the tables of a projection that keeps its name, and only reads. Sets
- * *creates unless they exist, or a rebuild will create them. */
-enum status deploy_tables_inspect(const struct deploy_tables *tables,
-                                  const struct declaration *declaration,
-                                  bool *creates, struct diag *diag) MUST_CHECK;
-
 /** Prepares the tables of the declarations that are new or whose shape differs
  * from `previous`. CONFIG, with file and line, if a table does not match or a
  * `tables` file fails. REFUSED if a privilege is missing or a trial fails. */

@@ -2,6 +2,7 @@
 
 #include "app/deploy/apply/claim.h"
 #include "app/deploy/apply/deploy_tables.h"
+#include "app/deploy/apply/rekeying.h"
 #include "app/deploy/apply/renaming.h"
 #include "app/deploy/plan/plan.h"
 #include "app/rebuild/projection_rename.h"

@@ -7,17 +7,7 @@
 #define HOST_APP_DEPLOY_APPLY_REKEYING_H
 
 #include "app/deploy/apply/deployment.h"
-#include "app/deploy/facts/predecessor.h"
-
-struct rekeying {
-    const struct declaration *declaration;
-    /* The previous keys are unknown, so the hosts that have them must first
-     * bring the partitions to one position. */
-    bool waits;
-    bool optional;             /* see key_change_is_indirect */
-    struct predecessor former; /* as the plan has read it */
-    struct owner before, held; /* zero until the consumer is held */
-};
+#include "app/deploy/plan/plan.h"
 
 /** REFUSED: see app/deploy/facts/key_change.h. Release all holds after a
  * failure. */

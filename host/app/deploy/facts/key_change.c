@@ -3,8 +3,6 @@
 #include "app/declared_consumer.h"
 #include "app/rebuild/side_by_side.h"
 #include "base/hash.h"
-#include "base/memory.h"
-#include "engine/rows/checkpoint.h"
 #include "model/handler_unit.h"
 #include "store/topic/high_water_mark.h"
 #include "store/topic/models/compaction.h"
@@ -169,26 +167,6 @@ static enum status refuse(const struct gap *gap, struct diag *diag)
         declaration_kind_word(d->kind));
 }
 
-static enum status close_gap(const struct gap *gap, struct diag *diag)
-{
-    struct application *app = gap->change->app;
-    int64_t *lagging = mem_grow(NULL, (size_t)gap->checkpoints.partitions,
-                                sizeof(*lagging));
-    size_t count = 0;
-    enum status status;
-
-    for (int p = 0; p < gap->checkpoints.partitions; p++)
-        if (gap->checkpoints.position[p] < gap->highest)
-            lagging[count++] = p;
-    status = checkpoint_advance(
-        app->db, app->catalog, gap->change->former->owner.consumer_id,
-        gap->source, lagging, count, gap->highest, diag);
-    if (status == STATUS_OK)
-        status = db_flush(app->db, NULL, diag);
-    mem_free(lagging);
-    return status;
-}
-
 static enum status read_gap(struct gap *gap, bool locks, struct diag *diag)
 {
     struct application *app = gap->change->app;
@@ -236,8 +214,8 @@ bool key_change_is_indirect(const struct key_change *change)
 }
 
 static enum status run(const struct key_change *change,
-                       const struct declaration *prior, bool writes,
-                       struct diag *diag)
+                       const struct declaration *prior,
+                       key_change_gap_fn on_gap, struct diag *diag)
 {
     const struct declaration *d = change->declaration;
     enum status status = STATUS_OK;
@@ -247,13 +225,13 @@ static enum status run(const struct key_change *change,
             .change = change, .source = d->sources[i], .prior = prior};
 
         checkpoints_init(&gap.checkpoints, change->app->settings->partitions);
-        status = read_gap(&gap, writes, diag);
+        status = read_gap(&gap, on_gap != NULL, diag);
         if (status == STATUS_OK && gap.lowest < gap.highest)
             status = scan(&gap, diag);
         if (status == STATUS_OK && gap.moves && gap.pending)
             status = refuse(&gap, diag);
-        else if (status == STATUS_OK && gap.moves && writes)
-            status = close_gap(&gap, diag);
+        else if (status == STATUS_OK && gap.moves && on_gap != NULL)
+            status = on_gap(change, gap.source, &gap.checkpoints, diag);
         checkpoints_free(&gap.checkpoints);
     }
     return status;
@@ -379,19 +357,19 @@ enum status key_change_detect(const struct key_change *change, bool *applies,
 
 enum status key_change_check(const struct key_change *change, struct diag *diag)
 {
-    return run(change, find_prior(change), false, diag);
+    return run(change, find_prior(change), NULL, diag);
 }
 
 enum status key_change_check_level(const struct key_change *change,
                                    struct diag *diag)
 {
-    return run(change, NULL, false, diag);
+    return run(change, NULL, NULL, diag);
 }
 
-enum status key_change_prepare(const struct key_change *change,
-                               struct diag *diag)
+enum status key_change_each_gap(const struct key_change *change,
+                                key_change_gap_fn on_gap, struct diag *diag)
 {
-    return run(change, find_prior(change), true, diag);
+    return run(change, find_prior(change), on_gap, diag);
 }
 
 enum status key_change_check_undoing(const struct key_change *change,

@@ -9,6 +9,7 @@
 
 #include "app/application.h"
 #include "app/deploy/facts/predecessor.h"
+#include "engine/rows/checkpoint.h"
 
 struct key_change {
     /* If the application's running scripts have the owner's key function, that
@@ -40,10 +41,16 @@ enum status key_change_check(const struct key_change *change,
 enum status key_change_check_level(const struct key_change *change,
                                    struct diag *diag) MUST_CHECK;
 
-/** Like key_change_check, but locks the checkpoints. It also advances lagging
- * partitions that have no message to apply, where the change needs that. */
-enum status key_change_prepare(const struct key_change *change,
-                               struct diag *diag) MUST_CHECK;
+typedef enum status (*key_change_gap_fn)(const struct key_change *change,
+                                         const char *source,
+                                         const struct checkpoints *checkpoints,
+                                         struct diag *diag);
+
+/** Like key_change_check, but locks the checkpoints. It calls `on_gap` for each
+ * source whose lagging partitions have nothing to apply, and must advance. */
+enum status key_change_each_gap(const struct key_change *change,
+                                key_change_gap_fn on_gap,
+                                struct diag *diag) MUST_CHECK;
 
 /** In the caller's transaction: REFUSED if a saga that has applied messages
  * would undo states that it never added, because it `rekeys` or has gained its

@@ -1,6 +1,5 @@
 #include "app/deploy/facts/type_change.h"
 
-#include "app/deploy/facts/progress.h"
 #include "script/declare/fingerprint_compute.h"
 #include "store/topic/events/archived_streams.h"
 
@@ -36,19 +35,8 @@ const struct text *type_change_dropped(const struct type_change *change,
     return types;
 }
 
-static bool adds_types(const struct type_change *change)
-{
-    const struct declaration *d = change->declaration;
-
-    for (size_t i = 0; i < d->nstored; i++)
-        if (!predecessor_takes(change->former, d->stored[i]))
-            return true;
-    return d->nstored == 0 &&
-           !predecessor_takes(change->former, DECLARATION_ANY_TYPE);
-}
-
-static enum status open_source(const struct type_change *change, size_t index,
-                               struct progress *s, struct diag *diag)
+enum status type_change_progress(const struct type_change *change, size_t index,
+                                 struct progress *s, struct diag *diag)
 {
     *s = (struct progress){.app = change->app,
                            .d = declaration_source(change->declaration, index),
@@ -75,45 +63,9 @@ enum status type_change_added(const struct type_change *change,
     for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++) {
         struct progress s;
 
-        status = open_source(change, i, &s, diag);
+        status = type_change_progress(change, i, &s, diag);
         if (checkpoints_highest(&s.checkpoints) < added->after)
             added->after = checkpoints_highest(&s.checkpoints);
-    }
-    return status;
-}
-
-enum status type_change_settle(const struct type_change *change,
-                               struct diag *diag)
-{
-    const struct predecessor *former = change->former;
-    struct application *app = change->app;
-    enum status status = STATUS_OK;
-
-    if (!type_change_applies(change) || !adds_types(change))
-        return STATUS_OK;
-    for (size_t i = 0; status == STATUS_OK && i < change->declaration->nsources;
-         i++) {
-        struct progress s;
-
-        status = open_source(change, i, &s, diag);
-        for (int64_t p = 0; status == STATUS_OK && p < s.checkpoints.partitions;
-             p++) {
-            const int64_t at = s.checkpoints.position[p];
-            int64_t first;
-
-            /* A partition that has missed deleted messages must still detect
-             * the loss. */
-            if (s.mark.start > 0 && at < s.mark.start)
-                continue;
-            status = progress_find(&s, former->types, former->ntypes, p, at,
-                                   s.mark.mark, &first, diag);
-            if (status == STATUS_OK && first - 1 > at && first > 1)
-                status = checkpoint_advance(
-                    app->db, app->catalog, former->owner.consumer_id,
-                    s.d->source, &p, 1, first - 1, diag);
-            if (status == STATUS_OK)
-                status = db_flush(app->db, NULL, diag);
-        }
     }
     return status;
 }
@@ -174,7 +126,7 @@ enum status type_change_is_harmless(const struct type_change *change,
          i++) {
         struct progress s;
 
-        status = open_source(change, i, &s, diag);
+        status = type_change_progress(change, i, &s, diag);
         if (status == STATUS_OK)
             status = check_unseen(&s, change->arena, differ, count, harmless,
                                   diag);

@@ -1,5 +1,5 @@
 /*
- * Type change -- settles a consumer's checkpoints when it gains or loses event
+ * Type change -- examines a consumer that gains or loses event
  * types. It needs the predecessor's facts, and covers the event store and the
  * captured events. Every function runs in the caller's transaction.
  */
@@ -8,6 +8,7 @@
 
 #include "app/application.h"
 #include "app/deploy/facts/predecessor.h"
+#include "app/deploy/facts/progress.h"
 
 struct type_change {
     struct application *app;
@@ -36,11 +37,10 @@ enum status type_change_added(const struct type_change *change,
                               struct owner_awaited *added,
                               struct diag *diag) MUST_CHECK;
 
-/** If types were added, advances each locked checkpoint over the positions
- * that hold nothing for the predecessor. A running host has
- * passed them, but saves that progress late. */
-enum status type_change_settle(const struct type_change *change,
-                               struct diag *diag) MUST_CHECK;
+/** Reads the predecessor's progress in one source of the declaration. */
+enum status type_change_progress(const struct type_change *change, size_t index,
+                                 struct progress *progress,
+                                 struct diag *diag) MUST_CHECK;
 
 /** Sets *harmless if a projection differs from its stored fingerprint only in
  * types of which it has passed no event. *before is then its fingerprint with

@@ -2,22 +2,11 @@
 
 #include "app/archived_reads.h"
 #include "app/deploy/plan/plan.h"
-#include "app/optional_tables.h"
 #include "app/running_hosts.h"
-#include "app/tries.h"
 #include "sql_statements.h"
 #include "store/schema/routines.h"
 #include "store/schema/schema.h"
-#include "store/topic/events/archived_events.h"
 #include "store/topic/events/closed_streams.h"
-
-#define TABLES (TABLE_BIT(TABLE_STATE) | TABLE_BIT(TABLE_CLOSED_STREAMS))
-
-struct storing {
-    struct application *app;
-    struct state_table state;
-    const struct declaration *declaration;
-};
 
 static enum status check_hosts(struct application *app, struct diag *diag)
 {
@@ -44,32 +33,33 @@ enum status closing_check_writers(struct application *app, struct diag *diag)
     return status == STATUS_OK ? check_hosts(app, diag) : status;
 }
 
-/* Finds the first declaration that closes and is not stored yet. */
-static enum status find_new(struct storing *s, const struct script *script,
-                            struct diag *diag)
+enum status closing_find_new(const struct state_table *state,
+                             const struct script *script,
+                             const struct declaration **found,
+                             struct diag *diag)
 {
     size_t count = 0;
     const struct declaration *list = script_aggregates(script, &count);
     struct arena arena = ARENA_EMPTY;
     enum status status = STATUS_OK;
 
-    s->declaration = NULL;
-    for (size_t i = 0;
-         status == STATUS_OK && s->declaration == NULL && i < count; i++) {
+    *found = NULL;
+    for (size_t i = 0; status == STATUS_OK && *found == NULL && i < count;
+         i++) {
         const char *stored = "";
 
         if (list[i].closes)
-            status = state_table_get(&s->state, CLOSED_STREAMS_KIND,
-                                     list[i].name, "", &arena, &stored, diag);
+            status = state_table_get(state, CLOSED_STREAMS_KIND, list[i].name,
+                                     "", &arena, &stored, diag);
         if (stored == NULL)
-            s->declaration = &list[i];
+            *found = &list[i];
     }
     arena_free(&arena);
     return status;
 }
 
-static enum status explain(const struct declaration *d, enum status status,
-                           struct diag *diag)
+enum status closing_explain(const struct declaration *d, enum status status,
+                            struct diag *diag)
 {
     if (status != STATUS_REFUSED)
         return status;
@@ -94,27 +84,27 @@ enum status closing_admits_older(struct application *app, bool *admits,
 
 enum status closing_inspect(struct plan *plan, struct diag *diag)
 {
-    struct storing s = {plan->app, plan->state, NULL};
+    const struct declaration *d;
     bool raises;
-    enum status status = find_new(&s, plan->script, diag);
+    enum status status = closing_find_new(&plan->state, plan->script, &d, diag);
 
-    if (status != STATUS_OK || s.declaration == NULL)
+    if (status != STATUS_OK || d == NULL)
         return status;
-    status = closing_admits_older(s.app, &raises, diag);
+    status = closing_admits_older(plan->app, &raises, diag);
     if (status != STATUS_OK)
         return status;
     if (raises)
-        plan_add(plan, CHANGE_SCHEMA_VERSION, s.declaration->name,
+        plan_add(plan, CHANGE_SCHEMA_VERSION, d->name,
                  "%s:%d: aggregate '%s' declares the first `closes`, which "
                  "raises the schema version to %d; programs before 0.4.0 then "
                  "refuse the database, even if `closes` is removed",
-                 s.declaration->file, s.declaration->line, s.declaration->name,
-                 SCHEMA_VERSION_CLOSING);
+                 d->file, d->line, d->name, SCHEMA_VERSION_CLOSING);
     /* A starting host would upgrade the routine first. */
-    status = plan->occasion == PLAN_PREVIEW && s.app->settings->schema_create
-                 ? check_hosts(s.app, diag)
-                 : closing_check_writers(s.app, diag);
-    return explain(s.declaration, status, diag);
+    status = plan->occasion == PLAN_PREVIEW &&
+                     plan->app->settings->schema_create
+                 ? check_hosts(plan->app, diag)
+                 : closing_check_writers(plan->app, diag);
+    return closing_explain(d, status, diag);
 }
 
 enum status closing_inspect_archives(struct plan *plan, struct diag *diag)
@@ -139,82 +129,4 @@ enum status closing_inspect_archives(struct plan *plan, struct diag *diag)
     return status == STATUS_OK
                ? archived_reads_check_tags(plan->app, plan->script, diag)
                : status;
-}
-
-static enum status exclude_older(struct application *app, struct diag *diag)
-{
-    const struct db_value wanted = db_integer(SCHEMA_VERSION_CLOSING);
-    bool admits;
-    enum status status = closing_admits_older(app, &admits, diag);
-
-    if (!admits)
-        return status;
-    status = db_execute(app->db,
-                        catalog_sql(app->catalog, SQL_SCHEMA_VERSION_RAISE),
-                        &wanted, 1, NULL, diag);
-    if (status != STATUS_PERMANENT || !diag->denied)
-        return status;
-    diag->status = STATUS_REFUSED;
-    return diag_wrap(
-        diag,
-        "`closes` must exclude programs before 0.4.0; grant UPDATE "
-        "on %s, or set its version to %d as its owner",
-        app->settings->names.table[TABLE_SCHEMA_VERSION],
-        SCHEMA_VERSION_CLOSING);
-}
-
-static enum status store_once(void *arg, struct diag *diag)
-{
-    const struct storing *s = arg;
-    enum status status = db_begin(s->app->db, diag);
-
-    if (status == STATUS_OK)
-        status = exclude_older(s->app, diag);
-    if (status == STATUS_OK)
-        status = closed_streams_allow(s->app->store, &s->state,
-                                      s->declaration->name, diag);
-    if (status == STATUS_OK)
-        status = db_commit(s->app->db, NULL, diag);
-    db_rollback(s->app->db);
-    return status;
-}
-
-static bool is_used(const struct script *script)
-{
-    size_t count = 0;
-    const struct declaration *list = script != NULL
-                                         ? script_aggregates(script, &count)
-                                         : NULL;
-
-    for (size_t i = 0; i < count; i++)
-        if (list[i].closes)
-            return true;
-    return false;
-}
-
-enum status closing_prepare(struct application *app,
-                            const struct script *script, struct diag *diag)
-{
-    struct storing s = {.app = app};
-    enum status status;
-
-    if (!is_used(script))
-        return STATUS_OK;
-    archived_events_expect(app->store);
-    status = state_table_open(&s.state, app->db, app->catalog,
-                              &app->settings->names, diag);
-    if (status == STATUS_OK)
-        status = find_new(&s, script, diag);
-    if (status != STATUS_OK || s.declaration == NULL)
-        return status;
-    status = explain(s.declaration, closing_check_writers(app, diag), diag);
-    if (status == STATUS_OK)
-        status = optional_tables_require(app, TABLES, diag);
-    s.state.readable = s.state.writable = true;
-    while (status == STATUS_OK && s.declaration != NULL) {
-        status = tries_run(app->db, store_once, &s, diag);
-        if (status == STATUS_OK)
-            status = find_new(&s, script, diag);
-    }
-    return status;
 }

@@ -1,12 +1,12 @@
 /*
- * Closing -- stores the aggregate types that declare `closes`, so that every
- * writer refuses to append to their closed streams
- * (store/topic/events/closed_streams.h).
+ * Closing -- checks that every writer will respect an aggregate's `closes`, and
+ * that new consumers need no archived events.
  */
 #ifndef HOST_APP_DEPLOY_PLAN_CLOSING_H
 #define HOST_APP_DEPLOY_PLAN_CLOSING_H
 
 #include "app/application.h"
+#include "store/schema/state_table.h"
 
 struct plan; /* app/deploy/plan/plan.h */
 
@@ -23,12 +23,15 @@ enum status closing_inspect(struct plan *plan, struct diag *diag) MUST_CHECK;
 enum status closing_inspect_archives(struct plan *plan,
                                      struct diag *diag) MUST_CHECK;
 
-/** Requires the tables, and stores the new types after the same check. It does
- * nothing if `script` is NULL or no aggregate declares `closes`. Call it
- * outside a transaction. */
-enum status closing_prepare(struct application *app,
-                            const struct script *script,
-                            struct diag *diag) MUST_CHECK;
+/** Finds the first aggregate that closes and is not stored yet, or NULL. */
+enum status closing_find_new(const struct state_table *state,
+                             const struct script *script,
+                             const struct declaration **found,
+                             struct diag *diag) MUST_CHECK;
+
+/** Adds the aggregate to a refusal of closing_check_writers. */
+enum status closing_explain(const struct declaration *aggregate,
+                            enum status status, struct diag *diag) MUST_CHECK;
 
 /** REFUSED if a host or an append routine knows nothing of closed streams. */
 enum status closing_check_writers(struct application *app,

@@ -1,6 +1,5 @@
 #include "app/deploy/plan/contracts.h"
 
-#include "app/optional_tables.h"
 #include "model/event_contract.h"
 
 enum { NAME, REVISION, FIELDS, NCOLUMNS };
@@ -19,10 +18,8 @@ struct contract {
 };
 
 struct review {
-    struct application *app;
-    struct plan *plan; /* gets the findings; NULL while storing */
-    struct arena arena;
-    struct db_table table;
+    struct plan *plan; /* gets the findings, or is NULL */
+    struct arena *arena;
     struct contract *items;
     struct text *names;
     size_t count;
@@ -34,7 +31,7 @@ static struct text written(struct review *review, const struct event_type *type)
     struct text copy;
 
     event_contract_write(type, &json);
-    copy = arena_copy(&review->arena, buffer_text(&json));
+    copy = arena_copy(review->arena, buffer_text(&json));
     buffer_free(&json);
     return copy;
 }
@@ -47,9 +44,9 @@ static bool has_contract(const struct event_type *type)
 
 static void collect(struct review *review, const struct event_types *types)
 {
-    review->items = arena_alloc(&review->arena,
+    review->items = arena_alloc(review->arena,
                                 types->count * sizeof(*review->items) + 1);
-    review->names = arena_alloc(&review->arena,
+    review->names = arena_alloc(review->arena,
                                 types->count * sizeof(*review->names) + 1);
     for (size_t i = 0; i < types->count; i++) {
         if (!has_contract(&types->items[i]))
@@ -67,7 +64,7 @@ static enum status take_stored(void *arg, size_t index, struct db_rows *row,
 
     (void)diag;
     review->items[index].revision = db_get_int64(row, 0);
-    review->items[index].earlier = arena_copy(&review->arena,
+    review->items[index].earlier = arena_copy(review->arena,
                                               db_get_text(row, 1));
     return STATUS_OK;
 }
@@ -85,26 +82,10 @@ static void take_running(struct review *review, const struct script *running)
     }
 }
 
-/* Whether the status means that the table is missing or the user may not use
- * it. */
-static bool is_unusable(enum status status)
+bool contracts_are_unusable(enum status status)
 {
     return status == STATUS_PERMANENT || status == STATUS_REFUSED ||
            status == STATUS_CONFIG;
-}
-
-static enum status read_stored(struct review *review, struct diag *diag)
-{
-    struct application *app = review->app;
-    enum status status = db_lookup(app->db, &review->table, review->names,
-                                   review->count, take_stored, review, diag);
-
-    /* A newly created table is empty, so the lookup need not be repeated. */
-    if (is_unusable(status) && review->plan == NULL &&
-        app->settings->schema_create)
-        return optional_tables_require(app, TABLE_BIT(TABLE_EVENT_CONTRACTS),
-                                       diag);
-    return status;
 }
 
 static bool is_compatible(const struct review *review,
@@ -153,76 +134,46 @@ static size_t judge(struct review *review, struct db_value *rows)
     return nrows;
 }
 
-static enum status store(struct review *review, const struct db_value *rows,
-                         size_t nrows, struct diag *diag)
+static enum status review_all(struct review *review, struct application *app,
+                              const struct script *script,
+                              struct contracts *changed, struct diag *diag)
 {
-    struct db *db = review->app->db;
-    enum status status = db_begin(db, diag);
+    enum status status;
 
-    if (status == STATUS_OK)
-        status = db_queue_bulk(db, DB_UPSERT, &review->table, rows, nrows, -1,
-                               diag);
-    if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
-    db_rollback(db);
-    /* Ignore a conflict: another worker is storing the same rows. */
-    return status == STATUS_CONFLICT || status == STATUS_UNIQUE ? STATUS_OK
-                                                                : status;
-}
-
-static enum status run(struct review *review, struct diag *diag)
-{
-    struct db_value *rows = arena_alloc(
-        &review->arena, review->count * NCOLUMNS * sizeof(*rows));
-    enum status status = read_stored(review, diag);
-    size_t nrows;
-
-    if (status != STATUS_OK && !is_unusable(status))
+    *changed = (struct contracts){
+        .table = {app->settings->names.table[TABLE_EVENT_CONTRACTS], COLUMNS,
+                  NCOLUMNS, DB_HOST}};
+    collect(review, script_event_types(script));
+    if (review->count == 0)
+        return STATUS_OK;
+    status = db_lookup(app->db, &changed->table, review->names, review->count,
+                       take_stored, review, diag);
+    if (status != STATUS_OK && !contracts_are_unusable(status))
         return status;
     if (status != STATUS_OK && review->plan != NULL &&
         review->plan->occasion == PLAN_RELOAD)
-        take_running(review, review->app->script);
-    nrows = judge(review, rows);
-    if (review->plan != NULL)
-        return STATUS_OK;
-    if (status == STATUS_OK && nrows > 0)
-        status = store(review, rows, nrows, diag);
-    if (!is_unusable(status))
-        return status;
-    log_write(&review->app->log, LOG_INFO, NULL,
-              "changes of event fields are checked only on reload: %s; run "
-              "`moontide schema upgrade`, and grant access to %s",
-              diag->message, review->table.name);
-    return STATUS_OK;
-}
-
-static enum status review_all(struct application *app,
-                              const struct script *script, struct plan *plan,
-                              struct diag *diag)
-{
-    struct review review = {
-        .app = app,
-        .plan = plan,
-        .arena = ARENA_EMPTY,
-        .table = {app->settings->names.table[TABLE_EVENT_CONTRACTS], COLUMNS,
-                  NCOLUMNS, DB_HOST},
-    };
-    enum status status = STATUS_OK;
-
-    collect(&review, script_event_types(script));
-    if (review.count > 0)
-        status = run(&review, diag);
-    arena_free(&review.arena);
+        take_running(review, app->script);
+    changed->rows = arena_alloc(review->arena, review->count * NCOLUMNS *
+                                                   sizeof(*changed->rows));
+    changed->count = judge(review, changed->rows);
     return status;
 }
 
 enum status contracts_inspect(struct plan *plan, struct diag *diag)
 {
-    return review_all(plan->app, plan->script, plan, diag);
+    struct review review = {.plan = plan, .arena = &plan->arena};
+    struct contracts changed;
+    enum status status = review_all(&review, plan->app, plan->script, &changed,
+                                    diag);
+
+    return contracts_are_unusable(status) ? STATUS_OK : status;
 }
 
-enum status contracts_store(struct application *app,
-                            const struct script *script, struct diag *diag)
+enum status contracts_find_changed(struct application *app,
+                                   const struct script *script,
+                                   struct arena *arena,
+                                   struct contracts *changed, struct diag *diag)
 {
-    return review_all(app, script, NULL, diag);
+    return review_all(&(struct review){.arena = arena}, app, script, changed,
+                      diag);
 }

@@ -1,6 +1,6 @@
 /*
- * Contracts -- remembers the `fields` of each event type's newest revision, and
- * warns when they change so that stored events may no longer match.
+ * Contracts -- warns when the `fields` of an event type's newest revision
+ * change so that stored events may no longer match.
  */
 #ifndef HOST_APP_DEPLOY_PLAN_CONTRACTS_H
 #define HOST_APP_DEPLOY_PLAN_CONTRACTS_H
@@ -11,9 +11,23 @@
  * privileges, a reload compares them with the running scripts. */
 enum status contracts_inspect(struct plan *plan, struct diag *diag) MUST_CHECK;
 
-/** Stores the compatible contracts. No transaction may be open. */
-enum status contracts_store(struct application *app,
-                            const struct script *script,
-                            struct diag *diag) MUST_CHECK;
+/** Rows of the table of contracts. */
+struct contracts {
+    struct db_table table;
+    struct db_value *rows;
+    size_t count;
+};
+
+/** Lists the new and the compatibly changed contracts in `arena`. If the table
+ * is unusable, it fails and lists all. */
+enum status contracts_find_changed(struct application *app,
+                                   const struct script *script,
+                                   struct arena *arena,
+                                   struct contracts *changed,
+                                   struct diag *diag) MUST_CHECK;
+
+/** Whether the status means that the table is missing or the user may not use
+ * it. */
+bool contracts_are_unusable(enum status status);
 
 #endif

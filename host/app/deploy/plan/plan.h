@@ -8,8 +8,8 @@
 #define HOST_APP_DEPLOY_PLAN_PLAN_H
 
 #include "app/application.h"
-#include "app/deploy/apply/rekeying.h"
 #include "app/deploy/facts/moves.h"
+#include "app/deploy/facts/predecessor.h"
 #include "app/deploy/facts/release.h"
 #include "app/deploy/plan/verdicts.h"
 #include "base/result.h"
@@ -25,6 +25,17 @@ struct finding {
     const char *name;    /* of the declaration, or NULL */
     const char *message; /* what was found, and the remedy */
     enum status status;  /* returned if the finding refuses the deployment */
+};
+
+/** A consumer that gets other keys; see app/deploy/apply/rekeying.h. */
+struct rekeying {
+    const struct declaration *declaration;
+    /* The previous keys are unknown, so the hosts that have them must first
+     * bring the partitions to one position. */
+    bool waits;
+    bool optional;             /* see key_change_is_indirect */
+    struct predecessor former; /* as the plan has read it */
+    struct owner before, held; /* zero until the consumer is held */
 };
 
 /** The caller sets the fields before `arena`, and zeroes the rest. */

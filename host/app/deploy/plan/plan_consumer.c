@@ -1,11 +1,11 @@
 #include "app/deploy/plan/plan_consumer.h"
 
 #include "app/archived_reads.h"
-#include "app/declared_consumer.h"
-#include "app/deploy/apply/deploy_tables.h"
 #include "app/deploy/facts/added_sources.h"
 #include "app/deploy/facts/key_change.h"
 #include "app/deploy/facts/runners.h"
+#include "app/deploy/facts/table_change.h"
+#include "app/deploy/facts/totals.h"
 #include "app/deploy/facts/type_change.h"
 #include "app/deploy/plan/consumer_rename.h"
 #include "app/deploy/plan/saga_names.h"
@@ -15,8 +15,6 @@
 #include "app/rebuild/projection_rename.h"
 #include "app/rebuild/side_by_side.h"
 #include "app/rebuild/side_by_side_check.h"
-#include "engine/operate/table_readers.h"
-#include "engine/rows/dropped_source.h"
 
 /* One declaration, and what the database holds about it. */
 struct subject {
@@ -42,61 +40,6 @@ static const char *previous_entry(const struct subject *s, const char *key)
     return version != NULL && owner_allows(&s->former.owner, version)
                ? manifest_get(previous, s->stored_name, key)
                : NULL;
-}
-
-/* REFUSED if the consumer would apply the same rows again under another name.
- * Read models count twice only in totals. */
-static enum status check_sources(struct application *app, const char *id,
-                                 const struct declaration *d, struct diag *diag)
-{
-    const struct operate_env env = {.db = app->db, .catalog = app->catalog};
-    const bool rebuilds = declaration_is_projection(d);
-    struct diag found;
-    enum status status = STATUS_OK;
-
-    if (rebuilds)
-        status = table_readers_check_replaced(&env, id, d->sources, TOPIC_TABLE,
-                                              &found);
-    if (status == STATUS_OK && d->retracts)
-        status = table_readers_check_replaced(&env, id, d->sources,
-                                              TOPIC_READ_MODEL, &found);
-    if (status == STATUS_OK)
-        return status;
-    *diag = found;
-    if (status != STATUS_REFUSED)
-        return status;
-    diag_set(diag, status,
-             "%s '%s' %s, so keeping its %s could apply every row twice; "
-             "restore the source's name, or ",
-             declaration_consumer_type(d), d->name, found.message,
-             rebuilds ? "read models" : "states");
-    return rebuilds ? diag_append(diag, "run `moontide rebuild %s`", d->name)
-                    : diag_append(diag, "declare the saga under a new name");
-}
-
-/* REFUSED if the projection's totals would be wrong without a rebuild. */
-static enum status check_totals(struct application *app,
-                                const struct declaration *d,
-                                const struct consumer_row *row,
-                                const struct fingerprint_change *change,
-                                struct diag *diag)
-{
-    const char *dropped = NULL;
-    struct state_table state;
-    enum status status = fingerprint_check_accept(change, d->name, diag);
-
-    if (status == STATUS_OK)
-        status = state_table_open(&state, app->db, app->catalog,
-                                  &app->settings->names, diag);
-    if (status == STATUS_OK)
-        status = dropped_source_find(&state, row, d->sources, &dropped, diag);
-    if (dropped != NULL)
-        return diag_set(diag, STATUS_REFUSED,
-                        "projection '%s' was unsubscribed from %s, so keeping "
-                        "its read models would apply those messages twice; run "
-                        "`moontide rebuild %s`",
-                        d->name, dropped, d->name);
-    return status == STATUS_OK ? check_sources(app, row->id, d, diag) : status;
 }
 
 static void add_halt(const struct subject *s,
@@ -154,7 +97,7 @@ static enum status judge_projection(struct subject *s,
                  "%s is rebuilt because of on_change: %s changed", s->title,
                  what.data);
     } else if (changed && row->state == CONSUMER_RUNNING) {
-        status = check_totals(plan->app, stored, row, &change, diag);
+        status = totals_check(plan->app, stored, row, &change, diag);
         if (status == STATUS_OK)
             add_halt(s, &change, what.data);
         status = plan_take(plan, CHANGE_TOTALS, d->name, status, diag);
@@ -175,7 +118,7 @@ static enum status allow_sources(struct subject *s,
                                  const struct fingerprint *before,
                                  struct diag *diag)
 {
-    enum status status = check_totals(
+    enum status status = totals_check(
         s->plan->app, s->d, row,
         &(struct fingerprint_change){.needs_rebuild = NULL}, diag);
 
@@ -275,10 +218,6 @@ static enum status inspect_tables(const struct subject *s, struct diag *diag)
     const struct declaration *d = s->d;
     enum change change = CHANGE_OLD_ROWS;
     struct old_rows found;
-    const struct deploy_tables tables = {
-        .app = plan->app,
-        .script = plan->script,
-        .previous = plan->occasion == PLAN_RELOAD ? plan->app->script : NULL};
     bool creates;
     enum status status = old_rows_check(plan->app, plan->script, d, &found,
                                         diag);
@@ -289,7 +228,9 @@ static enum status inspect_tables(const struct subject *s, struct diag *diag)
     if (status == STATUS_OK && d->kind == DECLARATION_PROJECTION &&
         !found.renamed && !s->defers) {
         change = CHANGE_TABLE;
-        status = deploy_tables_inspect(&tables, d, &creates, diag);
+        status = table_change_inspect(
+            plan->app, plan->occasion == PLAN_RELOAD ? plan->app->script : NULL,
+            d, &creates, diag);
     }
     if (status == STATUS_CONFIG)
         diag_wrap(diag, "%s:%d", d->file, d->line);
@@ -405,7 +346,7 @@ static enum status check_retractions(const struct subject *s, struct diag *diag)
         strncmp(s->former.owner.version, s->d->version,
                 FINGERPRINT_VERSION_PREFIX) == 0)
         return status;
-    return check_sources(app, s->former.owner.consumer_id, s->d, diag);
+    return totals_check_sources(app, s->former.owner.consumer_id, s->d, diag);
 }
 
 static enum status inspect_saga(const struct subject *s, struct diag *diag)
@@ -496,25 +437,4 @@ enum status plan_consumers(struct plan *plan, struct diag *diag)
     }
     buffer_free(&title);
     return status;
-}
-
-enum status plan_consumer_accept(struct application *app,
-                                 const struct consumer_row *row,
-                                 const char *name, struct diag *diag)
-{
-    const struct declaration *d;
-    struct fingerprint_change change;
-    struct predecessor former = {
-        .known = false}; /* the previous key is unknown */
-    enum status status = declared_consumer_find(app, name, &d, diag);
-
-    if (status != STATUS_OK)
-        return status;
-    change = fingerprint_compare(registry_fingerprint(row), &d->fingerprint);
-    status = check_totals(app, d, row, &change, diag);
-    if (status != STATUS_OK || !change.part[FINGERPRINT_KEY])
-        return status;
-    memcpy(former.owner.consumer_id, row->id, sizeof(row->id));
-    return key_change_prepare(
-        &(struct key_change){app, app->script, d, &former, true}, diag);
 }

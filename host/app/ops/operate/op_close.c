@@ -1,5 +1,5 @@
 /* Close operation -- appends stream.Closed to a stream. */
-#include "app/deploy/plan/closing.h"
+#include "app/deploy/apply/closing_prepare.h"
 #include "app/ops/ops.h"
 #include "app/tries.h"
 #include "base/refusal.h"

@@ -1,7 +1,7 @@
 #include "app/ops/operate/op_consumers.h"
 
+#include "app/deploy/apply/align.h"
 #include "app/deploy/plan/consumer_rename.h"
-#include "app/deploy/plan/plan_consumer.h"
 #include "app/deploy/plan/undeclared.h"
 #include "app/ops/operate/op_seek.h"
 #include "app/rebuild/side_by_side.h"
@@ -199,7 +199,7 @@ static enum status check_resume(struct op_call *call, struct diag *diag)
 static enum status admit(void *app, const struct consumer_row *row,
                          const char *name, struct diag *diag)
 {
-    return plan_consumer_accept(app, row, name, diag);
+    return align_for_accept(app, row, name, diag);
 }
 
 static enum status run_resume(struct op_call *call, struct diag *diag)

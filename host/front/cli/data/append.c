@@ -1,5 +1,5 @@
 #include "app/command/append_batch.h"
-#include "app/deploy/plan/closing.h"
+#include "app/deploy/apply/closing_prepare.h"
 #include "front/cli/cli.h"
 #include "front/cli/output.h"
 #include "front/cli/progress.h"

@@ -3,7 +3,7 @@
 
 #include "app/command/command_run.h"
 #include "app/declared_consumer.h"
-#include "app/deploy/plan/closing.h"
+#include "app/deploy/apply/closing_prepare.h"
 #include "app/tagging.h"
 #include "base/encoding.h"
 #include "base/json.h"

@@ -1,0 +1,17 @@
+/*
+ * Table change -- compares the tables of a declaration with the database.
+ */
+#ifndef HOST_APP_DEPLOY_FACTS_TABLE_CHANGE_H
+#define HOST_APP_DEPLOY_FACTS_TABLE_CHANGE_H
+
+#include "app/application.h"
+
+/** Checks the tables of a projection that keeps its name, and only reads. Sets
+ * *creates unless they exist, or a rebuild will create them. `previous` holds
+ * the running scripts, or is NULL. */
+enum status table_change_inspect(struct application *app,
+                                 const struct script *previous,
+                                 const struct declaration *declaration,
+                                 bool *creates, struct diag *diag) MUST_CHECK;
+
+#endif
