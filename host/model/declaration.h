@@ -151,6 +151,8 @@ struct declaration {
      * handles. */
     const struct text *commands; /* sorted */
     size_t ncommands;
+    const struct text *internal; /* the commands that HTTP does not offer */
+    size_t ninternal;
     /* the arguments of each command, as a record; the record's name is NULL if
      * the command declares no arguments */
     const struct declaration_field *arguments;

@@ -15,9 +15,12 @@ local SNAPSHOT_KEYS = { "every", "version" }
 -- A command of the form { args = { ... }, run = function }.
 local function take_typed(d, command, spec)
   local key = ('commands["%s"]'):format(command)
-  take.only(d, spec, { "args", "run" }, key .. ": ")
+  take.only(d, spec, { "args", "run", "internal" }, key .. ": ")
+  take.internal(d, command, spec.internal, key .. ".internal")
   if type(spec.run) ~= "function" then
     fail(d, "%s.run is %s; it must be a function", key, describe(spec.run))
+  elseif spec.args == nil and spec.internal ~= nil then
+    return spec.run
   elseif type(spec.args) ~= "table" or types.is(spec.args) then
     fail(d, "%s.args must be a table of names and types, like { amount = t.integer() }", key)
   end

@@ -8,7 +8,7 @@ local fail, describe, sorted_keys = take.fail, take.describe, take.sorted_keys
 
 local decision = { COMMAND = "decide" }
 
-local KEYS = { "query", "optional_tags", "query_types", "initial", "apply", "args", "run" }
+local KEYS = { "query", "optional_tags", "query_types", "initial", "apply", "args", "run", "internal" }
 
 ---@param d table
 ---@param spec table
@@ -26,6 +26,7 @@ function decision.build(d, spec)
   d.handlers, d.types = take.by_type(d, "apply", spec.apply, "an apply")
   d.commands, d.command_args = { decision.COMMAND }, {}
   d.command_functions = { [decision.COMMAND] = take.a_function(d, spec, "run") }
+  take.internal(d, decision.COMMAND, spec.internal, "internal")
   if #d.types == 0 then
     fail(d, "apply is empty, so the decision would see no event")
   elseif spec.args ~= nil then

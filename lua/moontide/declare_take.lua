@@ -228,4 +228,18 @@ function take.renamed_from(d, spec)
   return take.list(d, "renamed_from", type(former) == "string" and { former } or former)
 end
 
+--- Adds an internal command to `d.internal`. Without one, the list stays nil, because a digest can cover `d`.
+---@param d table
+---@param command string
+---@param internal any
+---@param key string
+function take.internal(d, command, internal, key)
+  if internal ~= nil and type(internal) ~= "boolean" then
+    take.fail(d, "%s is %s; it must be true or false", key, take.describe(internal))
+  elseif internal then
+    d.internal = d.internal or {}
+    table.insert(d.internal, command)
+  end
+end
+
 return take

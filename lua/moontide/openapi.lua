@@ -114,21 +114,29 @@ function Document:form(name, values, form)
   return operation
 end
 
+---@param owner table
+---@param name string
+---@param args table
+function Document:command(owner, name, args)
+  local body = args.name
+    and self:schema(("%s %s args"):format(owner.name, name), schemas.record(args.fields, args.extra_fields))
+  if owner.decides then
+    self:form("decisions.run", { decision = owner.name },
+      { id = ("decisions.%s.run"):format(owner.name), summary = "Run the decision " .. owner.name, body = body })
+  else
+    self:form("commands.run", { aggregate = owner.name, name = name }, { body = body,
+      id = ("commands.%s.%s"):format(owner.name, name),
+      summary = ("Run the command %s of %s"):format(name, owner.name) })
+  end
+end
+
 --- Adds the commands of an aggregate, or a decision.
 ---@param owner table
 function Document:commands(owner)
+  local internal = {}
+  for _, name in ipairs(owner.internal) do internal[name] = true end
   for i, name in ipairs(owner.commands) do
-    local args = owner.arguments[i]
-    local body = args.name
-      and self:schema(("%s %s args"):format(owner.name, name), schemas.record(args.fields, args.extra_fields))
-    if owner.decides then
-      self:form("decisions.run", { decision = owner.name },
-        { id = ("decisions.%s.run"):format(owner.name), summary = "Run the decision " .. owner.name, body = body })
-    else
-      self:form("commands.run", { aggregate = owner.name, name = name }, { body = body,
-        id = ("commands.%s.%s"):format(owner.name, name),
-        summary = ("Run the command %s of %s"):format(name, owner.name) })
-    end
+    if not internal[name] then self:command(owner, name, owner.arguments[i]) end
   end
 end
 

@@ -62,11 +62,11 @@ end
 local SECTIONS = {
   { "declarations", nil, consumer },
   { "aggregates", "aggregate", function(a)
-    return { list("commands", a.commands), list("types", a.types),
+    return { list("commands", a.commands), list("internal", a.internal), list("types", a.types),
       a.snapshot ~= nil and ("snapshot every %d, version %d"):format(a.snapshot.every, a.snapshot.version) }
   end },
   { "queries", "query", function(q) return { list("reads", q.reads) } end },
-  { "decisions", "decision", function(d) return { list("types", d.types) } end },
+  { "decisions", "decision", function(d) return { d.internal ~= nil and "internal", list("types", d.types) } end },
   { "event_types", "event_type", function(t)
     if t.table then return { ("typed%s, table %s"):format(t.recorded and " and recorded" or "", t.table) } end
     return { ("revision %d%s%s"):format(t.revision, t.oldest < t.revision and ", reads from " .. t.oldest or "",
@@ -122,12 +122,12 @@ return {
       out:say "Exposed without strict = true (see docs/guide/values.md#strict-mode)"
     end
     for _, note in ipairs(report.exposed) do out:say("  %s", note) end
+    out:say ""
+    out:say "Configuration and scripts are valid."
     if #report.warnings > 0 then
       out:say ""
       out:say "Warnings"
     end
     for _, warning in ipairs(report.warnings) do out.write((out.quiet and "" or "  ") .. out.safe(warning) .. "\n") end
-    out:say ""
-    out:say "Configuration and scripts are valid."
   end,
 }

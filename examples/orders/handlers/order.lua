@@ -36,8 +36,9 @@ return moontide.aggregate "shop.order" {
       }) }
     end },
 
-    complete = ends("completed", "order.Completed"),
-    cancel = ends("cancelled", "order.Cancelled"),
+    -- Only the saga ends an order. Otherwise an HTTP client could complete an unpaid one.
+    complete = { internal = true, run = ends("completed", "order.Completed") },
+    cancel = { internal = true, run = ends("cancelled", "order.Cancelled") },
   },
 
   apply = {

@@ -53,15 +53,18 @@ function state(current) {
   return panel("State", json(current.state), current.closed && badge("closed"), muted(`version ${current.version}`));
 }
 
+/** An internal command has no route, so it has no form. @param {string} name */
+const withoutForm = (name) => muted(`${name} (internal)`);
+
 /** @param {string} aggregate @param {string} id @param {Api.Declaration[]} declarations */
 async function detail(aggregate, id, declarations) {
-  const commands = declarations.find((d) => d.kind === "aggregate" && d.name === aggregate)?.commands;
+  const { commands, internal } = declarations.find((d) => d.kind === "aggregate" && d.name === aggregate) ?? {};
   const [current, page, { sagas }, models] = await Promise.all([
     commands && get("aggregates/{aggregate}/{id}", { aggregate, id }).catch(ifFailed),
     latestEvents(aggregate, id), get("sagas", { id }), readModels(id, declarations)]);
   return [
     commands && mayCommand(aggregate) && panel("Commands", h("div", { class: "padded" },
-      buttons(commands.map((name) => details(name, () => commandForm(aggregate, id, name)))))),
+      buttons(commands.map((name) => internal?.includes(name) ? withoutForm(name) : details(name, () => commandForm(aggregate, id, name)))))),
     state(current),
     panel("Events", [archivedNotice(page), table(page.events, (e) => String(e.position), {
       Type: (e) => details(e.type, () => inspect(TOPIC, e)),
@@ -80,9 +83,9 @@ async function detail(aggregate, id, declarations) {
 export async function aggregates({ query, declarations }) {
   const names = namesOf(declarations, "aggregate"), { type = names[0], id } = query;
   const title = heading(id ?? "Aggregates", id ? type : "The state, events and commands of one aggregate");
-  const allowed = id ? [] : namesOf(declarations, "decision").filter(mayCommand);
+  const allowed = id ? [] : declarations.filter((d) => d.kind === "decision" && mayCommand(d.name));
   const decisions = allowed.length > 0 && panel("Decisions", h("div", { class: "padded" },
-    buttons(allowed.map((name) => details(name, () => decisionForm(name))))));
+    buttons(allowed.map(({ name, internal }) => internal ? withoutForm(name) : details(name, () => decisionForm(name))))));
   if (!type) return [title, decisions || panel("Types", empty("No aggregates", "Declare one with moontide.aggregate."))];
   return [
     title, filters(SCREEN, query, { type: names, id: "" }),

@@ -56,7 +56,8 @@ declare namespace Api {
   interface Declaration {
     kind: string; name: string; file: string; line: number;
     sources?: string[]; source?: string; target?: string; publisher?: string; transport?: string;
-    topic?: boolean; types?: string[]; commands?: string[]; fields?: { name: string }[]; steps?: StepRule[];
+    topic?: boolean; types?: string[]; commands?: string[]; internal?: string[];
+    fields?: { name: string }[]; steps?: StepRule[];
   }
   interface Schema {
     $ref?: string; anyOf?: Schema[]; type?: string; format?: string; enum?: string[];

@@ -142,6 +142,7 @@ static void owner_members(struct result *r, const void *value)
     result_bool(r, "decides", d->by_tags);
     result_texts(r, "types", d->types, d->ntypes);
     result_texts(r, "commands", d->commands, d->ncommands);
+    result_texts(r, "internal", d->internal, d->ninternal);
     result_list(r, "arguments", &field_type, d->arguments, d->ncommands);
 }
 

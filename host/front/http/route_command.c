@@ -44,6 +44,7 @@ static struct aggregate_command command_of(struct admin_request *request)
     const char *key = admin_header(request, "Idempotency-Key");
     struct aggregate_command command = target_of(&request->call);
 
+    command.from_http = true;
     command.args = request->body.len > 0 ? buffer_text(&request->body)
                                          : TEXT_NONE;
     command.metadata = text_of(admin_header(request, "Moontide-Metadata"));

@@ -247,7 +247,8 @@ static enum status find(struct script *script, struct deciding *d,
                                             &d->declaration, diag);
 
     if (status == STATUS_OK)
-        status = aggregate_has_command(d->declaration, d->command->name, diag);
+        status = aggregate_has_command(d->declaration, d->command->name, false,
+                                       diag);
     return status;
 }
 

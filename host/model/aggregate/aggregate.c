@@ -46,6 +46,14 @@ void aggregates_close(struct aggregates *aggregates)
 
 /* --- validating the request ----------------------------------------------- */
 
+static bool is_internal(const struct declaration *d, struct text command)
+{
+    for (size_t i = 0; i < d->ninternal; i++)
+        if (text_equal(d->internal[i], command))
+            return true;
+    return false;
+}
+
 enum status aggregate_find_for(const struct declaration *declarations,
                                size_t count,
                                const struct aggregate_command *command,
@@ -66,12 +74,21 @@ enum status aggregate_find_for(const struct declaration *declarations,
             return diag_set(diag, STATUS_USAGE, "'%s' is %s", d->name,
                             d->by_tags ? "a decision, not an aggregate"
                                        : "an aggregate, not a decision");
+        if (command->from_http && is_internal(d, command->name))
+            return diag_set(
+                diag, STATUS_USAGE,
+                "the %s '" TEXT_FORMAT "' is internal; only handlers, specs "
+                "and the command line can send it",
+                d->by_tags ? "decision" : "command",
+                TEXT_ARGS(d->by_tags ? command->aggregate : command->name));
         *declaration = d;
         return STATUS_OK;
     }
     names = mem_alloc((count + 1) * sizeof(*names));
     for (size_t i = 0; i < count; i++)
-        if (declarations[i].by_tags == command->by_tags)
+        if (declarations[i].by_tags == command->by_tags &&
+            !(command->from_http &&
+              is_internal(&declarations[i], command->name)))
             names[nnames++] = declarations[i].name;
     text_clean(command->aggregate, wanted, sizeof(wanted));
     near = text_nearest(wanted, names);
@@ -94,9 +111,11 @@ enum status aggregate_find(const struct declaration *declarations, size_t count,
 }
 
 enum status aggregate_has_command(const struct declaration *declaration,
-                                  struct text name, struct diag *diag)
+                                  struct text name, bool from_http,
+                                  struct diag *diag)
 {
     const char **names;
+    size_t nnames = 0;
     char wanted[256];
     const char *near;
 
@@ -105,7 +124,8 @@ enum status aggregate_has_command(const struct declaration *declaration,
             return STATUS_OK;
     names = mem_alloc((declaration->ncommands + 1) * sizeof(*names));
     for (size_t i = 0; i < declaration->ncommands; i++)
-        names[i] = declaration->commands[i].data;
+        if (!from_http || !is_internal(declaration, declaration->commands[i]))
+            names[nnames++] = declaration->commands[i].data;
     text_clean(name, wanted, sizeof(wanted));
     near = text_nearest(wanted, names);
     mem_free(names);
@@ -153,7 +173,8 @@ static enum status check_command(const struct dispatch *d, struct diag *diag)
 
     if (status != STATUS_OK)
         return status;
-    status = aggregate_has_command(d->declaration, command->name, diag);
+    status = aggregate_has_command(d->declaration, command->name,
+                                   command->from_http, diag);
     if (status == STATUS_OK && command->args.data != NULL)
         status = check_json("the command's arguments", command->args, false,
                             diag);

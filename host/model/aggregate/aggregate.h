@@ -55,7 +55,7 @@ enum status aggregate_find(const struct declaration *declarations, size_t count,
 
 /** USAGE, suggesting the nearest name, if the aggregate lacks the command. */
 enum status aggregate_has_command(const struct declaration *declaration,
-                                  struct text name,
+                                  struct text name, bool from_http,
                                   struct diag *diag) MUST_CHECK;
 
 /** INVALID unless `id` is a valid aggregate id. */
@@ -86,6 +86,7 @@ struct aggregate_command {
     bool by_tags;    /* the command is for a decision */
     struct tag_selection *selection; /* NULL if not preloaded */
     bool retried;                    /* a decision then excludes all others */
+    bool from_http;                  /* internal commands are refused */
     bool has_expected;
     int64_t expected; /* expected last sequence number; -1: no events */
 };

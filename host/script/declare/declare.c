@@ -344,6 +344,7 @@ static void take_aggregate(struct declare_build *b, size_t index)
 
     take_common(b, index);
     d->commands = declare_texts(b, "commands", &d->ncommands);
+    d->internal = declare_texts(b, "internal", &d->ninternal);
     b->code->commands = arena_alloc(
         b->set->arena, d->ncommands * sizeof(*b->code->commands) + 1);
     lua_getfield(b->L, b->at, "command_functions");

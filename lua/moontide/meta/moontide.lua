@@ -689,7 +689,8 @@ function CommandCtx:now() end
 ---@field version? integer raise it when the state's shape or `apply` changes; default 1
 
 ---@class moontide.TypedCommand
----@field args table<string, moontide.Type> checked before the command runs
+---@field args? table<string, moontide.Type> checked before the command runs; required unless `internal` is set
+---@field internal? boolean only handlers, specs and the command line can send it, and HTTP clients cannot
 ---@field run moontide.Command
 
 ---@class moontide.AggregateSpec
@@ -716,6 +717,7 @@ function moontide.aggregate(name) end
 ---@field query_types? string[] the event types that `query` selects without tags
 ---@field initial? fun(args: any): table the state before the first event; default {}
 ---@field apply table<string, fun(state: table, event: moontide.Event, args: any): table?> other types are skipped
+---@field internal? boolean only handlers, specs and the command line can run it, and HTTP clients cannot
 ---@field run moontide.Command accepts or rejects the command
 
 --- Declares a command that decides on the events with given tags, in any stream.

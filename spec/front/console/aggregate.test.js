@@ -20,6 +20,7 @@ return {
           return moontide.event("Booked", args)
         end,
       },
+      evict = { internal = true, run = function() end },
       note = function(_, args) return moontide.event("Noted", args) end,
     },
   },
@@ -33,6 +34,7 @@ return {
       if state.taken then return moontide.reject "taken" end
       return moontide.event("Claimed", args, { aggregate_type = "name", aggregate_id = args.name })
     end },
+  moontide.decision "expire" { internal = true, query = type, apply = { Claimed = type }, run = type },
   moontide.saga "stay" { id = function(event) return event.key end, starts = { "Booked" }, on = { Booked = function(_, event, ctx)
     ctx:emit("Mail", { to = event.payload.guest })
     ctx:emit("Mail", { to = "reception" })
@@ -56,6 +58,8 @@ await scenario("an aggregate shows its data, and runs commands with their scope"
   await page.goto(`${url}/#/aggregates?id=-`);
   await signIn(CLERK);
   await see(region(page, "State"), "No events yet.");
+  await see(region(page, "Commands"), "evict (internal)");
+  assert.deepEqual(await region(page, "Commands").getByRole("button").allInnerTexts(), ["book", "note"]);
   await press(page, "book");
   await page.getByLabel("nights").fill("10");
   await page.getByLabel("guest").fill('Ann "A"');
@@ -87,6 +91,7 @@ await scenario("an aggregate shows its data, and runs commands with their scope"
   await press(page, "Close");
 
   await follow(page, "Aggregates");
+  await see(region(page, "Decisions"), "expire (internal)");
   await press(region(page, "Decisions"), "claim");
   await page.getByLabel("name").fill("Ann");
   await press(page, "Run claim");

@@ -66,6 +66,12 @@ cases["aggregates: Declaring arguments"] = function(case, code)
   assert.error_matches(function() add { sku = "tea", quantity = 2, colour = "red" } end, "colour")
 end
 
+cases["aggregates: Internal commands"] = function(case, code)
+  local host = case:open(code)
+  assert.emitted(host:command("shop.order", "O-1", "approve"), "order.Approved")
+  assert.same({ "approve" }, host:call("declarations.list").declarations[1].internal)
+end
+
 cases["decisions: Decisions"] = manual.everywhere(function(case, code)
   local host = case:open(code)
   assert.emitted(host:decide("register", { user = "U-1", email = "ada@example.com" }), "user.Registered")

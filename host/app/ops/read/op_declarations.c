@@ -65,6 +65,8 @@ static void declaration_members(struct result *r, const void *value)
         result_texts(r, "types?", d->types, d->ntypes);
     if (result_if(r, item->decides))
         result_texts(r, "commands?", d->commands, d->ncommands);
+    if (result_if(r, d->ninternal > 0))
+        result_texts(r, "internal?", d->internal, d->ninternal);
     result_text(r, "transport?", scheme);
     result_string(r, "target?", item->target);
     if (!result_if(r, item->consumes))

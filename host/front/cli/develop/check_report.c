@@ -141,6 +141,8 @@ static void aggregate_members(struct result *r, const void *value)
     place_members(r, d->name, d->file, d->line);
     if (!d->by_tags)
         result_texts(r, "commands", d->commands, d->ncommands);
+    if (result_if(r, d->ninternal > 0))
+        result_texts(r, "internal?", d->internal, d->ninternal);
     result_texts(r, "types", d->types, d->ntypes);
     if (!d->by_tags)
         result_object(r, "snapshot|null",
