@@ -185,6 +185,16 @@ local function check_members(lint, place, index, via, known, owner)
   end
 end
 
+--- Whether the assignment to a parameter gives it a default, or one of its own members.
+---@param tokens string[]
+---@param at integer
+---@return boolean
+local function keeps_state(tokens, at)
+  local name, before = tokens[at], table.concat(tokens, " ", at - 4, at - 1)
+  return tokens[at + 2] == name and (tokens[at + 3] == "or" or tokens[at + 3] == "." or tokens[at + 3] == "[")
+    or before == ("if not %s then"):format(name) or before == name .. " == nil then"
+end
+
 ---@param lint moontide.Lint
 ---@param d table
 ---@param source moontide.LintSource
@@ -192,7 +202,9 @@ end
 local function check_state(lint, d, source, fn)
   local tokens, assigned = source.tokens, nil
   for _, at in ipairs(source:uses(fn, 1)) do
-    if tokens[at + 1] == "=" and source:begins_statement(at) then assigned = assigned or at end
+    if tokens[at + 1] == "=" and source:begins_statement(at) and not keeps_state(tokens, at) then
+      assigned = assigned or at
+    end
   end
   for at = assigned or math.huge, source.ends[fn] do
     if tokens[at] == "return" and tokens[at + 1] ~= "end" and d.kind ~= "saga" then return end
@@ -212,6 +224,13 @@ local function check_type(lint, d, name)
   local source, fn = locate(lint, d.handlers[name], name)
   if source and fn and source.name == file then line = source.lines[fn] end
   local meant = near(name, lint.types)
+  -- A request and its reply often have similar names, and a handler may receive either.
+  if meant and name == meant:gsub("e$", "") .. "ed" then meant = nil end
+  if source and fn then
+    for at = fn, source.ends[fn] do
+      if made_at(source, at) == meant then meant = nil end
+    end
+  end
   if name ~= "*" and name:find "%*" then
     warn(lint, file, line, '"%s" is not a pattern, so its handler never runs; list the types, or use "*"', name)
   elseif meant and not d.handlers[meant] and not lint.declared.event_type[meant] then
@@ -276,7 +295,8 @@ end
 ---@param command string
 local function check_command(lint, d, command)
   local fields = d.command_args[command]
-  local source, fn = locate(lint, d.command_functions[command], (fields or d.by_tags) and "run" or command)
+  local has_run = fields or d.by_tags or take.contains(d.internal or {}, command)
+  local source, fn = locate(lint, d.command_functions[command], has_run and "run" or command)
   if not source or not fn then return end
   check_members(lint, { source, fn }, 2, nil, names_of(fields),
     ("the args of %s"):format(d.by_tags and d.name or command))

@@ -66,6 +66,26 @@ describe("a silent mistake", function()
     end)
   end
 
+  for _, case in ipairs {
+    { "state.n = 1", "state = state or {} state.n = 1" },
+    { "state.n = 1", "if not state then state = {} end state.n = 1" },
+    { "state.n = 1", "state = state.totals state.n = 1" },
+    { "Tick =", 'Reserved = type, Placed = function(_, ctx) ctx:emit "Reserve" end, Tick =' },
+    { "Tick =", 'Reserve = function(_, ctx) ctx:emit "Reserved" end, Tick =' },
+    { "return {", 'return { moontide.event_type "Book" {}, moontide.projection "p" { on = { Booked = count } },' },
+  } do
+    it("is not found in: " .. case[2], function()
+      app:write("handlers/cart.lua", edited(case[1], case[2]))
+      assert.same({}, app:json("check").warnings)
+    end)
+  end
+
+  it("is the last line of `check`, and is reported by `run --until-idle`", function()
+    app:write("handlers/cart.lua", edited("return moontide.reject", "moontide.reject"))
+    assert.matches("are valid.\n\nWarnings\n  handlers/cart.lua:7: [^\n]*\n$", app:ok "check")
+    assert.matches("handlers/cart.lua:7: the result", app:expect(0, "run", "--until-idle").err)
+  end)
+
   it("is reported if an event can overtake the start of its saga, unless the script sets `unknown`", function()
     local function warnings(fields)
       app:write("handlers/cart.lua", ([[return require("moontide").saga "pay" { id = type, starts = { "Placed" },

@@ -154,6 +154,15 @@ static bool is_applied(const struct declare_set *set, struct text type)
     return false;
 }
 
+/* A reply is often named after its request, as Reserved is after Reserve. */
+static bool is_past_tense(const char *word, const char *of)
+{
+    const size_t len = strlen(of);
+
+    return strncmp(word, of, len) == 0 &&
+           strcmp(word + len, of[len - 1] == 'e' ? "d" : "ed") == 0;
+}
+
 /* Warns about a likely misspelt type, whose events would simply never arrive. A
  * type that an aggregate applies counts as existing. */
 static void warn_of_slips(const struct declare_set *set,
@@ -169,7 +178,7 @@ static void warn_of_slips(const struct declare_set *set,
             is_applied(set, d->types[t]))
             continue;
         near = text_nearest_within(d->types[t].data, declared, SLIPS_MAX);
-        if (near == NULL)
+        if (near == NULL || is_past_tense(d->types[t].data, near))
             continue;
         buffer_printf(&text,
                       "%s:%d: \"%s\" has a handler for %s, which no "

@@ -166,6 +166,7 @@ static enum status run_here(struct cli *cli, int hangup_fd, struct diag *diag)
     if (status == STATUS_OK) {
         if (cli->quiet && app.log.level < LOG_WARN)
             app.log.level = LOG_WARN;
+        script_log_warnings(app.script, &app.log);
         app.telemetry.tracer = tracer_open(&app.log, NULL);
         status = run_application(cli, &app, &start, monitor, diag);
         tracer_close(app.telemetry.tracer);
