@@ -73,6 +73,7 @@ return function(options)
   local call = assert(loadstring("local run = ...; run({ standalone = false })", "@moontide test"))
   local good, problem = pcall(call, runner)
   io.stdout:flush()
+  io.stderr:write(probe.warnings())
   databases.drop_all()
   local unwritten = options.coverage and count.tests > 0
     and coverage.report(probe, options.scripts, options.coverage, chooses_a_format(given) and io.stderr or io.stdout)

@@ -8,6 +8,8 @@
 #include "base/memory.h"
 #include "driver/db/url.h"
 
+#define OBSERVES "observes"
+
 void settings_pin_database(struct settings *settings)
 {
     struct buffer url = BUFFER_EMPTY;
@@ -21,6 +23,8 @@ void settings_pin_database(struct settings *settings)
 void settings_snapshot(const struct settings *settings, struct buffer *out)
 {
     settings_files_add(out, settings->database, buffer_text(&settings->files));
+    if (settings->inputs.observes)
+        settings_files_add(out, OBSERVES, TEXT_LITERAL(""));
 }
 
 enum status settings_restore(struct text snapshot, struct settings *settings,
@@ -28,11 +32,17 @@ enum status settings_restore(struct text snapshot, struct settings *settings,
 {
     struct settings_source source = {.config_path = NULL};
     struct text rest, content;
+    const char *name;
+    enum status status;
 
     if (!settings_files_next(&snapshot, &source.database, &source.files))
         return diag_set(diag, STATUS_INVALID,
                         "the settings from the supervisor are malformed");
     rest = source.files;
     (void)settings_files_next(&rest, &source.config_path, &content);
-    return settings_load(&source, settings, diag);
+    status = settings_load(&source, settings, diag);
+    while (status == STATUS_OK &&
+           settings_files_next(&snapshot, &name, &content))
+        settings->inputs.observes |= strcmp(name, OBSERVES) == 0;
+    return status;
 }

@@ -32,6 +32,7 @@ struct test_probe {
     struct debugger debugger;
     struct recent prints;   /* location and text */
     struct recent failures; /* message and trace */
+    struct buffer warnings; /* distinct lines */
 };
 
 static void recent_add(struct recent *recent, const char *a, const char *b)
@@ -207,11 +208,20 @@ static void sandbox_printed(struct script_probe *self, const char *where,
         recent_add(&((struct test_probe *)self)->prints, where, line);
 }
 
+static void sandbox_mistaken(struct script_probe *self, const char *warning)
+{
+    struct buffer *warnings = &((struct test_probe *)self)->warnings;
+
+    if (warnings->len == 0 || strstr(warnings->data, warning) == NULL)
+        buffer_printf(warnings, "warning: %s\n", warning);
+}
+
 void test_probe_connect(lua_State *L, const char *folder,
                         struct script_inputs *inputs)
 {
     inputs->probe = (struct script_probe *)probe_of_specs(L);
     inputs->probe_folder = folder;
+    inputs->observes = inputs->probe != NULL;
 }
 
 /* --- the functions of moontide.core --------------------------------------- */
@@ -265,6 +275,15 @@ static int probe_recent(lua_State *L)
     return 2;
 }
 
+/* probe.warnings() -> the mistakes of all scripts so far, as lines of text */
+static int probe_warnings(lua_State *L)
+{
+    const struct text text = buffer_text(&probe_of_specs(L)->warnings);
+
+    lua_pushlstring(L, text.data, text.len);
+    return 1;
+}
+
 /* probe.reset(): forgets the prints and failures, and ends stepping */
 static int probe_reset(lua_State *L)
 {
@@ -286,6 +305,7 @@ static int probe_gc(lua_State *L)
     lua_sethook(L, NULL, 0, 0);
     recent_clear(&p->prints);
     recent_clear(&p->failures);
+    buffer_free(&p->warnings);
     line_counts_free(&p->lines);
     debugger_free(&p->debugger);
     return 0;
@@ -306,9 +326,13 @@ static bool option(lua_State *L, const char *name)
 static int core_probe(lua_State *L)
 {
     static const luaL_Reg functions[] = {
-        {"hits", probe_hits},     {"add_break", probe_add_break},
-        {"step", probe_step},     {"reset", probe_reset},
-        {"recent", probe_recent}, {NULL, NULL},
+        {"hits", probe_hits},
+        {"add_break", probe_add_break},
+        {"step", probe_step},
+        {"reset", probe_reset},
+        {"recent", probe_recent},
+        {"warnings", probe_warnings},
+        {NULL, NULL},
     };
     struct test_probe *p;
 
@@ -324,7 +348,8 @@ static int core_probe(lua_State *L)
                  .raised = sandbox_raised,
                  .returned = sandbox_returned,
                  .failed = sandbox_failed,
-                 .printed = sandbox_printed},
+                 .printed = sandbox_printed,
+                 .mistaken = sandbox_mistaken},
         .specs = L,
         .counts_lines = option(L, "coverage"),
         .stops_at_errors = option(L, "errors"),

@@ -7,6 +7,8 @@
 #include "script/call/decision_call.h"
 #include "script/call/event_check.h"
 #include "script/call/handler_parts.h"
+#include "script/call/member_watch.h"
+#include "script/call/mistake.h"
 #include "script/call/returned.h"
 #include "script/value/declared_value.h"
 #include "script/value/json_codec.h"
@@ -65,8 +67,10 @@ static int apply_part(lua_State *L, struct handler_job *job)
     handler_parts_push_event(L, job);
     if (job->call->query != NULL && !decision_call_matches(L, job))
         return 0;
-    if (with_args)
+    if (with_args) {
         decision_call_push_args(L);
+        member_watch_arguments(job->code, L, 0);
+    }
     lua_call(L, with_args ? 3 : 2, LUA_MULTRET);
     one = returned_one(L, first, shown, sizeof(shown));
     if (one && lua_isnil(L, -1)) /* `apply` changed the state in place */
@@ -505,6 +509,7 @@ bool aggregate_call_push_arguments(lua_State *L, struct handler_job *job)
         luaL_error(L, "%s", diag.message);
     declared_value_convert(L, record->inner, record->ninner,
                            job->code->state->inputs.strict);
+    member_watch_arguments(job->code, L, (size_t)(record - d->arguments));
     return true;
 }
 
@@ -529,8 +534,11 @@ int aggregate_call_enter_command(lua_State *L)
     lua_insert(L, first);
     lua_rawgeti(L, LUA_REGISTRYINDEX, handler_run_command(job));
     lua_insert(L, first);
+    job->code->lost_rejection[0] = '\0';
     lua_call(L, 3, LUA_MULTRET);
-    return take_decision(L, job, first);
+    (void)take_decision(L, job, first);
+    mistake_check_command(job);
+    return 0;
 }
 
 /* The search for empty lists cannot be interrupted, so it comes before the

@@ -7,6 +7,7 @@
 #include "model/sql/handler_sql.h"
 #include "script/call/ctx_internal.h"
 #include "script/call/ctx_option.h"
+#include "script/call/mistake.h"
 #include "script/call/result_use.h"
 #include "script/value/int64.h"
 #include "script/value/job_options.h"
@@ -248,6 +249,7 @@ int ctx_effect_emit(lua_State *L)
         return emit_typed(code, L, &event);
     if (effects_emit(effects, &event, &diag) != STATUS_OK)
         return luaL_error(L, "ctx:emit: %s", diag.message);
+    mistake_check_emit(code, L, event.type);
     return 0;
 }
 

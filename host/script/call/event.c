@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "base/json.h"
+#include "script/call/member_watch.h"
 #include "script/call/upcast.h"
 #include "script/value/int64.h"
 #include "script/value/json_codec.h"
@@ -103,6 +104,7 @@ static void push_field(struct handler_code *code, lua_State *L,
         if (code->older != NULL)
             upcast_payload(code, L, code->older, m->revision);
         upcast_convert(code, L, m->type, code->state->inputs.strict);
+        member_watch_payload(code, L, m->type);
         return;
     case EVENT_METADATA:
         push_json(code, L, m->metadata, "metadata");

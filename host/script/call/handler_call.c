@@ -10,6 +10,8 @@
 #include "script/call/handler_parts.h"
 #include "script/call/handler_run.h"
 #include "script/call/handler_slots.h"
+#include "script/call/member_watch.h"
+#include "script/call/mistake.h"
 #include "script/call/publish_call.h"
 #include "script/call/returned.h"
 #include "script/call/saga_call.h"
@@ -503,6 +505,8 @@ static int prepare(lua_State *L)
     aggregate_call_register(code, L);
     saga_call_register(code, L);
     event_register(code, L);
+    mistake_register(code, L);
+    member_watch_register(code, L);
     ctx_register(code, L);
     handler_run_note_wheres(code, L);
     return 0;
@@ -597,6 +601,9 @@ void handler_call_close(struct handler_code *code)
         mem_free((char *)code->asked[i].type);
     }
     mem_free(code->asked);
+    map_free(&code->mistakes);
+    map_free(&code->unreceived);
+    arena_free(&code->mistake_keys);
     buffer_free(&code->scratch);
     for (size_t i = 0; i <= EFFECTS_DEPTH_MAX; i++)
         journal_clear(&code->unscoped[i]);

@@ -90,6 +90,16 @@ struct handler_code {
     struct handler_failure_asked *asked;
     size_t nasked;
     struct handler_choice choice;
+
+    /* see script/call/mistake.h */
+    struct map mistakes;       /* the reported warnings */
+    struct map unreceived;     /* type -> a declaration that misses its emits */
+    struct arena mistake_keys; /* of both maps */
+    bool knows_unreceived;
+    char lost_rejection[LIMITS_TEXT_SIZE]; /* "file:line", or empty */
+    /* see script/call/member_watch.h */
+    int watches; /* registry reference */
+    int nwatches;
 };
 
 /** The index of the handler for a type, or MAP_ABSENT. */

@@ -2,6 +2,7 @@
 
 #include "script/call/event.h"
 #include "script/call/handler_keys.h"
+#include "script/call/member_watch.h"
 #include "script/call/upcast.h"
 #include "script/value/json_codec.h"
 
@@ -137,11 +138,11 @@ void handler_parts_push_event(lua_State *L, struct handler_job *job)
         lua_rawget(L, job->part_at);
         lua_rawset(L, -3);
     }
-    if (job->code->state->inputs.strict) {
-        lua_getfield(L, job->part_at, "payload");
+    lua_getfield(L, job->part_at, "payload");
+    if (job->code->state->inputs.strict)
         upcast_convert(job->code, L, job->type, true);
-        lua_pop(L, 1);
-    }
+    member_watch_payload(job->code, L, job->type);
+    lua_pop(L, 1);
     lua_pushliteral(L, "part");
     lua_pushinteger(L, job->part);
     lua_rawset(L, -3);

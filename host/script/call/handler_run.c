@@ -5,6 +5,7 @@
 #include "script/call/decision_call.h"
 #include "script/call/event_renamed.h"
 #include "script/call/handler_slots.h"
+#include "script/call/member_watch.h"
 #include "script/call/returned.h"
 #include "script/call/saga_step_call.h"
 #include "script/value/json_tags.h"
@@ -129,6 +130,8 @@ void handler_run_tag_lists(lua_State *L, const struct handler_job *job)
 {
     if (job->failed)
         return;
+    if (job->code->nwatches > 0) /* a watched table cannot be tagged */
+        member_watch_end(job->code, L, job->outer_watches);
     lua_rawgeti(L, LUA_REGISTRYINDEX, handler_run_slots(job));
     lua_rawgeti(L, -1, (int)job->slot + 1);
     json_tags_tag_lists(L, -1);
@@ -458,6 +461,7 @@ enum status handler_run(struct handler_code *code, enum handler_entry entry,
     handler_call_recover(code);
     frame_save(code, &frame);
     job->code = code;
+    job->outer_watches = code->nwatches;
     code->rows = NULL;
     code->older = NULL;
     if (judge(code, entry, job) != STATUS_OK) {
@@ -484,6 +488,8 @@ enum status handler_run(struct handler_code *code, enum handler_entry entry,
     outcome = lua_call_protected(code->L, 1, 0, &failure);
     if (reported)
         attempt_slot_end(code->slot);
+    if (code->nwatches > 0)
+        member_watch_end(code, code->L, job->outer_watches);
     if (code->rows != NULL)
         handler_code_close_rows(code);
     if (job->call->sql != NULL)

@@ -66,6 +66,7 @@ struct handler_job {
     struct handler_saga *saga;  /* for ENTRY_SAGA */
     struct handler_part *parts; /* the result of ENTRY_SAGA_PARTS */
     size_t nparts;
+    int outer_watches; /* code->nwatches before the call */
 };
 
 /**

@@ -64,11 +64,11 @@ static bool is_statement(const struct tokens *t, ptrdiff_t first,
             before == LUA_TOKEN_NUMBER || before == LUA_TOKEN_STRING);
 }
 
-/* Returns the parenthesis that closes the one at `open`, or t->count. */
+/* Returns the bracket that closes the one at `open`, or t->count. */
 static ptrdiff_t closing(const struct tokens *t, ptrdiff_t open)
 {
     for (int depth = 0; open < t->count; open++) {
-        depth += is(t, open, "(") - is(t, open, ")");
+        depth += is(t, open, "( { [") - is(t, open, ") } ]");
         if (depth == 0)
             break;
     }
@@ -103,8 +103,8 @@ static bool is_test(const struct tokens *t, ptrdiff_t first, ptrdiff_t last)
 
 /* For `local NAME, ... = CALL`. A later variable of the same name only makes
  * the answer more cautious. */
-static bool is_tested_local(const struct tokens *t, ptrdiff_t first,
-                            ptrdiff_t last)
+static bool is_unread_local(const struct tokens *t, ptrdiff_t first,
+                            ptrdiff_t last, bool may_test)
 {
     ptrdiff_t name = first - 2;
 
@@ -118,7 +118,7 @@ static bool is_tested_local(const struct tokens *t, ptrdiff_t first,
         if (at(t, i)->kind == LUA_TOKEN_NAME &&
             text_equal(at(t, i)->text, at(t, name)->text) &&
             !is(t, i - 1, ". : for local") && !is(t, i + 1, "=") &&
-            !is_test(t, i, i))
+            !(may_test && is_test(t, i, i)))
             return false;
     return true;
 }
@@ -130,25 +130,34 @@ static bool only_tests(const struct tokens *t, ptrdiff_t method)
     return is_name(t, first) && is(t, method - 1, ":") &&
            is(t, method + 1, "(") && last < t->count &&
            (is_statement(t, first, last) || is_test(t, first, last) ||
-            is_tested_local(t, first, last));
+            is_unread_local(t, first, last, true));
 }
 
-bool result_use_only_tests(struct text source, int line, int last_line)
+static struct tokens read_tokens(struct text source, int last_line,
+                                 struct arena *arena)
 {
     struct lua_lexer lexer = {.source = source, .line = 1};
-    struct arena arena = ARENA_EMPTY;
     struct tokens t = {NULL, 0};
     struct lua_token token;
-    bool any = false, all = true;
 
     for (lua_token_next(&lexer, &token);
          token.kind != LUA_TOKEN_END && token.line <= last_line;
          lua_token_next(&lexer, &token)) {
         token.text = (struct text){source.data + token.from,
                                    token.to - token.from};
-        t.items = arena_grow(&arena, t.items, (size_t)t.count, sizeof(token));
+        t.items = arena_grow(arena, t.items, (size_t)t.count, sizeof(token));
         t.items[t.count++] = token;
     }
+    lua_lexer_free(&lexer);
+    return t;
+}
+
+bool result_use_only_tests(struct text source, int line, int last_line)
+{
+    struct arena arena = ARENA_EMPTY;
+    const struct tokens t = read_tokens(source, last_line, &arena);
+    bool any = false, all = true;
+
     /* Lua gives a call the line of its parenthesis. */
     for (ptrdiff_t i = 0; i < t.count; i++) {
         const struct text text = t.items[i].text;
@@ -162,7 +171,6 @@ bool result_use_only_tests(struct text source, int line, int last_line)
             all &= memmem(text.data, text.len, METHOD, strlen(METHOD)) == NULL;
         }
     }
-    lua_lexer_free(&lexer);
     arena_free(&arena);
     return any && all;
 }
@@ -196,5 +204,59 @@ bool result_use_caller_only_tests(struct handler_code *code, lua_State *L)
                    source.data != NULL &&
                        result_use_only_tests(source, caller.currentline,
                                              caller.lastlinedefined),
+                   &added) != 0;
+}
+
+/* Whether the expression at `first` is an ignored call on this line. `name` is
+ * NULL for a call like guards[i](). */
+static bool drops(const struct tokens *t, ptrdiff_t first, int line,
+                  const char *name)
+{
+    ptrdiff_t open = first, last = first;
+
+    if (!is_name(t, first) || is(t, first, "then do else end repeat"))
+        return false;
+    while (is(t, last + 1, ". : ( { [") ||
+           at(t, last + 1)->kind == LUA_TOKEN_STRING) {
+        open = last + 1;
+        last = is(t, open, ". :") ? open + 1 : closing(t, open);
+    }
+    return open > first && !is(t, open, ". : [") && at(t, open)->line == line &&
+           (is(t, open - 1, ") ]") ||
+            (name != NULL && is(t, open - 1, name))) &&
+           (is_statement(t, first, last) ||
+            is_unread_local(t, first, last, false));
+}
+
+bool result_use_is_dropped(struct handler_code *code, lua_State *L, int level)
+{
+    struct arena arena = ARENA_EMPTY;
+    lua_Debug callee, caller;
+    struct text site, source;
+    struct tokens t = {NULL, 0};
+    bool dropped = false, added;
+    int64_t known;
+
+    if (code->state->sources == NULL || lua_getstack(L, level, &caller) == 0 ||
+        lua_getinfo(L, "Sl", &caller) == 0 || *caller.source != '@' ||
+        lua_getstack(L, level - 1, &callee) == 0 ||
+        lua_getinfo(L, "n", &callee) == 0)
+        return false;
+    buffer_clear(&code->scratch);
+    buffer_printf(&code->scratch, "%s() %d %s",
+                  callee.name != NULL ? callee.name : "", caller.currentline,
+                  caller.source);
+    site = buffer_text(&code->scratch);
+    known = map_get(&code->tested_sites, site);
+    if (known != MAP_ABSENT)
+        return known != 0;
+    source = source_set_text(code->state->sources, caller.source + 1);
+    if (source.data != NULL)
+        t = read_tokens(source, caller.lastlinedefined, &arena);
+    for (ptrdiff_t i = 0; !dropped && i < t.count; i++)
+        dropped = t.items[i].line >= caller.linedefined &&
+                  drops(&t, i, caller.currentline, callee.name);
+    arena_free(&arena);
+    return map_put(&code->tested_sites, arena_copy(&code->arena, site), dropped,
                    &added) != 0;
 }

@@ -1,7 +1,9 @@
 /*
- * Result use -- whether a script can read the events that ctx:dispatch returns.
- * They must be plain tables with their positions, which exist only after the
- * append. If the call site only tests the result, the append can wait.
+ * Result use -- how a script uses the result of a running call.
+ *
+ * The events that ctx:dispatch returns must be plain tables with their
+ * positions, which exist only after the append. If the call site only tests the
+ * result, the append can wait.
  */
 #ifndef HOST_SCRIPT_CALL_RESULT_USE_H
 #define HOST_SCRIPT_CALL_RESULT_USE_H
@@ -14,5 +16,9 @@ bool result_use_only_tests(struct text source, int line, int last_line);
 
 /** The same for the caller of the running C function. */
 bool result_use_caller_only_tests(struct handler_code *code, lua_State *L);
+
+/** Whether the script function at this stack level ignores the result of the
+ * call that it is making. */
+bool result_use_is_dropped(struct handler_code *code, lua_State *L, int level);
 
 #endif

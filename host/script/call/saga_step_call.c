@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "model/saga/saga_steps.h"
+#include "script/call/mistake.h"
 #include "script/call/returned.h"
 #include "script/value/json_codec.h"
 #include "script/value/json_tags.h"
@@ -62,6 +63,7 @@ void saga_step_call_take_choice(lua_State *L, struct handler_job *job,
         job->saga->runs = lua_toboolean(L, result) &&
                           !(lua_islightuserdata(L, result) &&
                             lua_touserdata(L, result) == NULL);
+        mistake_check_when(job, L, function);
     }
 }
 

@@ -26,7 +26,7 @@ int json_codec_list_length(lua_State *L, int index)
         const void *tag = lua_topointer(L, -1);
 
         lua_pop(L, 1);
-        if (tag != json_tags_get(L)->array)
+        if (tag != json_tags_get(L)->array && tag != json_tags_get(L)->hidden)
             return -1;
     }
     for (lua_pushnil(L); lua_next(L, index) != 0; lua_pop(L, 1)) {

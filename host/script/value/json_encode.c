@@ -346,7 +346,8 @@ static enum status encode_table(struct encoder *e, int index,
     if (lua_getmetatable(e->L, index)) {
         tag = lua_topointer(e->L, -1);
         lua_pop(e->L, 1);
-        if (tag != e->tags->array && tag != e->tags->object)
+        if (tag != e->tags->array && tag != e->tags->object &&
+            tag != e->tags->hidden)
             return refuse_metatable(e, up);
     }
     if (tag == e->tags->array ||

@@ -13,6 +13,7 @@
 struct json_tags {
     const void *array; /* addresses of the metatables */
     const void *object;
+    const void *hidden; /* counts as no metatable; may be NULL */
     /* the encoder's memory, freed by __gc */
     struct buffer scratch;
     struct table_set seen;

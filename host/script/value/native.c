@@ -120,6 +120,9 @@ static int native_reject(lua_State *L)
             "characters; put longer text and data in the details",
             NATIVE_REASON_CHARS);
     lua_settop(L, 2);
+    lua_getfield(L, LUA_REGISTRYINDEX, NATIVE_ON_REJECT);
+    if (!lua_isnil(L, -1))
+        lua_call(L, 0, 0);
     push_boxed(L);
     lua_pushvalue(L, 2);
     lua_rawseti(L, -2, 2);

@@ -33,4 +33,7 @@ enum native_kind native_kind(lua_State *L, int index);
 /** Pushes the first argument that the marker was created with. */
 void native_push_value(lua_State *L, int index);
 
+/** The registry key of an optional function that moontide.reject calls. */
+#define NATIVE_ON_REJECT "moontide.on_reject"
+
 #endif

@@ -304,3 +304,21 @@ void guarded_replace_iterators(lua_State *L)
     lua_pushcfunction(L, fill_fields);
     lua_call(L, 1, 0);
 }
+
+static int visible_metatable(lua_State *L)
+{
+    luaL_checkany(L, 1);
+    if (lua_getmetatable(L, 1) == 0 ||
+        lua_rawequal(L, -1, lua_upvalueindex(1)) != 0)
+        lua_pushnil(L);
+    else
+        (void)luaL_getmetafield(L, 1, "__metatable");
+    return 1;
+}
+
+void guarded_hide_metatable(lua_State *L)
+{
+    (void)luaL_newmetatable(L, GUARDED_HIDDEN);
+    lua_pushcclosure(L, visible_metatable, 1);
+    lua_setglobal(L, "getmetatable");
+}

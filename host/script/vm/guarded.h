@@ -34,4 +34,10 @@ void guarded_replace_tonumber(lua_State *L);
  * of an event. May raise. */
 void guarded_replace_iterators(lua_State *L);
 
+/** The registry key of a metatable that scripts cannot see. */
+#define GUARDED_HIDDEN "moontide.hidden"
+
+/** Creates that metatable, and makes the global `getmetatable` hide it. */
+void guarded_hide_metatable(lua_State *L);
+
 #endif

@@ -28,6 +28,8 @@ struct script_probe {
                    const char *trace);
     void (*printed)(struct script_probe *self, const char *where,
                     const char *line);
+    /** See script/call/mistake.h. */
+    void (*mistaken)(struct script_probe *self, const char *warning);
 };
 
 /** Returns `probe`, which may be NULL, if it observes the calling thread. */

@@ -292,6 +292,10 @@ void sandbox_open(lua_State *L, const char *const *grants, bool jit)
     if (state->inputs.calls_services)
         key_order_install(L);
     guarded_replace_iterators(L);
+    if (contains(grants, "debug")) /* it would reveal the hidden metatable */
+        state->inputs.observes = false;
+    if (state->inputs.observes)
+        guarded_hide_metatable(L);
     if (jit)
         open_compiler(L);
     lua_newtable(L);
