@@ -197,6 +197,8 @@ struct declaration {
     /* The same without the names of locals, or "" if the key is no function of
      * the scripts. */
     const char *key_logic;
+    /* Like those two, but with only the upcast steps that can change a key. */
+    const char *key_core;
     /* As earlier releases computed them for the same scripts; see
      * fingerprint.earlier_keys. */
     struct {

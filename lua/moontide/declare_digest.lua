@@ -74,7 +74,7 @@ function Digests:open(value)
   local real, meta = self.inspect(value)
   local view = self.views[real]
   if view then return view, getmetatable(view) end
-  return real, meta
+  return self.is_declaration(value) and builtins.declaration(real) or real, meta
 end
 
 ---@param value table

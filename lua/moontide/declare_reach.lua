@@ -28,12 +28,12 @@ end
 --- Adds the stored types whose upcast steps can produce one of the types in `applied`.
 ---@param applied table<string, boolean>
 ---@param event_types table[]
-local function add_origins(applied, event_types)
+function reach.add_origins(applied, event_types)
   for _, event_type in ipairs(event_types) do
     for _, part in ipairs(event_type.into) do
       if applied[part] and not applied[event_type.name] then
         applied[event_type.name] = true
-        return add_origins(applied, event_types)
+        return reach.add_origins(applied, event_types)
       end
     end
   end
@@ -54,7 +54,7 @@ function reach.digest_states(aggregates, event_types, inspect, library)
         applied[event_type] = true
         texts[#texts + 1] = event_type .. "=" .. digest_of(d.handlers[event_type])
       end
-      add_origins(applied, event_types)
+      reach.add_origins(applied, event_types)
       for _, event_type in ipairs(event_types) do
         local steps = applied[event_type.name] and reach.upcasts(event_type, digest_of)
         if steps then texts[#texts + 1] = event_type.name .. "^" .. steps end
@@ -74,7 +74,7 @@ local function inputs_of(d, sources, event_types)
   for _, event_type in ipairs(d.types) do
     applied[event_type], functions[#functions + 1] = true, d.handlers[event_type]
   end
-  add_origins(applied, event_types)
+  reach.add_origins(applied, event_types)
   for _, event_type in ipairs(event_types) do
     if applied["*"] or applied[event_type.name] then functions[#functions + 1] = event_type.upcast end
   end

@@ -8,6 +8,7 @@
 #include "app/status/status_note.h"
 #include "app/status/status_off.h"
 #include "app/status/status_owner.h"
+#include "app/status/status_plan.h"
 #include "app/status/status_problem.h"
 #include "app/status/status_rate.h"
 #include "app/status/status_saga.h"
@@ -250,6 +251,8 @@ enum status status_read(struct application *app,
     if (status == STATUS_OK && request->consumer != NULL &&
         report->nconsumers == 0)
         status = unknown_consumer(&reading, diag);
+    if (status == STATUS_OK)
+        status = status_plan_forecast(&reading, diag);
     if (status == STATUS_OK)
         status = status_tables_read(app, request, report, diag);
     if (status == STATUS_OK && request->consumer == NULL)

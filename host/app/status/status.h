@@ -75,6 +75,14 @@ struct status_shadow {
     int64_t percent, kept_until;
 };
 
+/** The effect of the next start on a projection. */
+enum status_forecast {
+    FORECAST_NONE,
+    FORECAST_HALT,
+    FORECAST_REBUILD,
+    FORECAST_UNKNOWN, /* only a full plan can decide */
+};
+
 struct status_consumer {
     const char *type;
     const char *name;
@@ -91,7 +99,7 @@ struct status_consumer {
     /* The consumer has run with other code, which may have been reverted. */
     bool has_other_code;
     struct fingerprint_change change;
-    bool rebuild_on_change;
+    enum status_forecast forecast;
     bool awaits_switch; /* a side-by-side rebuild covers the change */
     const struct status_shadow *side_by_side; /* or NULL */
     bool rebuildable;   /* false: an SQL projection without a reset */

@@ -125,8 +125,6 @@ static void compare(const struct status_reading *reading,
 
     if (declaration == NULL)
         return;
-    consumer->rebuild_on_change = declaration->rebuild_on_change ||
-                                  declaration->side_by_side;
     consumer->rebuildable = declaration->kind == DECLARATION_PROJECTION ||
                             declaration->resettable;
     if (declaration->tables_file != NULL)

@@ -1,7 +1,5 @@
 #include "app/status/status_declaration.h"
 
-#include "engine/rows/registry.h"
-
 static void what_to_do(const struct status_consumer *consumer,
                        struct buffer *sentence)
 {
@@ -51,24 +49,6 @@ void status_declaration_halted(const struct status_consumer *consumer,
                                 consumer->name, sentence);
 }
 
-/* Whether the next host start compares the consumer's fingerprint. It does if
- * the consumer is running, or if the message that halted it will be retried. */
-static bool start_compares(const struct status_consumer *consumer)
-{
-    return consumer->declared && consumer->registered &&
-           !consumer->awaits_switch &&
-           (strcmp(consumer->state, consumer_state_word(CONSUMER_RUNNING)) ==
-                0 ||
-            strcmp(consumer->halt_reason, halt_reason_word(HALT_APPLY_ERROR)) ==
-                0);
-}
-
-bool status_declaration_will_halt(const struct status_consumer *consumer)
-{
-    return start_compares(consumer) && !consumer->rebuild_on_change &&
-           consumer->change.verdict == FINGERPRINT_CHANGED;
-}
-
 void status_declaration_warn(const struct status_consumer *consumer,
                              struct buffer *sentence)
 {
@@ -94,8 +74,12 @@ void status_declaration_note(const struct status_consumer *consumer,
 
     if (consumer->awaits_switch)
         return;
-    if (consumer->rebuild_on_change && start_compares(consumer) &&
-        (due || verdict == FINGERPRINT_CHANGED)) {
+    if (consumer->forecast == FORECAST_UNKNOWN) {
+        buffer_printf(sentence,
+                      "%s '%s' has a changed declaration; `moontide plan` "
+                      "shows whether it can continue",
+                      consumer->type, consumer->name);
+    } else if (consumer->forecast == FORECAST_REBUILD) {
         buffer_printf(
             sentence,
             "%s '%s' will be rebuilt %s because of on_change: ", consumer->type,

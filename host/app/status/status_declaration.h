@@ -15,9 +15,7 @@
 void status_declaration_halted(const struct status_consumer *consumer,
                                struct buffer *sentence);
 
-/** status_declaration_will_halt returns whether the next start will halt the
- * consumer. status_declaration_warn appends the warning. */
-bool status_declaration_will_halt(const struct status_consumer *consumer);
+/** Appends the warning for FORECAST_HALT. */
 void status_declaration_warn(const struct status_consumer *consumer,
                              struct buffer *sentence);
 

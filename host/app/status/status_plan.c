@@ -3,6 +3,51 @@
 #include "app/deploy/plan/plan.h"
 #include "app/status/status_word.h"
 
+static bool awaits_verdict(const struct status_consumer *consumer)
+{
+    return (consumer->change.verdict == FINGERPRINT_CHANGED ||
+            consumer->change.verdict == FINGERPRINT_REBUILD_DUE) &&
+           !consumer->awaits_switch &&
+           !status_word_is_in(consumer, CONSUMER_REBUILDING);
+}
+
+static enum status_forecast forecast_of(const struct plan *plan,
+                                        const char *name)
+{
+    const enum verdict start = plan_start_of(plan, name);
+
+    if (start == VERDICT_REFUSE || plan_has(plan, CHANGE_NOT_CHECKED, name))
+        return FORECAST_UNKNOWN;
+    if (start == VERDICT_HALT)
+        return FORECAST_HALT;
+    return start == VERDICT_REBUILD ? FORECAST_REBUILD : FORECAST_NONE;
+}
+
+enum status status_plan_forecast(const struct status_reading *reading,
+                                 struct diag *diag)
+{
+    const struct status_report *report = reading->report;
+    struct plan plan = {.app = reading->app,
+                        .script = reading->app->script,
+                        .occasion = PLAN_PREVIEW,
+                        .for_status = true};
+    bool made = false;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < report->nconsumers; i++) {
+        struct status_consumer *consumer = &report->consumers[i];
+
+        if (!awaits_verdict(consumer))
+            continue;
+        if (!made)
+            status = plan_make_projections(&plan, diag);
+        made = true;
+        consumer->forecast = forecast_of(&plan, consumer->name);
+    }
+    plan_free(&plan);
+    return status;
+}
+
 static bool is_reported(const struct finding *f,
                         const struct status_report *report)
 {
@@ -27,6 +72,25 @@ static bool is_reported(const struct finding *f,
         if (strstr(report->problems[i], f->message) != NULL)
             return true;
     return false;
+}
+
+/* For `status`, a plan does not read the stored sagas. */
+static void refer_to_plan(const struct plan *plan, struct status_report *report)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(plan->script, &count);
+
+    for (const struct declaration *d = list; d < list + count; d++) {
+        const char *was = manifest_get(&plan->previous, d->name,
+                                       MANIFEST_VERSION);
+
+        if (d->kind == DECLARATION_SAGA && was != NULL &&
+            strcmp(was, d->version) != 0)
+            status_word_say(report, false,
+                            "saga '%s' has changed; `moontide plan` shows "
+                            "whether it can continue",
+                            d->name);
+    }
 }
 
 void status_plan_add(struct application *app, struct status_report *report)
@@ -61,5 +125,6 @@ void status_plan_add(struct application *app, struct status_report *report)
                                                     : "will report",
                             f->message);
     }
+    refer_to_plan(&plan, report);
     plan_free(&plan);
 }

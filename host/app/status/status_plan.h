@@ -1,13 +1,17 @@
 /*
- * Status of the plan -- notes about the next deployment of the scripts. A plan
- * reads the database's catalog, so reports that are polled omit it.
+ * Status of the plan -- reports on the next deployment of the scripts.
  */
 #ifndef HOST_APP_STATUS_STATUS_PLAN_H
 #define HOST_APP_STATUS_STATUS_PLAN_H
 
-#include "app/status/status.h"
+#include "app/status/status_part.h"
 
-/** Adds the warnings and refusals that the report does not cover yet. */
+/** Sets the `forecast` of each changed projection, outside a transaction. */
+enum status status_plan_forecast(const struct status_reading *reading,
+                                 struct diag *diag) MUST_CHECK;
+
+/** Adds the warnings and refusals that the report does not cover yet. This
+ * reads the database's catalog, so reports that are polled omit it. */
 void status_plan_add(struct application *app, struct status_report *report);
 
 #endif

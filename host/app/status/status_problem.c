@@ -415,8 +415,7 @@ static bool has_grade(const struct status_request *request,
     case GRADE_DEAD:
         return count_dead(consumer) > 0;
     case GRADE_WILL_HALT:
-        return status_declaration_will_halt(consumer) &&
-               !status_word_is_in(consumer, CONSUMER_HALTED);
+        return consumer->forecast == FORECAST_HALT;
     case GRADE_REBUILDING:
         return status_word_is_in(consumer, CONSUMER_REBUILDING);
     case GRADE_WAITING: /* a halt's sentence covers waiting messages */

@@ -1,14 +1,12 @@
 #include "app/status/status_table.h"
 
 #include "app/declared_table.h"
+#include "app/deploy/facts/table_change.h"
 #include "app/status/status_consumer.h"
 #include "app/status/status_word.h"
 #include "engine/rows/registry.h"
-#include "script/value/sql_text.h"
 #include "sql_statements.h"
 #include "store/schema/query_table.h"
-
-#include <ctype.h>
 
 struct table_check {
     struct application *app;
@@ -76,35 +74,6 @@ static enum status check_own(const struct table_check *table_check,
 
 /* --- SQL projections ------------------------------------------------------ */
 
-static enum status find(const struct table_check *table_check, struct text name,
-                        bool *exists, struct diag *diag)
-{
-    struct arena arena = ARENA_EMPTY;
-    struct db_shape shape;
-    enum status status = db_describe_table(table_check->app->db,
-                                           arena_string(&arena, name), &arena,
-                                           &shape, exists, diag);
-
-    arena_free(&arena);
-    return status;
-}
-
-/* A database may store an unquoted name in lower case. */
-static enum status find_either(const struct table_check *table_check,
-                               struct text name, bool *exists,
-                               struct diag *diag)
-{
-    struct buffer lower = BUFFER_EMPTY;
-    enum status status = find(table_check, name, exists, diag);
-
-    for (size_t i = 0; i < name.len; i++)
-        buffer_append_char(&lower, (char)tolower((unsigned char)name.data[i]));
-    if (status == STATUS_OK && !*exists)
-        status = find(table_check, buffer_text(&lower), exists, diag);
-    buffer_free(&lower);
-    return status;
-}
-
 static void report_sql_missing(const struct table_check *table_check,
                                struct text table)
 {
@@ -132,23 +101,12 @@ static void report_sql_missing(const struct table_check *table_check,
 static enum status check_file(const struct table_check *table_check,
                               struct diag *diag)
 {
-    struct text rest = table_check->declaration->tables_sql;
     struct text table;
-    enum status status = STATUS_OK;
+    enum status status = table_change_find_missing(
+        table_check->app->db, table_check->declaration, &table, diag);
 
-    if (rest.data == NULL)
-        return STATUS_OK;
-    status = db_begin_read(table_check->app->db, diag);
-    while (status == STATUS_OK &&
-           table_check->consumer->table_problem == NULL &&
-           sql_text_next_table(&rest, &table)) {
-        bool exists;
-
-        status = find_either(table_check, table, &exists, diag);
-        if (status == STATUS_OK && !exists)
-            report_sql_missing(table_check, table);
-    }
-    db_rollback(table_check->app->db);
+    if (table.data != NULL)
+        report_sql_missing(table_check, table);
     return status;
 }
 

@@ -34,17 +34,19 @@ static bool is_halted_by_change(const struct consumer *c)
            c->row.halt_reason == HALT_DECLARATION_CHANGED;
 }
 
-/* Halts the consumer for a changed declaration, and requests a rebuild if
- * on_change says so. */
-static enum status changed(struct consumer *c, struct declared_outcome *outcome,
-                           struct diag *diag)
+enum declared_action declared_decide(struct declared_case given)
 {
-    c->declaration.asks_rebuild = c->declaration.rebuild_on_change;
-    outcome->kind = c->declaration.rebuild_on_change ? DECLARED_REBUILDING
-                                                     : DECLARED_HALTED;
-    if (is_halted_by_change(c))
-        return STATUS_OK;
-    return set_state(c, CONSUMER_HALTED, HALT_DECLARATION_CHANGED, diag);
+    const enum fingerprint_verdict verdict = given.change->verdict;
+
+    if (given.rebuild_on_change &&
+        (verdict == FINGERPRINT_CHANGED || verdict == FINGERPRINT_REBUILD_DUE))
+        return DECLARED_REBUILDING;
+    if (verdict != FINGERPRINT_CHANGED)
+        return given.halted ? DECLARED_RELEASED : DECLARED_NOTHING;
+    return given.accepted && !given.halted &&
+                   given.change->needs_rebuild == NULL
+               ? DECLARED_ACCEPTED
+               : DECLARED_HALTED;
 }
 
 enum status declared_check(struct consumer *c, bool starting,
@@ -64,21 +66,20 @@ enum status declared_check(struct consumer *c, bool starting,
                                            c->declaration.fingerprint, diag);
     if (c->row.state != CONSUMER_RUNNING && !(halted && starting))
         return STATUS_OK;
-    if (outcome->change.verdict == FINGERPRINT_CHANGED &&
-        c->declaration.takes_over && !c->declaration.rebuild_on_change &&
-        !halted && outcome->change.needs_rebuild == NULL) {
-        outcome->kind = DECLARED_ACCEPTED;
+    outcome->kind = declared_decide((struct declared_case){
+        .change = &outcome->change,
+        .halted = halted,
+        .rebuild_on_change = c->declaration.rebuild_on_change,
+        .accepted = c->declaration.takes_over});
+    c->declaration.asks_rebuild = outcome->kind == DECLARED_REBUILDING;
+    if (outcome->kind == DECLARED_ACCEPTED)
         return registry_fingerprint_accept(env->db, env->catalog, &c->row,
                                            c->declaration.fingerprint, diag);
-    }
-    if (outcome->change.verdict == FINGERPRINT_CHANGED ||
-        (outcome->change.verdict == FINGERPRINT_REBUILD_DUE &&
-         c->declaration.rebuild_on_change))
-        return changed(c, outcome, diag);
-    if (!halted)
+    if (outcome->kind == DECLARED_RELEASED)
+        return set_state(c, CONSUMER_RUNNING, HALT_NONE, diag);
+    if (outcome->kind == DECLARED_NOTHING || halted)
         return STATUS_OK;
-    outcome->kind = DECLARED_RELEASED;
-    return set_state(c, CONSUMER_RUNNING, HALT_NONE, diag);
+    return set_state(c, CONSUMER_HALTED, HALT_DECLARATION_CHANGED, diag);
 }
 
 enum status declared_overtaken(const struct consumer *c,

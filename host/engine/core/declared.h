@@ -17,15 +17,27 @@
 
 #include "engine/core/consumer.h"
 
+enum declared_action {
+    DECLARED_NOTHING,
+    DECLARED_HALTED,
+    DECLARED_RELEASED,
+    DECLARED_ACCEPTED,
+    DECLARED_REBUILDING,
+};
+
+struct declared_case {
+    const struct fingerprint_change *change;
+    bool halted; /* with DECLARATION_CHANGED; otherwise it runs */
+    bool rebuild_on_change;
+    bool accepted;
+};
+
+/** The rule above. A plan predicts a start with the same function. */
+enum declared_action declared_decide(struct declared_case given);
+
 /** The result of a check, to be logged after the commit. */
 struct declared_outcome {
-    enum {
-        DECLARED_NOTHING,
-        DECLARED_HALTED,
-        DECLARED_RELEASED,
-        DECLARED_ACCEPTED,
-        DECLARED_REBUILDING,
-    } kind;
+    enum declared_action kind;
     struct fingerprint_change change;
 };
 

@@ -476,6 +476,7 @@ static void take_declaration(struct declare_build *b, size_t index)
     take_earlier_keys(b);
     d->key_reach = declare_text(b, "key_reach").data;
     d->state_reach = declare_text(b, "state_reach").data;
+    d->key_core = declare_text(b, "key_core").data;
     d->key_logic = declare_text(b, "key_logic").data;
     d->stable_key = declare_boolean(b, b->at, "stable_key");
     if (!declaration_is_projection(d))

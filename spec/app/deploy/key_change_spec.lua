@@ -69,6 +69,16 @@ dialect.servers(function(database)
       applies_each_once()
     end)
 
+    it("starts with a first key function, although idle partitions lag", function()
+      write("old", "")
+      app:write("old/handlers/a.lua", (app:read "old/handlers/a.lua":gsub("key = [^\n]*", "")))
+      old = await.running(app, on("old", "run", "--workers", "1"))
+      write("new", "e.payload.new")
+      leave_checkpoints_behind()
+      start_new()
+      applies_each_once()
+    end)
+
     it("notices an upcast step, and repeats no message", function()
       start_old "e.payload.old"
       write("new", "e.payload.old", UPCAST)

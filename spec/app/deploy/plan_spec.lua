@@ -182,8 +182,7 @@ local CASES = {
   { "association", associated "one", associated "two" },
   { "deadline", saga(WAITS:format "late"), saga(WAITS:format "other") },
   { "webhook", HOOK:format "a", HOOK:format "b" },
-  { "state", saga(WAITS:format "late"), saga("revision = 2, upcast = { type }, " .. WAITS:format "late"),
-    not_in_status = true },
+  { "state", saga(WAITS:format "late"), saga("revision = 2, upcast = { type }, " .. WAITS:format "late") },
   { "environment", PLAIN,
     PLAIN .. ', m.schedule "daily" { cron = "0 3 * * *", emit = "Due", overlap = "skip" }', code = 78 },
   { "environment", typed "n", typed "other", code = 78, name = "a typed event's table" },
@@ -197,7 +196,7 @@ local CASES = {
   { "removed-tag", tagged '"who"', PLAIN, name = "the last one" },
   { "added", typed "n", worker "w", name = "a deferred listener" },
   { "renamed", worker "w", worker("v", 'renamed_from = "w"'), name = "a deferred listener" },
-  { "removed", worker "w", worker "v", enqueue, name = "a listener with jobs" },
+  { "removed", worker "w", worker "v", enqueue, name = "a listener with jobs", status = "1 blocked job" },
   { "schedule", DAILY, PLAIN, name = "a removed one" },
   { "query", PLAIN, PLAIN .. ', m.query "q" { sql = "SELECT n FROM c", fields = { m = m.types.text() } }',
     says = "no column 'm'", not_in_status = true },
@@ -216,6 +215,7 @@ local CASES = {
     says = "MISSING_HISTORY" },
   { "added", PLAIN, PLAIN .. ", " .. filed "a":gsub('"c"', '"d"'), name = "a tables file", unchecked = "file of 'd'" },
   { "added", filed "a", filed "b" .. ', totals("d", {})', name = "another tables file", unchecked = "file of 'c'" },
+  { "listener-table", filed "a", filed "b", sql = "CREATE TABLE file_b (other INT)", unchecked = "file of 'c'" },
   { "added", filed "a", filed "a" .. ', totals("d", {})', name = "the same tables file" },
   { "cannot-rebuild", PLAIN, 'totals("c", { on_change = "side-by-side", table = "other" })', name = "another table",
     unchecked = TRIAL },
@@ -228,6 +228,10 @@ local function read(path)
   file:close()
   return text
 end
+
+-- The changes that `status` reports in its own words.
+local STATUS = { declaration = "'c' will be halted", totals = "'c' will be halted", removed = "declare",
+  step = "is no longer declared", state = "`moontide plan` shows", association = "`moontide plan` shows" }
 
 local BLOCKS = { halt = true, accept = true, refuse = true }
 local MANUAL = {}
@@ -288,14 +292,15 @@ dialect.each(function(database)
       if case[4] then case[4](app) end
     end
 
-    -- Checks the plan against the manual, and returns the finding.
+    -- Checks the plan against the manual, and returns the finding and the set of all changes.
     local function plan(case)
       write(case[3])
       local before, result = stored(), app:moontide("plan", "--json")
       assert.same(before, stored())
       assert.not_equal("", result.out, result.err)
-      local verdicts, found, unchecked = MANUAL[case[1]], nil, ""
+      local verdicts, found, unchecked, changes = MANUAL[case[1]], nil, "", {}
       for _, finding in ipairs(application.json.decode(result.out).changes) do
+        changes[finding.change] = true
         if finding.change == case[1] then found = finding end
         if finding.change == "not-checked" then unchecked = unchecked .. finding.message end
       end
@@ -303,7 +308,22 @@ dialect.each(function(database)
       assert.is_table(found, result.out)
       assert.same(verdicts, { start = found.start, reload = found.reload })
       assert.equal((BLOCKS[verdicts.start] or BLOCKS[verdicts.reload]) and 3 or 0, result.code, result.out)
-      return found
+      return found, changes
+    end
+
+    -- `status` repeats the plan's verdict or refers to the plan, and predicts nothing else.
+    local function check_status(case, found, changes)
+      local status = application.json.decode(app:moontide("status", "--json").out)
+      local sentences = table.concat(status.problems, "\n") .. "\n" .. table.concat(status.notes, "\n")
+      local function says(text) return sentences:find(text, 1, true) and true end
+      assert.equal(changes.declaration or changes.totals, says "will be halted", sentences)
+      assert.equal(changes.rebuild or changes["side-by-side"], says "will be rebuilt", sentences)
+      assert.equal(found.start == "refuse" and not case.not_in_status or nil, says "will be refused", sentences)
+      if found.start == "allow" or found.start == "rebuild" then
+        assert.is_nil(says(found.message), sentences)
+      elseif not case.not_in_status then
+        assert.matches(case.status or STATUS[found.change] or found.message, sentences, 1, true)
+      end
     end
 
     -- A reload checks everything that the plan could not.
@@ -325,13 +345,8 @@ dialect.each(function(database)
 
       it("follows the plan at a start: " .. name .. (database.name == "sqlite" and "" or " #slow"), function()
         prepare(case)
-        local found = plan(case)
-        if found.change ~= "removed" and not case.not_in_status
-          and (found.start == "refuse" or found.start == "warn") then
-          local status = application.json.decode(app:moontide("status", "--json").out)
-          local sentences = table.concat(status.problems, "\n") .. table.concat(status.notes, "\n")
-          assert.matches(case.status or found.message, sentences, 1, true)
-        end
+        local found, changes = plan(case)
+        check_status(case, found, changes)
         if found.start == "refuse" then return check_refusal(case, found, "run", "--until-idle") end
         local result = app:moontide("run", "--until-idle")
         assert.equal(found.start == "halt", result.code ~= 0, result.err)

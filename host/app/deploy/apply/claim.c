@@ -130,7 +130,9 @@ static enum status keep_read_models(struct claims *all,
     char text[FINGERPRINT_MAX + 1];
     struct fingerprint before;
     struct consumer_row row;
-    bool harmless = false;
+    struct type_scan own = {
+        .app = app, .arena = &all->arena, .limit = INT64_MAX};
+    enum type_scan_answer conflict = TYPE_SCAN_ABSENT;
     enum status status = registry_read(app->db, app->catalog, &name, &row,
                                        diag);
 
@@ -138,14 +140,15 @@ static enum status keep_read_models(struct claims *all,
         fingerprint_compare(registry_fingerprint(&row), &d->fingerprint)
                 .verdict != FINGERPRINT_CHANGED)
         return status;
-    harmless = added_sources_explain(&change, &row, &before);
-    if (!harmless)
-        status = type_change_is_harmless(&change, &row, &before, &harmless,
-                                         diag);
+    if (!added_sources_explain(&change, &row, &before))
+        status = type_change_find_conflict(&change, &row,
+                                           all->scan != NULL ? all->scan : &own,
+                                           &before, &conflict, diag);
     if (status != STATUS_OK)
         return status;
-    if (!harmless || !fingerprint_rename(registry_fingerprint(&row), &before,
-                                         &d->fingerprint, text))
+    if (conflict != TYPE_SCAN_ABSENT ||
+        !fingerprint_rename(registry_fingerprint(&row), &before,
+                            &d->fingerprint, text))
         return diag_set(diag, STATUS_CONFLICT,
                         "projection '%s' has passed an event of a changed type",
                         d->name);
@@ -340,9 +343,10 @@ void claims_free(struct claims *all)
 }
 
 enum status claim_types(const struct deployment *deployment,
-                        const struct declaration *d, struct diag *diag)
+                        const struct declaration *d, struct type_scan *scan,
+                        struct diag *diag)
 {
-    struct claims all = {.deployment = deployment};
+    struct claims all = {.deployment = deployment, .scan = scan};
     enum status status = claims_begin(&all, d, 1, diag);
 
     all.list->must_fit = true;

@@ -7,6 +7,7 @@
 
 #include "app/deploy/apply/deployment.h"
 #include "app/deploy/facts/moves.h"
+#include "app/deploy/facts/type_scan.h"
 
 /** In the manifest: "true" while a consumer's former scripts must bring its
  * partitions to one position. */
@@ -23,11 +24,12 @@ struct claim {
     bool uneven;   /* result: it stays with its former scripts */
 };
 
-/** The caller sets the first two members, and zeroes the rest. */
+/** The caller sets the members before `arena`, and zeroes the rest. */
 struct claims {
     const struct deployment *deployment;
     bool whole; /* all declarations are claimed, and the whole manifest is
                    written */
+    struct type_scan *scan; /* what a plan has already searched, or NULL */
     struct arena arena;
     struct state_table state;
     struct manifest manifest;
@@ -66,6 +68,6 @@ void claims_free(struct claims *all);
  * projection's start, which would halt it. */
 enum status claim_types(const struct deployment *deployment,
                         const struct declaration *declaration,
-                        struct diag *diag) MUST_CHECK;
+                        struct type_scan *scan, struct diag *diag) MUST_CHECK;
 
 #endif

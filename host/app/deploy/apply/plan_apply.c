@@ -4,11 +4,13 @@
 #include "app/deploy/apply/deploy_tables.h"
 #include "app/deploy/apply/rekeying.h"
 #include "app/deploy/apply/renaming.h"
+#include "app/deploy/plan/listener_tables.h"
 #include "app/deploy/plan/plan.h"
 #include "app/rebuild/projection_rename.h"
 #include "app/rebuild/side_by_side.h"
 #include "app/table_sources.h"
 #include "engine/rows/code_note.h"
+#include "store/schema/table_definition.h"
 
 /* They must fit into one message of a worker to its supervisor. */
 #define FINDINGS_MAX (48 * 1024)
@@ -62,6 +64,14 @@ static enum status try_rebuilds(struct plan *plan, struct diag *diag)
     return status;
 }
 
+/* Comparing column types needs a temporary table, so a plan cannot do it. */
+static enum status try_column_types(struct application *app,
+                                    const struct declaration *d,
+                                    struct diag *diag)
+{
+    return table_definition_check(app->db, d->tables_sql, true, diag);
+}
+
 static enum status note_code(struct application *app,
                              const struct declaration *d, struct diag *diag)
 {
@@ -111,7 +121,7 @@ static enum status note_projections(const struct plan *plan, struct diag *diag)
     return status;
 }
 
-static enum status claim_changed_types(const struct plan *plan,
+static enum status claim_changed_types(struct plan *plan,
                                        const struct deployment *deployment,
                                        struct diag *diag)
 {
@@ -122,7 +132,7 @@ static enum status claim_changed_types(const struct plan *plan,
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         if (plan_has(plan, CHANGE_TYPES, list[i].name) ||
             plan_has(plan, CHANGE_SOURCES, list[i].name))
-            status = claim_types(deployment, &list[i], diag);
+            status = claim_types(deployment, &list[i], &plan->scan, diag);
     return status;
 }
 
@@ -193,6 +203,9 @@ static enum status run(void *arg, struct diag *diag)
                         .skips_sources = deployment->findings == NULL};
     enum status status = plan_make(&plan, diag);
 
+    if (status == STATUS_OK && plan.occasion == PLAN_RELOAD &&
+        app->settings->schema_create)
+        status = listener_tables_each(&plan, try_column_types, diag);
     if (status == STATUS_UNAVAILABLE)
         status = give_up(&plan, status, diag);
 

@@ -213,13 +213,34 @@ bool key_change_is_indirect(const struct key_change *change)
            find_prior(change) == NULL;
 }
 
+/* A predecessor without a key function used the messages' own keys, so the
+ * manifest describes it well enough. Otherwise this returns NULL. */
+static const struct declaration *
+describe_keyless(const struct key_change *change, struct declaration *was)
+{
+    const struct predecessor *former = change->former;
+
+    if (!former->known || former->own_key)
+        return NULL;
+    *was = *change->declaration;
+    was->own_key = false;
+    was->stored = former->types;
+    was->nstored = former->ntypes;
+    if (!predecessor_reads_same(former, change->declaration))
+        was->naggregates = 0;
+    return was;
+}
+
 static enum status run(const struct key_change *change,
                        const struct declaration *prior,
                        key_change_gap_fn on_gap, struct diag *diag)
 {
     const struct declaration *d = change->declaration;
+    struct declaration keyless;
     enum status status = STATUS_OK;
 
+    if (prior == NULL)
+        prior = describe_keyless(change, &keyless);
     for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++) {
         struct gap gap = {
             .change = change, .source = d->sources[i], .prior = prior};

@@ -14,7 +14,7 @@
 struct key_change {
     /* If the application's running scripts have the owner's key function, that
      * function determines which messages were applied. Otherwise every message
-     * counts as unsafe. */
+     * counts as unsafe, unless the owner has no key function. */
     struct application *app;
     struct script *script; /* the scripts that are being deployed */
     const struct declaration *declaration; /* in `script` */
@@ -37,7 +37,7 @@ enum status key_change_detect(const struct key_change *change, bool *applies,
 enum status key_change_check(const struct key_change *change,
                              struct diag *diag) MUST_CHECK;
 
-/** Like key_change_check, but every message counts as unsafe. */
+/** Like key_change_check, but without the running scripts' key function. */
 enum status key_change_check_level(const struct key_change *change,
                                    struct diag *diag) MUST_CHECK;
 

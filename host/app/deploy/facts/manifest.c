@@ -93,6 +93,18 @@ static void add_sources(struct manifest *manifest, struct arena *arena,
     buffer_free(&list);
 }
 
+static void add_key_core(struct manifest *manifest, struct arena *arena,
+                         const struct declaration *d)
+{
+    const struct text parts[] = {text_of(d->version), text_of(d->key_reach),
+                                 text_of(d->key_core)};
+    struct buffer list = BUFFER_EMPTY;
+
+    manifest_list_write(parts, sizeof(parts) / sizeof(*parts), &list);
+    add(manifest, arena, d->name, MANIFEST_KEY_CORE, list.data);
+    buffer_free(&list);
+}
+
 static void write_replies(struct text step, const struct text *types,
                           size_t count, struct buffer *json)
 {
@@ -176,6 +188,8 @@ struct manifest manifest_describe(const struct script *script,
     for (const struct declaration *d = list; d < list + count; d++) {
         add(&manifest, arena, d->name, MANIFEST_VERSION, d->version);
         add(&manifest, arena, d->name, MANIFEST_KEY, d->key_reach);
+        if (d->own_key)
+            add_key_core(&manifest, arena, d);
         add_tables(&manifest, arena, d);
         add(&manifest, arena, d->name, MANIFEST_STRICT,
             script_is_strict(script) ? "true" : "false");

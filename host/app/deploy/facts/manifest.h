@@ -21,6 +21,9 @@
 #define MANIFEST_SCRIPT    "script"    /* the file that declares its effects */
 #define MANIFEST_START     "start"     /* "now" or "beginning" */
 #define MANIFEST_FILE      "file"      /* a hash of the `tables` file */
+/* A JSON array with the version, key_reach and key_core. The first two reveal
+ * that 0.5.0, which does not update it, has deployed other scripts. */
+#define MANIFEST_KEY_CORE "key-core"
 /* A JSON array with the name of a saga's step before each of its replies. */
 #define MANIFEST_REPLIES "replies"
 /* Under the name MESSAGE_FORGOTTEN: a JSON array with the tag, the event type

@@ -75,6 +75,18 @@ static void take_facts(struct predecessor *p, const struct text *facts,
                                 : awaited->types[i - p->nread];
 }
 
+static void take_key_core(struct predecessor *p, const char *entry,
+                          const char *version, struct arena *arena)
+{
+    size_t count;
+    const struct text *parts = manifest_list_read(entry, arena, &count);
+
+    if (count == 3 && p->key_reach != NULL &&
+        strcmp(parts[0].data, version) == 0 &&
+        strcmp(parts[1].data, p->key_reach) == 0)
+        p->key_core = parts[2].data;
+}
+
 enum status predecessor_read(const struct state_table *state,
                              const struct manifest *manifest,
                              const struct consumer_name *name,
@@ -94,6 +106,8 @@ enum status predecessor_read(const struct state_table *state,
     if (status != STATUS_OK || !is_version_of(p->owner, version))
         return status;
     p->key_reach = manifest_get(manifest, name->name, MANIFEST_KEY);
+    take_key_core(p, manifest_get(manifest, name->name, MANIFEST_KEY_CORE),
+                  version, arena);
     p->sources = manifest_list_read(
         manifest_get(manifest, name->name, MANIFEST_SOURCES), arena,
         &p->nsources);
@@ -126,16 +140,30 @@ bool predecessor_keeps_key_text(const struct predecessor *p,
     return strncmp(p->owner.version, d->version, FINGERPRINT_VERSION_KEY) == 0;
 }
 
+/* The digests of earlier releases cover all upcast steps. They equal key_core
+ * if those scripts had none. */
+static bool has_same_logic(const struct predecessor *p,
+                           const struct declaration *d)
+{
+    if (!p->known || *p->key_logic == '\0')
+        return false;
+    return p->key_core != NULL ? strcmp(p->key_core, d->key_core) == 0
+                               : strcmp(p->key_logic, d->key_logic) == 0 ||
+                                     strcmp(p->key_logic, d->key_core) == 0;
+}
+
 bool predecessor_has_other_key(const struct predecessor *p,
                                const struct declaration *d)
 {
-    if (p->known && *p->key_logic != '\0' &&
-        strcmp(p->key_logic, d->key_logic) == 0)
+    if (p->key_core != NULL)
+        return strcmp(p->key_core, d->key_core) != 0;
+    if (has_same_logic(p, d))
         return false;
     for (size_t i = 0; p->key_reach != NULL && i < d->nearlier; i++)
         if (strcmp(p->key_reach, d->earlier[i].key_reach) == 0)
             return false;
-    return p->key_reach != NULL && strcmp(p->key_reach, d->key_reach) != 0;
+    return p->key_reach != NULL && strcmp(p->key_reach, d->key_reach) != 0 &&
+           strcmp(p->key_reach, d->key_core) != 0;
 }
 
 bool predecessor_has_same_key(const struct predecessor *p,
@@ -143,8 +171,7 @@ bool predecessor_has_same_key(const struct predecessor *p,
 {
     if (predecessor_keeps_key_text(p, d))
         return !predecessor_has_other_key(p, d);
-    return p->known && *p->key_logic != '\0' &&
-           strcmp(p->key_logic, d->key_logic) == 0 && p->strict == strict;
+    return has_same_logic(p, d) && p->strict == strict;
 }
 
 bool predecessor_reads_same(const struct predecessor *p,

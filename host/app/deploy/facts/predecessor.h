@@ -11,7 +11,7 @@
 
 struct predecessor {
     struct owner owner;
-    const char *key_reach; /* NULL if it is unknown */
+    const char *key_reach, *key_core; /* NULL if unknown */
     bool strict;
     const struct text *sources; /* of a projection, if they are known */
     size_t nsources;

@@ -2,6 +2,10 @@
 
 #include "app/declared_table.h"
 #include "app/rebuild/side_by_side.h"
+#include "driver/db/shape.h"
+#include "script/value/sql_text.h"
+
+#include <ctype.h>
 
 static bool has_shape_of(const struct script *previous,
                          const struct declaration *declaration)
@@ -39,4 +43,42 @@ enum status table_change_inspect(struct application *app,
     return d->kind == DECLARATION_PROJECTION
                ? declared_table_check(app, d, creates, diag)
                : STATUS_OK;
+}
+
+/* A database may store an unquoted name in lower case. */
+static enum status find_table(struct db *db, struct text name, bool *exists,
+                              struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    char *lower = arena_alloc_zero(&arena, name.len + 1);
+    struct db_shape shape;
+    enum status status = db_describe_table(db, arena_string(&arena, name),
+                                           &arena, &shape, exists, diag);
+
+    for (size_t i = 0; i < name.len; i++)
+        lower[i] = (char)tolower((unsigned char)name.data[i]);
+    if (status == STATUS_OK && !*exists)
+        status = db_describe_table(db, lower, &arena, &shape, exists, diag);
+    arena_free(&arena);
+    return status;
+}
+
+enum status table_change_find_missing(struct db *db,
+                                      const struct declaration *d,
+                                      struct text *missing, struct diag *diag)
+{
+    struct text rest = d->tables_sql, table = TEXT_NONE;
+    bool exists = true;
+    enum status status;
+
+    *missing = TEXT_NONE;
+    if (rest.data == NULL)
+        return STATUS_OK;
+    status = db_begin_read(db, diag);
+    while (status == STATUS_OK && exists && sql_text_next_table(&rest, &table))
+        status = find_table(db, table, &exists, diag);
+    db_rollback(db);
+    if (status == STATUS_OK && !exists)
+        *missing = table;
+    return status;
 }

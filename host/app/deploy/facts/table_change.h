@@ -14,4 +14,11 @@ enum status table_change_inspect(struct application *app,
                                  const struct declaration *declaration,
                                  bool *creates, struct diag *diag) MUST_CHECK;
 
+/** Finds the first table of the `tables` file that does not exist, or
+ * TEXT_NONE. Call it outside a transaction. */
+enum status table_change_find_missing(struct db *db,
+                                      const struct declaration *declaration,
+                                      struct text *missing,
+                                      struct diag *diag) MUST_CHECK;
+
 #endif

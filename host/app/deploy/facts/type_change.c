@@ -70,32 +70,32 @@ enum status type_change_added(const struct type_change *change,
     return status;
 }
 
-/* Clears *harmless if an event of the types lies, or may have lain, below the
- * highest checkpoint. */
-static enum status check_unseen(const struct progress *s, struct arena *arena,
-                                const struct text *types, size_t count,
-                                bool *harmless, struct diag *diag)
+/* FOUND if an event of the types lies, or may have lain, below the highest
+ * checkpoint. */
+static enum status find_passed(const struct progress *s, struct type_scan *scan,
+                               const struct text *types, size_t count,
+                               enum type_scan_answer *answer, struct diag *diag)
 {
     struct application *app = s->app;
     const struct event_filter filter = progress_filter(s, types, count);
     struct archived_streams archived = {
-        .db = app->db, .catalog = app->catalog, .arena = arena};
+        .db = app->db, .catalog = app->catalog, .arena = scan->arena};
     const int64_t highest = checkpoints_highest(&s->checkpoints);
-    int64_t first = 0;
     enum status status = archived_streams_read(&archived, diag);
 
-    if (status == STATUS_OK && filter.ntypes > 0 && s->mark.start == 0 &&
-        !archived_streams_match(&archived, &filter, NULL))
-        status = progress_find(s, types, count, PROGRESS_ALL, 0, highest,
-                               &first, diag);
-    *harmless = s->subscribed && first > highest;
-    return status;
+    *answer = s->subscribed && highest < 0 ? TYPE_SCAN_ABSENT : TYPE_SCAN_FOUND;
+    if (status != STATUS_OK || !s->subscribed || filter.ntypes == 0 ||
+        s->mark.start != 0 || archived_streams_match(&archived, &filter, NULL))
+        return status;
+    return type_scan_ask(scan, s->d->source, &filter, highest, answer, diag);
 }
 
-enum status type_change_is_harmless(const struct type_change *change,
-                                    const struct consumer_row *row,
-                                    struct fingerprint *before, bool *harmless,
-                                    struct diag *diag)
+enum status type_change_find_conflict(const struct type_change *change,
+                                      const struct consumer_row *row,
+                                      struct type_scan *scan,
+                                      struct fingerprint *before,
+                                      enum type_scan_answer *conflict,
+                                      struct diag *diag)
 {
     const struct declaration *d = change->declaration;
     struct declaration was = *d;
@@ -105,7 +105,7 @@ enum status type_change_is_harmless(const struct type_change *change,
     size_t count = 0;
     enum status status = STATUS_OK;
 
-    *harmless = false;
+    *conflict = TYPE_SCAN_FOUND;
     if (!type_change_applies(change) || row->state == CONSUMER_REBUILDING)
         return STATUS_OK;
     was.stored = change->former->types;
@@ -119,17 +119,21 @@ enum status type_change_is_harmless(const struct type_change *change,
         if (declaration_reads(d, type) != declaration_reads(&was, type))
             differ[count++] = type;
     }
-    *harmless = count > 0 && row->has_fingerprint &&
-                fingerprint_compare(registry_fingerprint(row), before)
-                        .verdict != FINGERPRINT_CHANGED;
-    for (size_t i = 0; status == STATUS_OK && *harmless && i < d->nsources;
+    if (count == 0 || !row->has_fingerprint ||
+        registry_verdict(row, before) == FINGERPRINT_CHANGED)
+        return STATUS_OK;
+    *conflict = TYPE_SCAN_ABSENT;
+    for (size_t i = 0;
+         status == STATUS_OK && *conflict != TYPE_SCAN_FOUND && i < d->nsources;
          i++) {
+        enum type_scan_answer passed = TYPE_SCAN_FOUND;
         struct progress s;
 
         status = type_change_progress(change, i, &s, diag);
         if (status == STATUS_OK)
-            status = check_unseen(&s, change->arena, differ, count, harmless,
-                                  diag);
+            status = find_passed(&s, scan, differ, count, &passed, diag);
+        if (passed != TYPE_SCAN_ABSENT)
+            *conflict = passed;
     }
     return status;
 }

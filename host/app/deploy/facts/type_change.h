@@ -9,6 +9,7 @@
 #include "app/application.h"
 #include "app/deploy/facts/predecessor.h"
 #include "app/deploy/facts/progress.h"
+#include "app/deploy/facts/type_scan.h"
 
 struct type_change {
     struct application *app;
@@ -42,12 +43,14 @@ enum status type_change_progress(const struct type_change *change, size_t index,
                                  struct progress *progress,
                                  struct diag *diag) MUST_CHECK;
 
-/** Sets *harmless if a projection differs from its stored fingerprint only in
- * types of which it has passed no event. *before is then its fingerprint with
- * the former types. */
-enum status type_change_is_harmless(const struct type_change *change,
-                                    const struct consumer_row *row,
-                                    struct fingerprint *before, bool *harmless,
-                                    struct diag *diag) MUST_CHECK;
+/** *conflict is ABSENT if a projection differs from its stored fingerprint only
+ * in types of which it has passed no event. *before is then its fingerprint
+ * with the former types. */
+enum status type_change_find_conflict(const struct type_change *change,
+                                      const struct consumer_row *row,
+                                      struct type_scan *scan,
+                                      struct fingerprint *before,
+                                      enum type_scan_answer *conflict,
+                                      struct diag *diag) MUST_CHECK;
 
 #endif

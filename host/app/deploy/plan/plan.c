@@ -3,10 +3,12 @@
 #include "app/deploy/plan/closing.h"
 #include "app/deploy/plan/contracts.h"
 #include "app/deploy/plan/handover.h"
+#include "app/deploy/plan/listener_tables.h"
 #include "app/deploy/plan/plan_consumer.h"
 #include "app/deploy/plan/plan_database.h"
 #include "app/deploy/plan/plan_first_names.h"
 #include "app/deploy/plan/plan_prefixes.h"
+#include "app/deploy/plan/plan_projection.h"
 #include "app/deploy/plan/plan_sources.h"
 #include "app/deploy/plan/plan_values.h"
 #include "app/deploy/plan/undeclared.h"
@@ -32,6 +34,20 @@ enum verdict plan_verdict(enum change change, enum plan_occasion occasion)
 {
     return occasion == PLAN_RELOAD ? CHANGES[change].reload
                                    : CHANGES[change].start;
+}
+
+enum verdict plan_start_of(const struct plan *plan, const char *name)
+{
+    enum verdict gravest = VERDICT_ALLOW;
+
+    for (size_t i = 0; i < plan->count; i++) {
+        const struct finding *f = &plan->findings[i];
+
+        if (f->name != NULL && strcmp(f->name, name) == 0 &&
+            CHANGES[f->change].start > gravest)
+            gravest = CHANGES[f->change].start;
+    }
+    return gravest;
 }
 
 bool plan_is_deployable(const struct plan *plan)
@@ -306,7 +322,9 @@ static const struct {
     {.run = plan_database_tags},
     {.features = FEATURE_BEFORE_CONSUMERS},
     {.run = find_moves},
+    {.run = plan_projection_begin},
     {.run = plan_consumers},
+    {.run = listener_tables_inspect},
     {.run = plan_prefixes},
     {.run = undeclared_inspect},
     {.run = handover_inspect},
@@ -345,6 +363,15 @@ enum status plan_make(struct plan *plan, struct diag *diag)
                              diag);
     }
     return status;
+}
+
+enum status plan_make_projections(struct plan *plan, struct diag *diag)
+{
+    enum status status = inspect(plan, read_previous, diag);
+
+    if (status == STATUS_OK)
+        status = inspect(plan, plan_projection_begin, diag);
+    return status == STATUS_OK ? plan_projection_judge_all(plan, diag) : status;
 }
 
 enum status plan_make_first(struct plan *plan, struct diag *diag)

@@ -11,6 +11,7 @@
 #include "app/deploy/facts/moves.h"
 #include "app/deploy/facts/predecessor.h"
 #include "app/deploy/facts/release.h"
+#include "app/deploy/facts/type_scan.h"
 #include "app/deploy/plan/verdicts.h"
 #include "base/result.h"
 
@@ -54,6 +55,7 @@ struct plan {
     struct manifest previous;
     struct release release;
     struct moves moves;
+    struct type_scan scan;
     bool has_associations;    /* their optional table can be read */
     struct rekeying *rekeyed; /* the consumers that get other keys */
     size_t nrekeyed;
@@ -66,6 +68,9 @@ struct plan {
 enum status plan_make(struct plan *plan, struct diag *diag) MUST_CHECK;
 /** For an application that is not connected, because its database is empty. */
 enum status plan_make_first(struct plan *plan, struct diag *diag) MUST_CHECK;
+/** Makes only the findings of plan_projection_judge, for a polled report. */
+enum status plan_make_projections(struct plan *plan,
+                                  struct diag *diag) MUST_CHECK;
 void plan_free(struct plan *plan);
 
 void plan_add(struct plan *plan, enum change change, const char *name,
@@ -85,6 +90,9 @@ bool plan_has(const struct plan *plan, enum change change, const char *name);
 enum status plan_refusal(const struct plan *plan, struct diag *diag) MUST_CHECK;
 
 enum verdict plan_verdict(enum change change, enum plan_occasion occasion);
+
+/** The gravest verdict of a start among the findings about a declaration. */
+enum verdict plan_start_of(const struct plan *plan, const char *name);
 
 /** Whether neither a start nor a reload halts, refuses or needs --accept. */
 bool plan_is_deployable(const struct plan *plan);

@@ -1,20 +1,13 @@
 #include "app/deploy/plan/plan_consumer.h"
 
-#include "app/archived_reads.h"
-#include "app/deploy/facts/added_sources.h"
 #include "app/deploy/facts/key_change.h"
 #include "app/deploy/facts/runners.h"
-#include "app/deploy/facts/table_change.h"
 #include "app/deploy/facts/totals.h"
-#include "app/deploy/facts/type_change.h"
 #include "app/deploy/plan/consumer_rename.h"
+#include "app/deploy/plan/plan_projection.h"
 #include "app/deploy/plan/saga_names.h"
 #include "app/deploy/plan/undeclared.h"
 #include "app/deploy/plan/unhandled.h"
-#include "app/rebuild/old_rows.h"
-#include "app/rebuild/projection_rename.h"
-#include "app/rebuild/side_by_side.h"
-#include "app/rebuild/side_by_side_check.h"
 
 /* One declaration, and what the database holds about it. */
 struct subject {
@@ -24,10 +17,7 @@ struct subject {
     struct predecessor former;
     const char *stored_name; /* until a pending rename is applied */
     bool rekeys;
-    struct declaration stored; /* see projection_rename_stored */
-    /* projections */
-    bool defers; /* see side_by_side_defers */
-    bool starts_rebuild;
+    struct declaration stored; /* with stored_name */
 };
 
 /* A release that stores no manifest may have deployed other scripts since. */
@@ -40,205 +30,6 @@ static const char *previous_entry(const struct subject *s, const char *key)
     return version != NULL && owner_allows(&s->former.owner, version)
                ? manifest_get(previous, s->stored_name, key)
                : NULL;
-}
-
-static void add_halt(const struct subject *s,
-                     const struct fingerprint_change *change, const char *what)
-{
-    const struct declaration *d = s->d;
-    struct buffer hint = BUFFER_EMPTY;
-
-    fingerprint_describe_tables(change, d->tables_file, d->name, &hint);
-    if (d->kind == DECLARATION_PROJECTION)
-        buffer_append_string(&hint, "; `rebuild --side-by-side` keeps the "
-                                    "table complete during the replay");
-    plan_add(s->plan, CHANGE_DECLARATION, d->name,
-             "%s would be halted with DECLARATION_CHANGED: %s changed since "
-             "its read models were derived; set on_change = \"rebuild\", or "
-             "run `moontide rebuild %s` and reload again, or keep them with "
-             "`moontide reload --accept`%s",
-             s->title, what, d->name, buffer_text(&hint).data);
-    buffer_free(&hint);
-}
-
-/* A consumer that is paused or lacks history waits for an operator. */
-static bool waits(const struct consumer_row *row)
-{
-    return row->state == CONSUMER_PAUSED ||
-           row->halt_reason == HALT_MISSING_HISTORY;
-}
-
-static enum status judge_projection(struct subject *s,
-                                    const struct shadow *shadow,
-                                    const struct declaration *stored,
-                                    struct diag *diag)
-{
-    struct plan *plan = s->plan;
-    const struct declaration *d = s->d;
-    const struct consumer_row *row = &shadow->live;
-    const struct fingerprint_change change = fingerprint_compare(
-        registry_fingerprint(row), &stored->fingerprint);
-    const bool changed = change.verdict == FINGERPRINT_CHANGED;
-    struct buffer what = BUFFER_EMPTY;
-    enum status status = STATUS_OK;
-
-    fingerprint_describe(&change, &what);
-    if (side_by_side_defers(shadow, stored)) {
-        s->starts_rebuild = shadow->phase != SHADOW_BUILDING &&
-                            !side_by_side_is_previous(shadow, stored);
-        if (!side_by_side_is_previous(shadow, stored))
-            plan_add(plan, CHANGE_SIDE_BY_SIDE, d->name,
-                     "%s is rebuilt side by side: %s changed", s->title,
-                     what.data);
-    } else if (d->rebuild_on_change && !waits(row) &&
-               (changed || change.verdict == FINGERPRINT_REBUILD_DUE)) {
-        s->starts_rebuild = true;
-        plan_add(plan, CHANGE_REBUILD, d->name,
-                 "%s is rebuilt because of on_change: %s changed", s->title,
-                 what.data);
-    } else if (changed && row->state == CONSUMER_RUNNING) {
-        status = totals_check(plan->app, stored, row, &change, diag);
-        if (status == STATUS_OK)
-            add_halt(s, &change, what.data);
-        status = plan_take(plan, CHANGE_TOTALS, d->name, status, diag);
-    } else if (changed && row->state != CONSUMER_REBUILDING) {
-        plan_add(
-            plan, CHANGE_STOPPED, d->name,
-            "%s is %s, and %s changed since its read models were derived; it "
-            "needs `moontide rebuild %s` or `moontide resume %s --accept`",
-            s->title, consumer_state_word(row->state), what.data, d->name,
-            d->name);
-    }
-    buffer_free(&what);
-    return status;
-}
-
-static enum status allow_sources(struct subject *s,
-                                 const struct consumer_row *row,
-                                 const struct fingerprint *before,
-                                 struct diag *diag)
-{
-    enum status status = totals_check(
-        s->plan->app, s->d, row,
-        &(struct fingerprint_change){.needs_rebuild = NULL}, diag);
-
-    /* judge_projection reports the refusal. */
-    if (status != STATUS_OK)
-        return status == STATUS_REFUSED ? STATUS_OK : status;
-    s->stored.fingerprint = *before;
-    plan_add(s->plan, CHANGE_SOURCES, s->d->name,
-             "%s continues, and reads each added source from its beginning",
-             s->title);
-    return STATUS_OK;
-}
-
-/* With on_change, new types still start a rebuild, which also replays the other
- * changed code. If an archive forbids that, the projection may continue. */
-static enum status inspect_types(struct subject *s, const struct shadow *shadow,
-                                 struct diag *diag)
-{
-    const struct type_change change = {s->plan->app, s->d, &s->former,
-                                       &s->plan->arena};
-    const bool defers = side_by_side_defers(shadow, &s->stored);
-    struct fingerprint before;
-    bool harmless = false;
-    enum status status = STATUS_OK;
-
-    if (shadow->phase == SHADOW_SWITCHING ||
-        (defers && (shadow->phase == SHADOW_BUILDING ||
-                    side_by_side_is_previous(shadow, &s->stored))))
-        return STATUS_OK;
-    if (s->d->rebuild_on_change || defers) {
-        if (registry_verdict(&shadow->live, &s->stored.fingerprint) ==
-            FINGERPRINT_CHANGED)
-            status = archived_reads_judge(
-                s->plan->app, &s->stored, false,
-                &(struct archived_rebuild){.force = s->d->passes_gaps &&
-                                                    !defers},
-                diag);
-        if (status != STATUS_REFUSED)
-            return status;
-    } else if (added_sources_explain(&change, &shadow->live, &before) &&
-               !added_sources_repeat(&change, s->plan->script)) {
-        return allow_sources(s, &shadow->live, &before, diag);
-    }
-    status = type_change_is_harmless(&change, &shadow->live, &before, &harmless,
-                                     diag);
-    if (status != STATUS_OK || !harmless)
-        return status;
-    s->stored.fingerprint = before;
-    plan_add(s->plan, CHANGE_TYPES, s->d->name,
-             "%s reads other event types, but has passed no such event, so it "
-             "continues",
-             s->title);
-    return STATUS_OK;
-}
-
-static enum status inspect_projection(struct subject *s, struct diag *diag)
-{
-    struct plan *plan = s->plan;
-    struct shadow shadow;
-    enum status status = projection_rename_stored(
-        plan->app, plan->script, s->d, &plan->arena, &s->stored, diag);
-
-    if (status != STATUS_OK)
-        return plan_take(plan, CHANGE_NO_RENAME, s->d->name, status, diag);
-    if (strcmp(s->stored.name, s->d->name) != 0)
-        plan_add(plan, CHANGE_RENAMED, s->d->name,
-                 "%s continues the work of '%s'", s->title, s->stored.name);
-    shadow = shadow_step_of(plan->app, s->stored.name);
-    status = shadow_read(&shadow, diag);
-    if (status == STATUS_OK)
-        status = inspect_types(s, &shadow, diag);
-    s->defers = shadow.phase == SHADOW_SWITCHING ||
-                side_by_side_defers(&shadow, &s->stored);
-    if (status == STATUS_OK)
-        status = judge_projection(s, &shadow, &s->stored, diag);
-    shadow_free(&shadow);
-    return status;
-}
-
-/* The refusals that need no trial; see app/deploy/apply/plan_apply.c. */
-static enum status check_rebuild(const struct subject *s, struct diag *diag)
-{
-    struct application *app = s->plan->app;
-    const struct declaration *d = &s->stored;
-    enum status status = s->defers ? side_by_side_check_plan(app, d, diag)
-                                   : rebuild_run_check(app, d, false, diag);
-
-    if (status == STATUS_REFUSED)
-        diag_wrap(diag, "%s:%d: on_change", d->file, d->line);
-    return status;
-}
-
-/* Outside a transaction. */
-static enum status inspect_tables(const struct subject *s, struct diag *diag)
-{
-    struct plan *plan = s->plan;
-    const struct declaration *d = s->d;
-    enum change change = CHANGE_OLD_ROWS;
-    struct old_rows found;
-    bool creates;
-    enum status status = old_rows_check(plan->app, plan->script, d, &found,
-                                        diag);
-
-    if (status == STATUS_OK && found.rebuilds)
-        plan_add(plan, CHANGE_UNSUBSCRIBED, d->name,
-                 "%s was unsubscribed, and is rebuilt", s->title);
-    if (status == STATUS_OK && d->kind == DECLARATION_PROJECTION &&
-        !found.renamed && !s->defers) {
-        change = CHANGE_TABLE;
-        status = table_change_inspect(
-            plan->app, plan->occasion == PLAN_RELOAD ? plan->app->script : NULL,
-            d, &creates, diag);
-    }
-    if (status == STATUS_CONFIG)
-        diag_wrap(diag, "%s:%d", d->file, d->line);
-    if (status == STATUS_OK && s->starts_rebuild) {
-        change = CHANGE_NO_REBUILD;
-        status = check_rebuild(s, diag);
-    }
-    return plan_take(plan, change, d->name, status, diag);
 }
 
 /* The fingerprint shows that the key has changed, but not why. */
@@ -382,6 +173,8 @@ static enum status inspect(struct subject *s, struct diag *diag)
     struct application *app = plan->app;
     const struct declaration *d = s->d;
     struct consumer_name name = {declaration_consumer_type(d), d->name};
+    struct plan_projection projection = {
+        .plan = plan, .d = d, .title = s->title, .former = &s->former};
     const size_t before = plan->count;
     enum status status = db_begin_read(app->db, diag);
 
@@ -398,14 +191,14 @@ static enum status inspect(struct subject *s, struct diag *diag)
     if (status == STATUS_OK && !declaration_is_projection(d))
         status = unhandled_inspect(plan, d, s->title, diag);
     if (status == STATUS_OK && declaration_is_projection(d))
-        status = inspect_projection(s, diag);
+        status = plan_projection_judge(&projection, diag);
     if (status == STATUS_OK)
         status = inspect_key(s, diag);
     if (status == STATUS_OK && d->kind == DECLARATION_SAGA)
         status = inspect_saga(s, diag);
     db_rollback(app->db);
     if (status == STATUS_OK && declaration_is_projection(d))
-        status = inspect_tables(s, diag);
+        status = plan_projection_tables(&projection, diag);
     if (status != STATUS_OK || plan->count > before)
         return status;
     if (s->former.owner.consumer_id[0] == '\0')

@@ -29,6 +29,7 @@ enum verdict {
     X(NO_REBUILD, "cannot-rebuild", REFUSE, REFUSE)                            \
     X(NO_RENAME, "cannot-rename", REFUSE, REFUSE)                              \
     X(TABLE, "table", REFUSE, REFUSE)                                          \
+    X(LISTENER_TABLE, "listener-table", WARN, ACCEPT)                          \
     X(OLD_ROWS, "old-rows", REFUSE, REFUSE)                                    \
     X(SHARED_TABLE, "shared-table", WARN, WARN)                                \
     X(UNSUBSCRIBED, "unsubscribed", REBUILD, REBUILD)                          \
