@@ -135,6 +135,7 @@ struct declaration {
     struct failure_policy policy;
     const struct text *renamed_from; /* former names of a consumer */
     size_t nrenamed_from;
+    bool denies_moves; /* renamed_from = false */
     /* keyed projections */
     const char *table;      /* query table */
     const char *live_table; /* only in a shadow: the table it will replace */

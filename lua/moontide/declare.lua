@@ -265,7 +265,11 @@ local function build_consumer(d, spec)
   d.revision = (spec.revision == nil or d.kind == "saga") and 1 -- a saga's option describes its state
     or take.range(d, "revision", spec.revision, 1, take.NUMBER_MAX, true)
   d.on_change = check_on_change(d, spec.on_change)
-  if spec.delivery == nil then d.renamed_from = take.renamed_from(d, spec) end
+  if spec.renamed_from == false and d.kind ~= "projection" and d.kind ~= "sql_projection" then
+    d.denies_moves = true
+  elseif spec.delivery == nil then
+    d.renamed_from = take.renamed_from(d, spec)
+  end
   d.passes_gaps = check_missing_history(d, spec.on_missing_history)
   d.single_owner = check_distribution(d, spec.distribution)
   if d.kind == "saga" then

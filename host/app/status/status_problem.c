@@ -45,7 +45,8 @@ static void halted_remedy(const struct status_report *report,
             sentence,
             ": it would repeat or skip the work of a consumer that had its "
             "event types; set renamed_from to continue the work of a removed "
-            "one, or change start to \"now\" to skip existing events, or run "
+            "one, or change start to \"now\" to skip existing events, or set "
+            "renamed_from = false if the two are unrelated, or run "
             "`moontide resume %s --accept` to run it as declared",
             consumer->name);
     else if (is_halted_with(consumer, HALT_DECLARATION_CHANGED))

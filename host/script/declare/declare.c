@@ -453,6 +453,7 @@ static void take_declaration(struct declare_build *b, size_t index)
     d->own_key = b->code->key != LUA_NOREF;
     d->first_field = declare_text(b, "first_field").data;
     d->resettable = b->code->reset != LUA_NOREF;
+    d->denies_moves = declare_boolean(b, b->at, "denies_moves");
     d->starts_now = declare_boolean(b, b->at, "starts_now");
     d->states_start = declare_boolean(b, b->at, "states_start");
     d->topic = declare_boolean(b, b->at, "topic");

@@ -136,7 +136,7 @@ dialect.each(function(database)
       write(billing "a")
       local out = app:expect(3, "plan").out
       assert.matches("likely%-rename", out)
-      assert.not_matches("renamed_from =", out)
+      assert.not_matches('renamed_from = "', out)
     end)
 
     it("warns of a listener's other source", function()

@@ -104,7 +104,7 @@ dialect.each(function(database)
     it("goes back to a removed listener after its other types have caught up", function()
       run(BEFORE)
       apply('now("y", BC)', "A", "B")
-      assert.matches("first declare it with only those types", run(BEFORE, 3))
+      assert.matches("first declare it with only those types", run(BEFORE .. ', now("z", { D = note })', 3))
       run(AFTER)
       apply(BEFORE, "B")
       assert_once()
@@ -157,10 +157,11 @@ dialect.each(function(database)
     for name, later in pairs {
       listener = 'now("x", A), m.listener "y" { start = %q, on = B }', ["kind"] = 'saga("x", %q)',
     } do
-      it("is refused if a new " .. name .. " would repeat it", function()
+      it("waits if a new " .. name .. " would repeat it", function()
         apply('now("x", AB)', "B")
         append "B"
-        assert.matches('act again on the past events.*start = "now"', run(later:format "beginning", 3))
+        assert.matches('act again on the past events.*start = %p+now',
+          run(later:format "beginning", name == "kind" and 3 or 1))
         run(later:format "now")
         assert_once()
       end)

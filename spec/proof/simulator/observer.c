@@ -103,8 +103,10 @@ void observer_open(const struct plan *plan)
     if ((plan->parts & PLAN_KEYS) == 0)
         observer_record(
             "INSERT INTO undeclared VALUES ('rekeyed'), ('accepted')");
-    if ((plan->parts & PLAN_CHANGES) != 0)
+    if ((plan->parts & PLAN_CHANGES) != 0) {
         load(plan, "changes.sql");
+        load(plan, "unrelated.sql");
+    }
     if ((plan->parts & PLAN_CRASHES) != 0)
         load(plan, "crashes.sql");
     if ((plan->parts & PLAN_ARCHIVES) != 0)

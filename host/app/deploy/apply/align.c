@@ -15,19 +15,37 @@ static bool adds_types(const struct type_change *change)
            !predecessor_takes(change->former, DECLARATION_ANY_TYPE);
 }
 
+bool align_gains_aggregates(const struct type_change *change)
+{
+    const struct declaration *d = change->declaration;
+
+    return change->former->known &&
+           !aggregate_set_is_empty(aggregate_set_minus(
+               aggregate_set_of(d->aggregates, d->naggregates),
+               scope_aggregates(&change->former->scope, TOPIC_EVENT_STORE),
+               change->arena));
+}
+
 enum status align_for_types(const struct type_change *change, struct diag *diag)
 {
     const struct predecessor *former = change->former;
     struct application *app = change->app;
     enum status status = STATUS_OK;
 
-    if (!type_change_applies(change) || !adds_types(change))
+    if (!(type_change_applies(change) && adds_types(change)) &&
+        !align_gains_aggregates(change))
         return STATUS_OK;
     for (size_t i = 0; status == STATUS_OK && i < change->declaration->nsources;
          i++) {
+        const char *source = change->declaration->sources[i];
+        const struct aggregate_set read = scope_aggregates(&former->scope,
+                                                           source);
         struct progress s;
 
+        if (!scope_has_source(&former->scope, source))
+            continue;
         status = type_change_progress(change, i, &s, diag);
+        s.aggregates = former->scope.known ? &read : NULL;
         for (int64_t p = 0; status == STATUS_OK && p < s.checkpoints.partitions;
              p++) {
             const int64_t at = s.checkpoints.position[p];

@@ -27,4 +27,7 @@ enum status align_for_accept(struct application *app,
                              const struct consumer_row *row, const char *name,
                              struct diag *diag) MUST_CHECK;
 
+/** Whether the consumer reads further aggregates, which count as new types. */
+bool align_gains_aggregates(const struct type_change *change);
+
 #endif

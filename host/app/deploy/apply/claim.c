@@ -166,7 +166,7 @@ static enum status settle_types(struct claims *all, const struct claim *claim,
 
     if (declaration_is_projection(claim->declaration))
         return claim->must_fit ? keep_read_models(all, claim, diag) : STATUS_OK;
-    if (type_change_applies(&change))
+    if (type_change_applies(&change) || align_gains_aggregates(&change))
         status = runners_are_working(app, claim->declaration, &passes, diag);
     return status == STATUS_OK && passes ? align_for_types(&change, diag)
                                          : status;

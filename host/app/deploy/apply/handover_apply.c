@@ -1,11 +1,13 @@
 #include "app/deploy/apply/handover_apply.h"
 
-#include "app/deploy/facts/progress.h"
-#include "app/deploy/plan/handover.h"
+#include "app/deploy/apply/transfer.h"
+#include "app/deploy/facts/type_change.h"
+#include "app/deploy/plan/handover_finding.h"
 #include "sql_statements.h"
 
 /* All partitions go to the lowest target first, which may lie behind them. */
-static enum status seek(const struct taker *t, size_t index, struct diag *diag)
+static enum status seek(const struct deployment *deployment,
+                        const struct taker *t, size_t index, struct diag *diag)
 {
     struct application *app = t->moves->app;
     const char *source = t->party->d->sources[index];
@@ -30,6 +32,10 @@ static enum status seek(const struct taker *t, size_t index, struct diag *diag)
         if (status == STATUS_OK)
             status = db_flush(app->db, NULL, diag);
     }
+    for (size_t i = 0; status == STATUS_OK && i < t->count; i++)
+        if (t->handovers[i].source == index)
+            status = transfer_events(deployment->script, t, &t->handovers[i],
+                                     row.id, diag);
     if (status == STATUS_OK)
         status = owner_write(app->db, app->catalog, row.id,
                              t->party->d->version, true, diag);
@@ -62,7 +68,7 @@ static enum status hand_over(const struct deployment *deployment,
     const bool held = p->is_new && p->row.exists;
     enum status status = STATUS_OK;
 
-    if (t->move == NULL && !(held && p->d->starts_now))
+    if (t->move == NULL && !(held && (p->d->starts_now || p->is_cleared)))
         return STATUS_OK;
     if (t->obstacle != OBSTACLE_NONE && !deployment->accept)
         return held && t->may_halt ? STATUS_OK
@@ -74,7 +80,7 @@ static enum status hand_over(const struct deployment *deployment,
     for (size_t i = 0; status == STATUS_OK && i < p->d->nsources; i++)
         if (t->move != NULL && t->obstacle == OBSTACLE_NONE &&
             t->targets[i] != NULL)
-            status = seek(t, i, diag);
+            status = seek(deployment, t, i, diag);
     for (size_t i = 0; status == STATUS_OK && i < m->count; i++)
         if (m->list[i].to == p && !m->list[i].doubtful)
             status = stop_giver(deployment, m->list[i].from, diag);
@@ -85,6 +91,91 @@ static enum status hand_over(const struct deployment *deployment,
     return status == STATUS_OK
                ? deployment_fence(deployment, &p->name, true, diag)
                : status;
+}
+
+static bool handles(const struct party *p, struct text type)
+{
+    return p->d != NULL && type_change_handles(p->d, type);
+}
+
+static enum status describe_giver(const struct moves *m, const struct party *p,
+                                  struct left_type *left, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; i < p->former.scope.naggregates; i++)
+        left_type_add(&left->aggregates, p->former.scope.aggregates[i],
+                      m->arena);
+    for (size_t i = 0;
+         status == STATUS_OK && p->d != NULL && i < p->d->nsources; i++) {
+        struct progress s = {.app = m->app, .d = declaration_source(p->d, i)};
+
+        status = progress_read(&s, p->row.id, m->arena, diag);
+        left_type_add_checkpoints(left, s.d->source, &s.checkpoints, m->arena);
+    }
+    return status;
+}
+
+static enum status record_type(const struct moves *m,
+                               const struct taker *takers,
+                               const struct party *giver, struct text type,
+                               const struct left_type *earlier,
+                               struct diag *diag)
+{
+    struct left_type left = {.consumer_id = giver->row.id,
+                             .type = text_of(arena_string(m->arena, type)),
+                             .taker = ""};
+    enum status status = STATUS_OK;
+
+    if (earlier != NULL) {
+        left.aggregates = earlier->aggregates;
+        left.positions = earlier->positions;
+    } else {
+        status = describe_giver(m, giver, &left, diag);
+    }
+    for (size_t i = 0; i < m->count; i++) {
+        const struct move *move = &m->list[i];
+
+        if (move->from != giver || move->doubtful ||
+            !text_equal(move->type, type))
+            continue;
+        left.taker = move->to->d->name;
+        /* A taker that replays, or begins after a gap, continues no work. */
+        if (takers[move->to - m->parties].obstacle != OBSTACLE_REPEATS &&
+            (earlier == NULL || strcmp(earlier->taker, left.taker) == 0))
+            left_type_add(&left.heirs, text_of(left.taker), m->arena);
+    }
+    return status == STATUS_OK ? left_type_put(m->state, &left, diag) : status;
+}
+
+/* Stores the types that leave or return. */
+static enum status record(const struct moves *m, const struct taker *takers,
+                          struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    if (!m->state->writable)
+        return STATUS_OK;
+    for (size_t i = 0; i < m->nparties; i++) {
+        const struct party *p = &m->parties[i];
+
+        for (size_t r = 0; status == STATUS_OK && r < m->nleft; r++)
+            if (strcmp(m->left[r].consumer_id, p->row.id) == 0 &&
+                handles(p, m->left[r].type))
+                status = left_type_delete(m->state, &m->left[r], diag);
+        for (size_t t = 0; status == STATUS_OK && t < p->former.ntypes; t++)
+            if (p->is_ours && moves_leaves(m, p, p->former.types[t]))
+                status = record_type(m, takers, p, p->former.types[t], NULL,
+                                     diag);
+    }
+    for (size_t i = 0; status == STATUS_OK && i < m->count; i++) {
+        const struct move *move = &m->list[i];
+
+        if (!move->doubtful && !handles(move->from, move->type))
+            status = record_type(m, takers, move->from, move->type,
+                                 move->earlier, diag);
+    }
+    return status;
 }
 
 enum status handover_apply(const struct claims *claims, const struct moves *m,
@@ -105,8 +196,12 @@ enum status handover_apply(const struct claims *claims, const struct moves *m,
                                            claims->list[c].declaration->name);
     }
     if (status == STATUS_OK)
-        status = moves_record(m, diag);
+        status = record(m, takers, diag);
     for (size_t i = 0; status == STATUS_OK && i < m->nparties; i++)
         status = hand_over(claims->deployment, &takers[i], diag);
+    /* Several takers may need the same undelivered messages. */
+    for (size_t i = 0; status == STATUS_OK && i < m->nparties; i++)
+        if (takers[i].obstacle == OBSTACLE_NONE)
+            status = transfer_finish(&takers[i], diag);
     return status;
 }

@@ -1,5 +1,6 @@
 #include "app/deploy/facts/manifest.h"
 
+#include "app/deploy/facts/scope.h"
 #include "base/hash.h"
 #include "base/json.h"
 #include "model/saga/saga_steps.h"
@@ -200,6 +201,7 @@ struct manifest manifest_describe(const struct script *script,
             continue;
         }
         add(&manifest, arena, d->name, MANIFEST_SCRIPT, d->file);
+        add(&manifest, arena, d->name, SCOPE_KEY, scope_write(d, arena));
         add(&manifest, arena, d->name, MANIFEST_START,
             d->starts_now ? "now" : "beginning");
         if (d->kind != DECLARATION_SAGA)

@@ -5,42 +5,37 @@
 #include "app/deploy/facts/type_change.h"
 #include "sql_statements.h"
 
-#include <stdlib.h>
-
-/* A row has the consumer's id and the type. Its value lists the consumer that
- * took the type, or "", and then pairs of a source and a position. */
-#define KIND "left-type"
-
-static const struct state_row *row_of(const struct moves *m,
+static const struct left_type *row_of(const struct moves *m,
                                       const struct party *p, struct text type)
 {
     for (size_t i = 0; i < m->nleft; i++)
-        if (strcmp(m->left[i].name, p->row.id) == 0 &&
-            text_equal(text_of(m->left[i].key), type))
+        if (strcmp(m->left[i].consumer_id, p->row.id) == 0 &&
+            text_equal(m->left[i].type, type))
             return &m->left[i];
     return NULL;
 }
 
-static const char *taker_of(const struct moves *m, const struct state_row *row)
+/* Returns the row by which the party has handed the type over, or NULL. */
+static const struct left_type *
+handed_over(const struct moves *m, const struct party *p, struct text type)
 {
-    size_t count;
-    const struct text *list = manifest_list_read(
-        row != NULL ? row->value : NULL, m->arena, &count);
+    const struct left_type *row = row_of(m, p, type);
 
-    return count > 0 ? list[0].data : "";
+    if (row == NULL && owner_is_retired(&p->former.owner))
+        row = row_of(m, p, DECLARATION_ANY_TYPE);
+    return row != NULL && row->heirs.count > 0 ? row : NULL;
 }
 
-int64_t moves_left_at(const struct moves *m, const struct move *move,
-                      const char *source, int64_t otherwise)
+/* Finds a taker of the row. Another kind of consumer may have the giver's name.
+ */
+static struct party *find_taker(const struct moves *m,
+                                const struct left_type *row, const char *name)
 {
-    size_t count;
-    const struct text *list = manifest_list_read(
-        move->earlier != NULL ? move->earlier->value : NULL, m->arena, &count);
-
-    for (size_t i = 1; i + 1 < count; i += 2)
-        if (strcmp(list[i].data, source) == 0)
-            return strtoll(list[i + 1].data, NULL, 10);
-    return otherwise;
+    for (size_t i = 0; i < m->nparties; i++)
+        if (strcmp(m->parties[i].name.name, name) == 0 &&
+            strcmp(m->parties[i].row.id, row->consumer_id) != 0)
+            return &m->parties[i];
+    return NULL;
 }
 
 static struct party *add_party(struct moves *m, const char *type,
@@ -113,8 +108,8 @@ static bool is_ours(const struct moves *m, const struct party *p)
         ours |= is_named(p, &running[i], running[i].name);
     for (size_t i = 0; !ours && i < m->nparties; i++)
         for (size_t r = 0; m->parties[i].d != NULL && r < m->nleft; r++)
-            ours |= strcmp(m->left[r].name, m->parties[i].row.id) == 0 &&
-                    strcmp(taker_of(m, &m->left[r]), p->name.name) == 0;
+            ours |= strcmp(m->left[r].consumer_id, m->parties[i].row.id) == 0 &&
+                    strcmp(m->left[r].taker, p->name.name) == 0;
     return ours;
 }
 
@@ -127,20 +122,99 @@ bool moves_keeps(const struct moves *m, const struct party *p, struct text type)
 {
     return handles(p, type) && !p->is_new &&
            (!p->former.known || predecessor_takes(&p->former, type)) &&
-           *taker_of(m, row_of(m, p, type)) == '\0';
+           handed_over(m, p, type) == NULL;
 }
 
-/* Whether one of the predecessor's types leaves with this deployment. */
-static bool leaves(const struct moves *m, const struct party *p,
-                   struct text type)
+bool moves_leaves(const struct moves *m, const struct party *p,
+                  struct text type)
 {
-    const struct state_row *row = row_of(m, p, type);
+    const struct left_type *row = row_of(m, p, type);
 
     return !handles(p, type) && !is_held(p) &&
-           (row == NULL || (p->d != NULL && *taker_of(m, row) == '\0'));
+           (row == NULL || (p->d != NULL && *row->taker == '\0'));
 }
 
-/* Adds the move if `to` gains its type. Only shared sources count. */
+static struct aggregate_set in_source(const struct text *names, size_t count,
+                                      const char *source)
+{
+    return scope_aggregates(
+        &(struct scope){.aggregates = names, .naggregates = count}, source);
+}
+
+struct aggregate_set moves_aggregates(const struct moves *m,
+                                      const struct move *move,
+                                      const char *source)
+{
+    const struct party *from = move->from, *to = move->to;
+    const struct left_type *row = move->earlier;
+    const bool stays = from != to && handles(from, move->type);
+    struct aggregate_set lost = row != NULL
+                                    ? in_source(row->aggregates.items,
+                                                row->aggregates.count, source)
+                                    : scope_aggregates(&from->former.scope,
+                                                       source);
+    struct aggregate_set gained = in_source(to->d->aggregates,
+                                            to->d->naggregates, source);
+
+    if (!scope_has_source(&from->former.scope, source) ||
+        (stays && (row != NULL || !from->former.scope.known)))
+        return (struct aggregate_set){.count = 0};
+    if (stays)
+        lost = aggregate_set_minus(
+            lost, in_source(from->d->aggregates, from->d->naggregates, source),
+            m->arena);
+    if (moves_keeps(m, to, move->type))
+        gained = aggregate_set_minus(
+            gained, scope_aggregates(&to->former.scope, source), m->arena);
+    return aggregate_set_both(lost, gained, m->arena);
+}
+
+/* Older scripts cannot know that later ones have denied a move. */
+static bool denies(const struct moves *m, const struct party *p)
+{
+    return (p->d != NULL && p->d->denies_moves) ||
+           ((p->d == NULL || m->goes_back) && p->former.scope.denies_moves);
+}
+
+/* Whether the row's type has reached the giver of the move, in at most `steps`
+ * moves. A name that is gone may be a former name of that giver. */
+static bool leads_to(const struct moves *m, const struct left_type *row,
+                     const struct move *move, size_t steps)
+{
+    if (row == NULL || *row->taker == '\0' || steps == 0)
+        return false;
+    for (size_t i = 0; i == 0 || i < row->heirs.count; i++) {
+        const struct party *next = find_taker(
+            m, row,
+            row->heirs.count > 0 ? row->heirs.items[i].data : row->taker);
+
+        if (next == NULL || next == move->from ||
+            leads_to(m, row_of(m, next, move->type), move, steps - 1))
+            return true;
+    }
+    return false;
+}
+
+static bool has_evidence(const struct moves *m, const struct move *move)
+{
+    const struct party *from = move->from, *to = move->to;
+    const struct left_type *handed = handed_over(m, to, move->type);
+
+    if (from == to)
+        return move->earlier != NULL && move->owed;
+    if (denies(m, from) || denies(m, to))
+        return false;
+    if (leads_to(m, handed, move, m->nparties))
+        return true;
+    if (handed != NULL && owner_is_retired(&to->former.owner))
+        return false;
+    /* A paused and removed consumer hands over nothing, but its successor must
+     * still not repeat its work. */
+    return from->d != NULL || from->row.state != CONSUMER_PAUSED ||
+           m->goes_back || (to->is_new && !to->d->starts_now);
+}
+
+/* Adds the move if it covers any events. */
 static enum status add_move(struct moves *m, struct move move,
                             struct diag *diag)
 {
@@ -148,14 +222,14 @@ static enum status add_move(struct moves *m, struct move move,
     bool shared = false;
     enum status status = STATUS_OK;
 
-    if (!handles(to, move.type) || moves_keeps(m, to, move.type) ||
-        handles(move.from, move.type))
+    if (!handles(to, move.type) || !has_evidence(m, &move))
         return STATUS_OK;
     for (size_t i = 0; status == STATUS_OK && i < to->d->nsources; i++) {
         struct progress from = {.app = m->app,
                                 .d = declaration_source(to->d, i)};
 
-        status = progress_read(&from, move.from->row.id, m->arena, diag);
+        if (!aggregate_set_is_empty(moves_aggregates(m, &move, from.d->source)))
+            status = progress_read(&from, move.from->row.id, m->arena, diag);
         shared |= from.subscribed;
     }
     if (!shared)
@@ -168,6 +242,7 @@ static enum status add_move(struct moves *m, struct move move,
 static enum status offer(struct moves *m, struct move move, struct text type,
                          struct diag *diag)
 {
+    const struct left_type *row = move.earlier;
     enum status status = STATUS_OK;
 
     for (size_t i = 0; i < m->nparties; i++) {
@@ -179,6 +254,14 @@ static enum status offer(struct moves *m, struct move move, struct text type,
         if (to->d == NULL || to->d->applies_all ||
             (!to->is_new && (move.doubtful || is_held(to))))
             continue;
+        /* A giver that kept running has passed the events of its held taker. */
+        move.owed = row == NULL ||
+                    (*row->taker != '\0' && row->positions.count > 0 &&
+                     (is_held(to) || to == move.from));
+        if (!move.owed && !is_held(to) &&
+            text_equal(type, DECLARATION_ANY_TYPE) &&
+            handed_over(m, to, type) == NULL)
+            continue;
         for (size_t t = 0;
              status == STATUS_OK && t < (each ? to->d->nstored : 1); t++) {
             move.type = each ? to->d->stored[t] : type;
@@ -189,13 +272,34 @@ static enum status offer(struct moves *m, struct move move, struct text type,
 }
 
 /* A taker that is halted before its start has taken nothing yet. */
-static bool is_free(const struct moves *m, const char *taker)
+static struct party *held_taker(const struct moves *m,
+                                const struct left_type *row)
 {
-    for (size_t i = 0; i < m->nparties; i++)
-        if (strcmp(m->parties[i].name.name, taker) == 0 &&
-            is_held(&m->parties[i]))
-            return true;
-    return *taker == '\0';
+    struct party *taker = find_taker(m, row, row->taker);
+
+    return taker != NULL && is_held(taker) ? taker : NULL;
+}
+
+static void clear_suspicions(const struct moves *m, struct party *p)
+{
+    if (p->d == NULL || !p->d->denies_moves)
+        return;
+    p->is_cleared = is_held(p);
+    for (size_t i = 0; i < m->nleft; i++) {
+        struct party *taker = held_taker(m, &m->left[i]);
+
+        if (strcmp(m->left[i].consumer_id, p->row.id) == 0 && taker != NULL &&
+            taker->d != NULL)
+            taker->is_cleared = taker->is_new = true;
+    }
+    p->is_new |= p->is_cleared;
+}
+
+static bool loses_aggregates(const struct moves *m, const struct party *p,
+                             struct text type)
+{
+    return moves_keeps(m, p, type) && p->d->naggregates > 0 && !is_held(p) &&
+           !predecessor_reads_same(&p->former, p->d);
 }
 
 static enum status find_from(struct moves *m, struct party *p,
@@ -218,15 +322,17 @@ static enum status find_from(struct moves *m, struct party *p,
     move.doubtful = !p->is_ours;
     if (p->is_ours || (m->release.newest == 0 && (p->alike || !p->runs)))
         for (size_t i = 0; status == STATUS_OK && i < p->former.ntypes; i++)
-            if (leaves(m, p, p->former.types[i]))
+            if (moves_leaves(m, p, p->former.types[i]) ||
+                loses_aggregates(m, p, p->former.types[i]))
                 status = offer(m, move, p->former.types[i], diag);
     for (size_t i = 0; status == STATUS_OK && i < m->nleft; i++) {
-        const struct state_row *row = move.earlier = &m->left[i];
+        const struct left_type *row = move.earlier = &m->left[i];
 
-        if (strcmp(row->name, p->row.id) != 0 || !is_free(m, taker_of(m, row)))
+        if (strcmp(row->consumer_id, p->row.id) != 0 ||
+            (*row->taker != '\0' && held_taker(m, row) == NULL))
             continue;
-        move.doubtful = p->runs && !p->alike && *taker_of(m, row) == '\0';
-        status = offer(m, move, text_of(row->key), diag);
+        move.doubtful = p->runs && !p->alike && *row->taker == '\0';
+        status = offer(m, move, row->type, diag);
     }
     return status;
 }
@@ -241,8 +347,7 @@ enum status moves_find(struct moves *m, struct diag *diag)
         take_party, m, diag);
 
     if (status == STATUS_OK && m->nparties > 0)
-        status = state_table_list(m->state, KIND, NULL, m->arena, &m->left,
-                                  &m->nleft, diag);
+        status = left_type_list(m->state, m->arena, &m->left, &m->nleft, diag);
     for (size_t i = 0; status == STATUS_OK && i < m->nparties; i++) {
         struct party *p = &m->parties[i];
 
@@ -255,6 +360,10 @@ enum status moves_find(struct moves *m, struct diag *diag)
     for (size_t i = 0; i < count; i++)
         if (!declaration_is_projection(&list[i]))
             declare(m, &list[i]);
+    m->goes_back = m->release.number > 0 &&
+                   m->release.number < m->release.newest;
+    for (size_t i = 0; i < m->nparties; i++)
+        clear_suspicions(m, &m->parties[i]);
     for (size_t i = 0; status == STATUS_OK && i < m->nparties; i++)
         status = find_from(m, &m->parties[i], diag);
     return status;
@@ -272,63 +381,4 @@ bool moves_involve(const struct moves *m, const char *name, struct text type)
             return true;
     }
     return false;
-}
-
-static enum status put(const struct moves *m, const struct move *move,
-                       struct diag *diag)
-{
-    const struct party *p = move->from;
-    const size_t nsources = p->d != NULL ? p->d->nsources : 0;
-    struct text *list = arena_alloc(m->arena,
-                                    (1 + 2 * nsources) * sizeof(*list));
-    struct buffer text = BUFFER_EMPTY;
-    enum status status = STATUS_OK;
-
-    list[0] = text_of(move->to != NULL ? move->to->d->name : "");
-    for (size_t i = 0; status == STATUS_OK && i < nsources; i++) {
-        struct progress s = {.app = m->app, .d = declaration_source(p->d, i)};
-
-        status = progress_read(&s, p->row.id, m->arena, diag);
-        buffer_printf(
-            &text, "%lld",
-            (long long)moves_left_at(m, move, s.d->source,
-                                     checkpoints_highest(&s.checkpoints)));
-        list[1 + 2 * i] = text_of(s.d->source);
-        list[2 + 2 * i] = arena_copy(m->arena, buffer_text(&text));
-        buffer_clear(&text);
-    }
-    if (status == STATUS_OK) {
-        manifest_list_write(list, 1 + 2 * nsources, &text);
-        status = state_table_put(m->state, KIND, p->row.id,
-                                 arena_string(m->arena, move->type), text.data,
-                                 diag);
-    }
-    buffer_free(&text);
-    return status;
-}
-
-enum status moves_record(const struct moves *m, struct diag *diag)
-{
-    enum status status = STATUS_OK;
-
-    if (!m->state->writable)
-        return STATUS_OK;
-    for (size_t i = 0; i < m->nparties; i++) {
-        const struct party *p = &m->parties[i];
-
-        for (size_t r = 0; status == STATUS_OK && r < m->nleft; r++)
-            if (strcmp(m->left[r].name, p->row.id) == 0 &&
-                handles(p, text_of(m->left[r].key)))
-                status = state_table_delete(m->state, KIND, p->row.id,
-                                            m->left[r].key, diag);
-        for (size_t t = 0; status == STATUS_OK && t < p->former.ntypes; t++)
-            if (p->is_ours && leaves(m, p, p->former.types[t]))
-                status = put(
-                    m, &(struct move){.from = p, .type = p->former.types[t]},
-                    diag);
-    }
-    for (size_t i = 0; status == STATUS_OK && i < m->count; i++)
-        if (!m->list[i].doubtful)
-            status = put(m, &m->list[i], diag);
-    return status;
 }

@@ -1,11 +1,15 @@
 /*
  * Moves -- finds the event types that leave one consumer with effects and enter
- * another. MOONTIDE_STATE has a row for each type that has left a consumer, so
- * a later deployment or a rollback finds the other half of a move.
+ * another.
+ *
+ * Invariant: a move covers only events that the giver read and no longer reads,
+ * and that the taker reads and did not read. For example, `x` loses Paid of all
+ * aggregates, and `y` gains Paid of orders. Only the payments of orders move.
  */
 #ifndef HOST_APP_DEPLOY_FACTS_MOVES_H
 #define HOST_APP_DEPLOY_FACTS_MOVES_H
 
+#include "app/deploy/facts/left_type.h"
 #include "app/deploy/facts/predecessor.h"
 #include "app/deploy/facts/release.h"
 
@@ -15,18 +19,21 @@ struct party {
     const struct declaration *d; /* NULL if the scripts lack it */
     struct consumer_row row;
     struct predecessor former;
-    bool is_new;  /* this deployment decides where it starts */
-    bool is_ours; /* these scripts or the preceding ones declare it */
-    bool runs;    /* it is undeclared, and a host runs it */
-    bool alike;   /* the scripts have the file that declared it */
+    bool is_new;     /* this deployment decides where it starts */
+    bool is_ours;    /* these scripts or the preceding ones declare it */
+    bool runs;       /* it is undeclared, and a host runs it */
+    bool alike;      /* the scripts have the file that declared it */
+    bool is_cleared; /* it is held, and the scripts now deny the move */
 };
 
 struct move {
     const struct party *from, *to;
     struct text type;
-    /* Set if an earlier deployment dropped the type. No consumer owes the
-     * events since then. */
-    const struct state_row *earlier;
+    const struct left_type *earlier; /* if an earlier deployment dropped it */
+    /* The taker must apply the events that the giver has not. After an earlier
+     * deployment, that holds only while a taker is held; `to` may then be
+     * `from`. */
+    bool owed;
     bool doubtful; /* `from` may belong to another application */
 };
 
@@ -39,8 +46,9 @@ struct moves {
     struct arena *arena;
     struct release release; /* before the deployment */
     struct party *parties;
+    bool goes_back; /* the deployment is a rollback */
     struct move *list;
-    struct state_row *left;
+    struct left_type *left;
     size_t nparties, count, nleft;
 };
 
@@ -58,13 +66,13 @@ bool moves_is_held(const struct consumer_row *row);
 bool moves_keeps(const struct moves *moves, const struct party *party,
                  struct text type);
 
-/** The position at which an earlier deployment dropped the type from a consumer
- * that kept running, or `otherwise`. */
-int64_t moves_left_at(const struct moves *moves, const struct move *move,
-                      const char *source, int64_t otherwise);
+/** Whether one of the predecessor's types leaves with this deployment. */
+bool moves_leaves(const struct moves *moves, const struct party *party,
+                  struct text type);
 
-/** Stores the types that leave or return, in the deployment's transaction. */
-enum status moves_record(const struct moves *moves,
-                         struct diag *diag) MUST_CHECK;
+/** The aggregates whose events move in one of the taker's sources. */
+struct aggregate_set moves_aggregates(const struct moves *moves,
+                                      const struct move *move,
+                                      const char *source);
 
 #endif

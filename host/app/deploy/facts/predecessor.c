@@ -111,6 +111,8 @@ enum status predecessor_read(const struct state_table *state,
     p->sources = manifest_list_read(
         manifest_get(manifest, name->name, MANIFEST_SOURCES), arena,
         &p->nsources);
+    p->scope = scope_read(manifest_get(manifest, name->name, SCOPE_KEY),
+                          version, arena);
     p->strict = strict != NULL && strcmp(strict, "true") == 0;
     if (strlen(p->owner.version) < FINGERPRINT_VERSION_PREFIX ||
         count <= FACTS || strcmp(facts[VERSION].data, version) != 0)

@@ -7,6 +7,7 @@
 #define HOST_APP_DEPLOY_FACTS_PREDECESSOR_H
 
 #include "app/deploy/facts/manifest.h"
+#include "app/deploy/facts/scope.h"
 #include "engine/rows/owner.h"
 
 struct predecessor {
@@ -15,7 +16,8 @@ struct predecessor {
     bool strict;
     const struct text *sources; /* of a projection, if they are known */
     size_t nsources;
-    bool known; /* the following members are set */
+    struct scope scope; /* of any other consumer */
+    bool known;         /* the following members are set */
     int64_t release;
     bool own_key;
     const char *key_logic;

@@ -1,5 +1,6 @@
 #include "app/deploy/facts/progress.h"
 
+#include "base/sizes.h"
 #include "store/topic/topic_mark.h"
 
 bool progress_can_search(const char *source)
@@ -39,6 +40,10 @@ struct event_filter progress_filter(const struct progress *s,
                                   .aggregates = s->d->aggregates,
                                   .naggregates = s->d->naggregates};
 
+    if (s->aggregates != NULL) {
+        filter.aggregates = s->aggregates->names;
+        filter.naggregates = s->aggregates->except ? 0 : s->aggregates->count;
+    }
     for (size_t i = 0; i < count; i++)
         if (text_equal(types[i], DECLARATION_ANY_TYPE))
             filter.ntypes = 0;
@@ -55,7 +60,8 @@ enum status progress_find(const struct progress *s, const struct text *types,
     enum status status = STATUS_OK;
 
     *position = upto + 1;
-    if (count == 0 || range.after >= upto)
+    if (count == 0 || range.after >= upto ||
+        (s->aggregates != NULL && aggregate_set_is_empty(*s->aggregates)))
         return STATUS_OK;
     if (!progress_can_search(s->d->source)) {
         *position = range.after + 1;
@@ -63,13 +69,21 @@ enum status progress_find(const struct progress *s, const struct text *types,
     }
     filter.partitions = &partition;
     filter.npartitions = s->own_key || partition == PROGRESS_ALL ? 0 : 1;
-    while (status == STATUS_OK && page.count == 0 && range.after < upto) {
+    while (status == STATUS_OK && *position > upto && range.after < upto) {
         status = event_page_read(topics_find(&s->app->topics, s->d->source),
                                  s->app->db, &filter, &range, &page, diag);
+        for (size_t i = page.count; status == STATUS_OK && i-- > 0;)
+            if (s->aggregates == NULL ||
+                aggregate_set_has(*s->aggregates,
+                                  page.messages[i].aggregate_type))
+                *position = page.messages[i].position;
         range.after = page.through;
+        /* Many events of excluded aggregates may follow. */
+        if (page.count > 0)
+            range = (struct event_range){page.through, upto,
+                                         SIZE(SEARCH_PAGE_MESSAGES),
+                                         SIZE(LAG_SEARCH_BYTES)};
     }
-    if (status == STATUS_OK && page.count > 0)
-        *position = page.messages[0].position;
     event_page_free(&page);
     return status;
 }

@@ -6,17 +6,19 @@
 #define HOST_APP_DEPLOY_FACTS_PROGRESS_H
 
 #include "app/application.h"
+#include "app/deploy/facts/aggregate_set.h"
 #include "engine/rows/checkpoint.h"
 #include "store/topic/event_page.h"
 #include "store/topic/high_water_mark.h"
 
 #define PROGRESS_ALL (-1) /* in place of a partition */
 
-/** The caller sets the first three members, and zeroes the rest. */
+/** The caller sets the first four members, and zeroes the rest. */
 struct progress {
     struct application *app;
     const struct declaration *d; /* gives the source and the aggregates */
     bool own_key;                /* an event may belong to any partition */
+    const struct aggregate_set *aggregates; /* NULL for those of `d` */
     bool subscribed;
     struct checkpoints checkpoints;
     struct high_water_mark mark; /* only of a subscribed, searchable source */
@@ -29,6 +31,7 @@ bool progress_can_search(const char *source);
 enum status progress_read(struct progress *progress, const char *consumer_id,
                           struct arena *arena, struct diag *diag) MUST_CHECK;
 
+/** The filter cannot exclude aggregates, so it may match further events. */
 struct event_filter progress_filter(const struct progress *progress,
                                     const struct text *types, size_t count);
 

@@ -25,6 +25,19 @@ enum status consumer_rename_find(struct consumer_rename *r, struct diag *diag)
         if (r->row.exists)
             *(started ? &r->missed : &r->former) = name.name;
     }
+    /* A merge has renamed one listed consumer, and the others have moved. */
+    for (size_t i = 0;
+         status == STATUS_OK && r->missed != NULL && i < r->d->nrenamed_from;
+         i++) {
+        const char *successor = NULL;
+
+        name.name = r->d->renamed_from[i].data;
+        status = former_read(app->db, app->catalog,
+                             former_name_of(&name, &r->arena), &r->arena,
+                             &successor, diag);
+        if (successor != NULL && strcmp(successor, r->d->name) == 0)
+            r->missed = NULL;
+    }
     return status;
 }
 

@@ -1,36 +1,8 @@
 #include "app/deploy/plan/handover.h"
 
-#include "app/deploy/facts/progress.h"
 #include "app/deploy/facts/runners.h"
 #include "app/deploy/plan/undeclared.h"
 #include "engine/rows/undelivered.h"
-
-static const struct {
-    const char *reason, *remedy;
-} OBSTACLES[] = {
-    [OBSTACLE_NONE] = {"continues at its position", NULL},
-    [OBSTACLE_REPEATS] = {"would act again on the past events",
-                          "to skip them, set start = \"now\""},
-    [OBSTACLE_LAGS] =
-        {"would skip or repeat events, because one of the two has lag",
-         "let the deployed scripts finish first: resume both, and run "
-         "`moontide run --until-idle` with those scripts"},
-    [OBSTACLE_RETURNS] =
-        {"would repeat events, because its other types have waited "
-         "since its removal",
-         "first declare it with only those types, and let it catch up"},
-    [OBSTACLE_UNDELIVERED] =
-        {"would leave its undelivered messages without a handler",
-         "let the deployed scripts retry them first, or remove "
-         "them with `moontide dead-letters delete`"},
-    [OBSTACLE_SAGAS] = {"would abandon its sagas in progress",
-                        "let the deployed scripts complete them first"},
-    [OBSTACLE_RUNS] =
-        {"would act on the same events as the host that still runs it",
-         "stop that host first"},
-    [OBSTACLE_WAITS] = {"one of the two must stay with its previous scripts",
-                        "deploy its new key or steps separately"},
-};
 
 /* The events of the types are applied up to the position, and none after it. */
 struct cut {
@@ -38,6 +10,7 @@ struct cut {
     size_t count;
     int64_t position;
     bool owed; /* false: later events may be passed */
+    struct aggregate_set aggregates;
 };
 
 static void object(struct taker *t, const struct move *move,
@@ -49,77 +22,104 @@ static void object(struct taker *t, const struct move *move,
     t->move = move;
 }
 
-static enum status check_undelivered(struct taker *t, const struct move *move,
-                                     const char *source, struct diag *diag)
+static void note_misfit(struct taker *t, const struct handover *h,
+                        enum obstacle obstacle, bool applies)
 {
-    struct application *app = t->moves->app;
-    struct arena arena = ARENA_EMPTY;
+    t->transfers |= applies;
+    object(t, h->move, obstacle, applies && !h->may_transfer);
+}
+
+bool handover_covers(const struct handover *h, const struct message *message)
+{
+    return (text_equal(message->type, h->move->type) ||
+            text_equal(h->move->type, DECLARATION_ANY_TYPE)) &&
+           aggregate_set_has(*h->from.aggregates, message->aggregate_type);
+}
+
+static enum status find_undelivered(const struct handover *h, bool *found,
+                                    struct diag *diag)
+{
+    struct application *app = h->from.app;
+    struct arena list = ARENA_EMPTY, arena = ARENA_EMPTY;
     struct undelivered_recorded *rows;
     size_t count;
     enum status status = undelivered_recorded(
-        app->db, app->catalog, move->from->row.id, source, 0, INT64_MAX,
-        t->moves->arena, &rows, &count, diag);
+        app->db, app->catalog, h->move->from->row.id, h->from.d->source, 0,
+        INT64_MAX, &list, &rows, &count, diag);
 
-    for (size_t i = 0;
-         status == STATUS_OK && i < count && t->obstacle < OBSTACLE_UNDELIVERED;
-         i++) {
+    for (size_t i = 0; status == STATUS_OK && i < count && !*found; i++) {
         const struct message *message = NULL;
 
         status = undelivered_message(app->db, &app->settings->names,
                                      text_of(rows[i].id), &arena, &message,
                                      diag);
-        object(t, move, OBSTACLE_UNDELIVERED,
-               message == NULL || text_equal(message->type, move->type) ||
-                   text_equal(move->type, DECLARATION_ANY_TYPE));
+        *found = message == NULL || handover_covers(h, message);
         arena_reset(&arena);
     }
     arena_free(&arena);
+    arena_free(&list);
+    return status;
+}
+
+/* Objects if the giver has work besides its unread events. */
+static enum status check_unfinished(struct taker *t, const struct handover *h,
+                                    struct diag *diag)
+{
+    const struct party *giver = h->move->from;
+    const bool replaced = giver->d == NULL && t->party->is_new;
+    bool undelivered = false;
+    int64_t sagas = 0;
+    enum status status = find_undelivered(h, &undelivered, diag);
+
+    t->transfers |= undelivered;
+    if (t->moves->goes_back && h->may_transfer)
+        return status;
+    /* A replacement keeps the messages as they are with renamed_from. */
+    object(t, h->move, OBSTACLE_UNDELIVERED,
+           undelivered && (replaced || !(h->may_transfer || t->party->is_new)));
+    if (status == STATUS_OK && giver->d == NULL)
+        status = undeclared_sagas(h->from.app, giver->name.type,
+                                  giver->name.name, &sagas, diag);
+    object(t, h->move, OBSTACLE_SAGAS, sagas > 0);
     return status;
 }
 
 /* Finds the position at which the giver stops. Its partitions must agree. */
-static enum status find_cut(struct taker *t, const struct move *move,
-                            const struct progress *from, struct cut *cut,
-                            struct diag *diag)
+static enum status find_cut(struct taker *t, const struct handover *h,
+                            struct cut *cut, struct diag *diag)
 {
+    const struct move *move = h->move;
+    const struct progress *from = &h->from;
     const int64_t end = from->mark.end > cut->position ? from->mark.end
                                                        : cut->position;
-    const struct party *giver = move->from;
-    int64_t next, found, sagas = 0;
+    int64_t next, found;
     enum status status = progress_find_unread(from, move->type, end, &next,
                                               diag);
 
     if (next <= cut->position)
         cut->position = next - 1;
     /* A backlog that an operator has stopped must not run by surprise. */
-    object(t, move, OBSTACLE_LAGS,
-           next <= end &&
-               (move->doubtful || giver->row.state != CONSUMER_RUNNING));
-    object(t, move, OBSTACLE_RUNS, move->doubtful && giver->runs);
+    note_misfit(t, h, OBSTACLE_LAGS,
+                next <= end && (move->doubtful ||
+                                move->from->row.state != CONSUMER_RUNNING));
+    object(t, move, OBSTACLE_RUNS, move->doubtful && move->from->runs);
     for (int p = 0; status == STATUS_OK && p < from->checkpoints.partitions;
          p++) {
         const int64_t at = from->checkpoints.position[p];
 
         status = progress_find(from, &move->type, 1, p, cut->position, at,
                                &found, diag);
-        object(t, move, OBSTACLE_LAGS, found <= at);
+        note_misfit(t, h, OBSTACLE_LAGS, found <= at);
     }
-    if (status == STATUS_OK && giver->d == NULL)
-        status = undeclared_sagas(from->app, giver->name.type, giver->name.name,
-                                  &sagas, diag);
-    object(t, move, OBSTACLE_SAGAS, sagas > 0);
-    return status == STATUS_OK
-               ? check_undelivered(t, move, from->d->source, diag)
-               : status;
+    return status == STATUS_OK ? check_unfinished(t, h, diag) : status;
 }
 
-/* Finds a checkpoint for partition `p` that agrees with every cut. The first
- * cut is the present checkpoint. */
-static enum status place(struct taker *t, const struct progress *to, int p,
-                         const struct cut *cuts, size_t count, int64_t *target,
+/* Finds the highest checkpoint for partition `p` that passes no owed event.
+ * Clears *fits if an applied event lies above it. */
+static enum status place(struct progress to, int p, const struct cut *cuts,
+                         size_t count, int64_t *target, bool *fits,
                          struct diag *diag)
 {
-    const bool returns = owner_is_retired(&t->party->former.owner);
     int64_t found = 0;
     enum status status = STATUS_OK;
 
@@ -129,27 +129,33 @@ static enum status place(struct taker *t, const struct progress *to, int p,
             *target = cuts[i].position;
     for (const struct cut *c = cuts; status == STATUS_OK && c < cuts + count;
          c++) {
-        status = progress_find(to, c->types, c->owed ? c->count : 0, p,
+        to.aggregates = &c->aggregates;
+        status = progress_find(&to, c->types, c->owed ? c->count : 0, p,
                                c->position, *target, &found, diag);
         *target = found - 1;
     }
     for (const struct cut *c = cuts; status == STATUS_OK && c < cuts + count;
          c++) {
-        status = progress_find(to, c->types, c->count, p, *target, c->position,
+        to.aggregates = &c->aggregates;
+        status = progress_find(&to, c->types, c->count, p, *target, c->position,
                                &found, diag);
-        object(t, t->move, returns ? OBSTACLE_RETURNS : OBSTACLE_LAGS,
-               found <= c->position);
+        *fits &= found > c->position;
     }
     return status;
 }
 
-static struct cut kept_types(const struct taker *t)
+static struct cut kept_types(const struct taker *t, const struct declaration *d)
 {
     const struct party *p = t->party;
     const size_t count = p->former.ntypes + p->d->nstored;
     struct text *types = arena_alloc(t->moves->arena,
                                      (count + 1) * sizeof(*types));
-    struct cut cut = {.types = types, .owed = true};
+    struct cut cut = {.types = types,
+                      .owed = true,
+                      .aggregates = aggregate_set_both(
+                          scope_aggregates(&p->former.scope, d->source),
+                          aggregate_set_of(d->aggregates, d->naggregates),
+                          t->moves->arena)};
 
     for (size_t i = 0; i < count; i++) {
         const bool own = i < p->d->nstored;
@@ -164,65 +170,179 @@ static struct cut kept_types(const struct taker *t)
     return cut;
 }
 
-static enum status judge_source(struct taker *t, size_t index,
-                                struct diag *diag)
+/* A returning consumer still owes the aggregates that it did not hand over. */
+static struct cut kept_aggregates(const struct taker *t,
+                                  const struct handover *h, struct cut kept)
 {
-    const struct moves *m = t->moves;
-    const struct party *party = t->party;
-    const struct declaration *d = declaration_source(party->d, index);
-    struct progress to = {
-        .app = m->app, .d = d, .own_key = d->own_key || party->former.own_key};
-    struct cut *cuts = arena_alloc(m->arena, (m->count + 1) * sizeof(*cuts));
-    size_t count = 1;
-    int64_t found, now = 0;
-    enum status status = progress_read(&to, party->row.id, m->arena, diag);
+    const struct predecessor *former = &t->party->former;
 
-    cuts[0] = kept_types(t);
-    for (size_t i = 0; status == STATUS_OK && i < m->count; i++) {
-        const struct move *move = &m->list[i];
-        struct progress from = {
-            .app = m->app, .d = d, .own_key = move->from->former.own_key};
-        struct cut cut = {&move->type, 1, 0, move->earlier == NULL};
+    kept.types = &h->move->type;
+    kept.count = owner_is_retired(&former->owner) &&
+                         predecessor_takes(former, h->move->type)
+                     ? 1
+                     : 0;
+    for (const struct handover *other = t->handovers;
+         other < t->handovers + t->count; other++)
+        if (other->source == h->source &&
+            text_equal(other->move->type, h->move->type))
+            kept.aggregates = aggregate_set_minus(
+                kept.aggregates, *other->from.aggregates, t->moves->arena);
+    return kept;
+}
 
-        if (move->to == party)
-            status = progress_read(&from, move->from->row.id, m->arena, diag);
-        if (status != STATUS_OK || !from.subscribed)
-            continue;
-        now = from.mark.mark;
-        cut.position = moves_left_at(m, move, d->source,
-                                     checkpoints_highest(&from.checkpoints));
-        if (party->is_new && !d->starts_now) {
-            status = progress_find(&from, &move->type, 1, PROGRESS_ALL, 0,
-                                   cut.position, &found, diag);
-            object(t, move, OBSTACLE_REPEATS, found <= cut.position);
-            continue;
-        }
-        if (cut.owed && (!move->doubtful || move->from->alike))
-            status = find_cut(t, move, &from, &cut, diag);
-        if (!move->doubtful && (cut.owed || !party->is_new))
-            cuts[count++] = cut;
+/* Lag is an obstacle only if the deployed scripts can be asked to remove it. */
+static enum status allow_transfer(const struct moves *m, struct handover *h,
+                                  struct diag *diag)
+{
+    const struct move *move = h->move;
+    const struct party *from = move->from;
+    const bool only_aggregates = moves_keeps(m, move->to, move->type) ||
+                                 moves_keeps(m, from, move->type);
+    struct runners runners = {.any = false};
+    enum status status = STATUS_OK;
+
+    if (m->goes_back || (move->earlier != NULL && move->owed) ||
+        (from->d == NULL && from->row.state == CONSUMER_PAUSED)) {
+        h->may_transfer = true;
+    } else if (from->row.state == CONSUMER_RUNNING &&
+               (move->to->is_new || only_aggregates || m->release.number > 0)) {
+        /* Its hosts will remove the doubt about the partition of an event. */
+        if (h->from.own_key && move->owed)
+            status = runners_add(m->app, &from->name, &runners, diag);
+        h->may_transfer = !runners.any;
     }
-    if (count == 1)
-        return status;
-    t->targets[index] = to.checkpoints.position;
-    for (int p = 0; status == STATUS_OK && p < to.checkpoints.partitions; p++) {
-        int64_t *at = &to.checkpoints.position[p];
+    h->may_transfer = h->may_transfer && !move->doubtful &&
+                      topics_find(&m->app->topics, h->from.d->source) != NULL;
+    return status;
+}
 
-        cuts[0].position = party->is_new ? now : *at;
+static enum status read_giver(const struct moves *m, struct handover *h,
+                              struct diag *diag)
+{
+    const struct move *move = h->move;
+    const struct declaration *d = declaration_source(move->to->d, h->source);
+    struct aggregate_set *aggregates = arena_alloc(m->arena,
+                                                   sizeof(*aggregates));
+    struct checkpoints *checkpoints = &h->from.checkpoints;
+    int64_t highest;
+    enum status status = STATUS_OK;
+
+    *aggregates = moves_aggregates(m, move, d->source);
+    h->from = (struct progress){.app = m->app,
+                                .d = d,
+                                .own_key = move->from->former.own_key,
+                                .aggregates = aggregates};
+    if (!aggregate_set_is_empty(*aggregates))
+        status = progress_read(&h->from, move->from->row.id, m->arena, diag);
+    if (status != STATUS_OK || !h->from.subscribed)
+        return status;
+    if (move->earlier != NULL)
+        left_type_checkpoints(move->earlier, d->source, checkpoints);
+    highest = checkpoints_highest(checkpoints);
+    for (int p = 0; !move->owed && p < checkpoints->partitions; p++)
+        checkpoints->position[p] = highest;
+    return allow_transfer(m, h, diag);
+}
+
+/* Adds the handover, unless it leaves the taker's checkpoints alone. */
+static enum status add_handover(struct taker *t, struct handover h,
+                                struct cut *cut, struct diag *diag)
+{
+    const struct move *move = h.move;
+    int64_t found;
+    enum status status = read_giver(t->moves, &h, diag);
+
+    if (status != STATUS_OK || !h.from.subscribed)
+        return status;
+    *cut = (struct cut){&move->type, 1,
+                        checkpoints_highest(&h.from.checkpoints), move->owed,
+                        *h.from.aggregates};
+    if (t->party->is_new && !t->party->d->starts_now) {
+        status = progress_find(&h.from, &move->type, 1, PROGRESS_ALL, 0,
+                               cut->position, &found, diag);
+        object(t, move, OBSTACLE_REPEATS, found <= cut->position);
+        return status;
+    }
+    if (move->owed && (!move->doubtful || move->from->alike))
+        status = find_cut(t, &h, cut, diag);
+    if (!move->doubtful && (move->owed || !t->party->is_new))
+        t->handovers[t->count++] = h;
+    return status;
+}
+
+/* `cuts` has those of the source's handovers, and room for the taker's own. */
+static enum status place_all(struct taker *t, const struct handover *list,
+                             size_t count, struct cut *cuts, struct diag *diag)
+{
+    const struct party *party = t->party;
+    const struct declaration *d = list->from.d;
+    const enum obstacle obstacle = owner_is_retired(&party->former.owner)
+                                       ? OBSTACLE_RETURNS
+                                       : OBSTACLE_LAGS;
+    struct cut *own = cuts + count;
+    struct progress to = {.app = t->moves->app,
+                          .d = d,
+                          .own_key = d->own_key || party->former.own_key};
+    enum status status = progress_read(&to, party->row.id, t->moves->arena,
+                                       diag);
+
+    own[0] = kept_types(t, d);
+    for (size_t i = 0; i < count; i++)
+        own[1 + i] = kept_aggregates(t, &list[i], own[0]);
+    t->targets[list->source] = to.checkpoints.position;
+    for (int p = 0; status == STATUS_OK && p < to.checkpoints.partitions; p++) {
+        int64_t *at = &to.checkpoints.position[p], target;
         /* The partition must still detect that it has missed deleted events. */
-        object(t, t->move, OBSTACLE_LAGS,
-               cuts[0].count > 0 && to.mark.start > 0 && *at < to.mark.start);
-        status = place(t, &to, p, cuts, count, at, diag);
+        const bool missed = own->count > 0 && to.mark.start > 0 &&
+                            *at < to.mark.start;
+        bool fits = true;
+
+        for (size_t i = 0; i <= count; i++)
+            own[i].position = party->is_new ? list->from.mark.mark : *at;
+        status = place(to, p, cuts, 2 * count + 1, &target, &fits, diag);
+        for (size_t i = count; i-- > 0;)
+            note_misfit(t, &list[i], fits ? OBSTACLE_LAGS : obstacle,
+                        missed || !fits);
+        /* A transfer cannot prevent a repeat of the taker's own events. */
+        if (!missed && (fits || party->is_new || target > *at))
+            *at = target;
     }
     return status;
 }
 
-/* Whether the deployed scripts remove the obstacle by running. */
-static bool is_passing(const struct taker *t)
+static enum status judge_source(struct taker *t, size_t source,
+                                struct diag *diag)
 {
-    return t->obstacle == OBSTACLE_LAGS && !t->move->doubtful &&
-           t->move->from->row.state == CONSUMER_RUNNING &&
-           (t->party->is_new || t->party->row.state == CONSUMER_RUNNING);
+    const struct moves *m = t->moves;
+    const size_t first = t->count;
+    struct cut *cuts = arena_alloc(m->arena,
+                                   (2 * m->count + 1) * sizeof(*cuts));
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < m->count; i++)
+        if (m->list[i].to == t->party)
+            status = add_handover(
+                t, (struct handover){.move = &m->list[i], .source = source},
+                &cuts[t->count - first], diag);
+    return status == STATUS_OK && t->count > first
+               ? place_all(t, t->handovers + first, t->count - first, cuts,
+                           diag)
+               : status;
+}
+
+static enum status check_passing(struct taker *t, struct diag *diag)
+{
+    struct runners runners = {.any = false};
+    enum status status = STATUS_OK;
+
+    if (t->obstacle == OBSTACLE_LAGS && !t->move->doubtful &&
+        t->move->from->row.state == CONSUMER_RUNNING &&
+        (t->party->is_new || t->party->row.state == CONSUMER_RUNNING))
+        status = runners_add(t->moves->app, &t->move->from->name, &runners,
+                             diag);
+    t->is_passing = runners.any;
+    t->may_halt &= !t->is_passing;
+    return status;
 }
 
 enum status handover_judge(struct taker *t, struct diag *diag)
@@ -240,127 +360,29 @@ enum status handover_judge(struct taker *t, struct diag *diag)
         t->move = move;
         /* The manifest describes only one consumer of a name. */
         t->may_halt &= move->earlier != NULL ||
-                       (move->from->d == NULL &&
-                        strcmp(move->from->name.name, d->name) != 0);
+                       strcmp(move->from->name.name, d->name) != 0;
     }
     if (t->move == NULL)
         return STATUS_OK;
     t->targets = arena_alloc_zero(m->arena, d->nsources * sizeof(*t->targets));
+    t->handovers = arena_alloc(m->arena,
+                               d->nsources * m->count * sizeof(*t->handovers));
     for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
         status = judge_source(t, i, diag);
-    t->may_halt &= !is_passing(t);
-    return status;
+    return status == STATUS_OK ? check_passing(t, diag) : status;
 }
 
-static bool may_be_rename(const struct move *move)
-{
-    return move->to->is_new && move->from->d == NULL &&
-           strcmp(move->from->name.type, move->to->name.type) == 0;
-}
-
-/* The giver with the obstacle may be another kind of consumer. */
-static const struct move *find_rename(const struct taker *t)
-{
-    if (may_be_rename(t->move))
-        return t->move;
-    for (size_t i = 0; i < t->moves->count; i++)
-        if (t->moves->list[i].to == t->party &&
-            may_be_rename(&t->moves->list[i]))
-            return &t->moves->list[i];
-    return NULL;
-}
-
-const char *handover_describe(const struct taker *t)
-{
-    const struct party *from = t->move->from, *to = t->party;
-    const struct move *renames = find_rename(t);
-    struct buffer text = BUFFER_EMPTY;
-    const char *result;
-
-    buffer_printf(
-        &text, "%s:%d: %s '%s' takes '" TEXT_FORMAT "' from %s%s '%s', and %s",
-        to->d->file, to->d->line, to->name.type, to->d->name,
-        TEXT_ARGS(t->move->type), from->d == NULL ? "the removed " : "",
-        from->name.type, from->name.name,
-        t->obstacle == OBSTACLE_NONE && t->move->earlier != NULL
-            ? "repeats none of its effects"
-            : OBSTACLES[t->obstacle].reason);
-    if (t->obstacle != OBSTACLE_NONE) {
-        buffer_append_string(&text, t->may_halt ? ", so a start halts it" : "");
-        if (renames != NULL)
-            buffer_printf(
-                &text, "; if it continues that work, set renamed_from = \"%s\"",
-                renames->from->name.name);
-        if (!t->may_halt || t->obstacle == OBSTACLE_REPEATS)
-            buffer_printf(&text, "; %s", OBSTACLES[t->obstacle].remedy);
-        if (t->obstacle == OBSTACLE_REPEATS && t->moves->release.newest == 0 &&
-            from->runs)
-            buffer_append_string(&text,
-                                 " once no other host runs the removed one");
-        buffer_append_string(
-            &text, "; to run it regardless, use `moontide reload --accept`");
-        if (t->may_halt)
-            buffer_printf(&text,
-                          ", or `moontide resume %s --accept` after a start",
-                          to->d->name);
-    }
-    result = arena_string(t->moves->arena, buffer_text(&text));
-    buffer_free(&text);
-    return result;
-}
-
-/* Objects to the moves of a consumer that keeps running its former scripts. */
 void handover_object_to_waiting(struct taker *t, const char *name)
 {
     for (size_t i = 0; i < t->moves->count; i++) {
         const struct move *move = &t->moves->list[i];
 
-        object(t, move, OBSTACLE_WAITS,
-               move->to == t->party && move->earlier == NULL &&
-                   (strcmp(move->to->name.name, name) == 0 ||
-                    strcmp(move->from->name.name, name) == 0));
+        if (move->to != t->party || move->earlier != NULL ||
+            (strcmp(move->to->name.name, name) != 0 &&
+             strcmp(move->from->name.name, name) != 0))
+            continue;
+        object(t, move, OBSTACLE_WAITS, true);
+        /* A giver that keeps its handler has no position for a held taker. */
+        t->may_halt &= move->from->d == NULL;
     }
-}
-
-static enum status add_finding(struct plan *plan, const struct taker *t,
-                               struct diag *diag)
-{
-    struct runners runners = {.any = false};
-    enum status status = STATUS_OK;
-
-    plan_add(plan,
-             t->obstacle == OBSTACLE_NONE ? CHANGE_MOVED
-             : t->may_halt                ? CHANGE_LIKELY_RENAME
-                                          : CHANGE_NO_MOVE,
-             t->party->d->name, "%s", handover_describe(t));
-    if (plan->occasion == PLAN_START && is_passing(t))
-        status = runners_add(plan->app, &t->move->from->name, &runners, diag);
-    /* The start is retried while the running hosts catch up. */
-    if (runners.any)
-        plan->findings[plan->count - 1].status = STATUS_CONFLICT;
-    return status;
-}
-
-enum status handover_inspect(struct plan *plan, struct diag *diag)
-{
-    const struct moves *m = &plan->moves;
-    enum status status;
-
-    if (m->count == 0 || plan_has(plan, CHANGE_NO_RENAME, NULL))
-        return STATUS_OK;
-    status = db_begin_read(m->app->db, diag);
-    for (size_t i = 0; status == STATUS_OK && i < m->nparties; i++) {
-        struct taker t = {.moves = m, .party = &m->parties[i]};
-
-        status = handover_judge(&t, diag);
-        for (size_t f = 0; f < plan->count; f++)
-            if (plan->findings[f].change == CHANGE_UNEVEN ||
-                plan->findings[f].change == CHANGE_STEP)
-                handover_object_to_waiting(&t, plan->findings[f].name);
-        if (status == STATUS_OK && t.move != NULL &&
-            (t.obstacle != OBSTACLE_NONE || !t.move->doubtful))
-            status = add_finding(plan, &t, diag);
-    }
-    db_rollback(m->app->db);
-    return status;
 }

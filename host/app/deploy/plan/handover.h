@@ -2,11 +2,18 @@
  * Handover -- lets a consumer take a moved event type
  * (app/deploy/facts/moves.h) exactly where the other consumer stopped, or
  * objects to the deployment.
+ *
+ * Invariant: each event below the taker's new checkpoint is applied, and none
+ * above it. For example, the giver has applied Paid up to 7, and the taker its
+ * own types up to 9. Checkpoint 7 fits unless 8 or 9 is an event of the taker,
+ * and 9 fits unless one is a Paid. If neither fits, either lag is an obstacle,
+ * or app/deploy/apply/transfer.h records the events that break the invariant.
  */
 #ifndef HOST_APP_DEPLOY_PLAN_HANDOVER_H
 #define HOST_APP_DEPLOY_PLAN_HANDOVER_H
 
-#include "app/deploy/plan/plan.h"
+#include "app/deploy/facts/moves.h"
+#include "app/deploy/facts/progress.h"
 
 enum obstacle {
     OBSTACLE_NONE,
@@ -19,28 +26,35 @@ enum obstacle {
     OBSTACLE_WAITS
 };
 
-/* A consumer that takes types. */
+/** A move in one source. */
+struct handover {
+    const struct move *move;
+    size_t source;        /* its index in the taker's declaration */
+    struct progress from; /* the giver's, in the moved aggregates */
+    bool may_transfer;    /* lag is no obstacle */
+};
+
+/** A consumer that takes types. */
 struct taker {
     const struct moves *moves;
     const struct party *party;
-    const struct move
-        *move; /* the one with the obstacle, or any; may be NULL */
+    const struct move *move; /* the one with the obstacle, any, or NULL */
     enum obstacle obstacle;
-    bool may_halt; /* no consumer passes its events meanwhile */
-    int64_t *
-        *targets; /* checkpoints by source and partition; NULL if they stay */
+    bool may_halt;     /* the obstacle holds only this consumer */
+    bool is_passing;   /* running hosts remove the obstacle */
+    bool transfers;    /* checkpoints alone do not hand everything over */
+    int64_t **targets; /* by source and partition; NULL if they stay */
+    struct handover *handovers;
+    size_t count;
 };
 
 /** In the caller's transaction: fills the members after `party`. */
 enum status handover_judge(struct taker *taker, struct diag *diag) MUST_CHECK;
 
+bool handover_covers(const struct handover *handover,
+                     const struct message *message);
+
 /** Objects to the moves of a consumer that keeps running its former scripts. */
 void handover_object_to_waiting(struct taker *taker, const char *name);
-
-/** The finding's message. It lives in the arena of the moves. */
-const char *handover_describe(const struct taker *taker);
-
-/** Adds a finding for each consumer that takes a type. */
-enum status handover_inspect(struct plan *plan, struct diag *diag) MUST_CHECK;
 
 #endif

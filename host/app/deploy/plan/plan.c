@@ -2,7 +2,7 @@
 
 #include "app/deploy/plan/closing.h"
 #include "app/deploy/plan/contracts.h"
-#include "app/deploy/plan/handover.h"
+#include "app/deploy/plan/handover_finding.h"
 #include "app/deploy/plan/listener_tables.h"
 #include "app/deploy/plan/plan_consumer.h"
 #include "app/deploy/plan/plan_database.h"

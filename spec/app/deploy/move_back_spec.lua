@@ -1,0 +1,155 @@
+-- A rollback hands a moved handler back although the newer scripts can no longer remove any lag.
+local dialect = require "spec.support.dialect"
+local moves = require "spec.support.moves"
+
+local BEFORE, AFTER = 'on("x", "A B"), on("y", "C")', 'on("x", "A"), on("y", "B C")'
+
+dialect.each(function(database)
+  -- The servers share the code of these cases with the others.
+  local SLOW = database.name == "sqlite" and "" or " #slow"
+
+  describe("the rollback of a move", function()
+    local t
+
+    before_each(function() t = moves.new(database) end)
+    after_each(function() t.app:close() end)
+
+    -- Runs the scripts as if the worker of some partitions of one listener had died before the events.
+    local function apply_without(name, partitions, declarations, words)
+      local function shift(amount)
+        t.app.db:execute(([[UPDATE CONSUMER_CHECKPOINTS SET position = coalesce(position, 0) + %d
+          WHERE partition_no IN (%s) AND consumer_id = (SELECT id FROM CONSUMERS WHERE consumer_name = '%s')]])
+          :format(amount, partitions, name))
+      end
+      local count = 8 * select(2, words:gsub("%u", ""))
+      t:run(declarations)
+      t:append(words)
+      if words:find "V" then
+        t.app:ok("pause", name)
+        t:run(declarations)
+        t.app:ok("resume", name)
+      end
+      shift(count)
+      t:run(declarations)
+      shift(-count)
+      assert.is_true(t.app:count "seen" < t.app:count "EVENT_STORE")
+    end
+
+    local function letters() return t.app:count "CONSUMER_UNDELIVERED_MESSAGES" end
+
+    for name, case in pairs {
+      ["a moved handler"] = { BEFORE, AFTER },
+      ["a key function" .. SLOW] = { 'on("x", "A B C", { key = by_place })',
+        'on("x", "A", { key = by_place }), on("y", "B C", { key = by_place })' },
+      ["a split" .. SLOW] = { 'on("x", "A B C")', 'on("x", "A"), on("y", "B C")' },
+      ["all types" .. SLOW] = { 'on("x", "*")', 'on("x", "A"), on("y", "B C")' },
+    } do
+      for _, slow in ipairs { "x", "y" } do
+        it(("applies each event once with lag in %s: %s"):format(slow, name), function()
+          local before = case[1]
+          t:apply(before, "B")
+          apply_without(slow, "0, 1", case[2], "A B C A B")
+          t:append "B A"
+          t:run(before)
+          t:assert_once()
+          apply_without("x", "1, 2", before, "B C A B C")
+          t:apply(case[2], "B")
+          t:assert_once()
+          assert.same({ 0, 0 }, { letters(), t.app:count "CONSUMER_SKIPPED_MESSAGES" })
+          if name:find "key" then return end
+          assert.equal(0, t.app:count [[seen a, seen b, EVENT_STORE e, EVENT_STORE f WHERE a.stream = b.stream
+            AND e.global_position = a.place AND f.global_position = b.place AND e.event_type = f.event_type
+            AND a.place < b.place AND a.turn > b.turn]])
+        end)
+      end
+    end
+
+    it("repeats nothing if the handler moves again before the taker has caught up" .. SLOW, function()
+      t:run(BEFORE)
+      apply_without("x", "0, 1, 2, 3", AFTER, "A B")
+      t.app:ok("pause", "x")
+      t:run(BEFORE)
+      t.app:ok("resume", "x")
+      t:run(AFTER)
+      t:assert_once()
+    end)
+
+    it("hands a read model's changes back" .. SLOW, function()
+      local reader = 'on(%q, "read-model.Changed", { source = "read-model:view" })'
+      t:apply(reader:format "x", "V")
+      apply_without("y", "0, 1", reader:format "y", "V V")
+      t:run(reader:format "x")
+      t:assert_once()
+    end)
+
+    it("makes dead letters where only the newer key function knows what was applied" .. SLOW, function()
+      t:run 'on("x", "A B")'
+      apply_without("y", "0, 1", 'on("x", "A"), on("y", "B", { key = by_type })', "B")
+      local applied = t:seen_by "y"
+      t:append "B"
+      t:write 'on("x", "A B")'
+      assert.matches("leaves 8 dead letters", t.app:moontide("run", "--until-idle").err)
+      assert.same({ applied, 8, 8 }, { t.app:count "seen WHERE place <= 8", t:seen_by "x", letters() })
+      assert.matches("may have applied", t.app:ok("dead-letters", "--json"))
+    end)
+
+    it("makes dead letters of the backlog of a paused listener" .. SLOW, function()
+      t:run 'on("x", "A B")'
+      t:apply('on("x", "A"), on("y", "B")', "B")
+      t.app:ok("pause", "y")
+      t:apply('on("x", "A"), on("y", "B")', "B A")
+      t:append "B A"
+      t:write 'on("x", "A B")'
+      t.app:moontide("run", "--until-idle")
+      assert.same({ 16, 16 }, { t:seen_by "x", letters() })
+      t.app:ok("dead-letters", "retry", "--consumer", "x")
+      t:run 'on("x", "A B")'
+      t:assert_once()
+    end)
+
+    for policy, tag in pairs { halt = SLOW, dead_letter = SLOW, dead_letter_key = "" } do
+      it("takes the failed messages along: " .. policy .. tag, function()
+        t:run(BEFORE)
+        t:run(('on("x", "A"), on("y", "B C", { fails = "B", on_error = %q })'):format(policy))
+        t:append "B A C B"
+        t.app:moontide("run", "--until-idle")
+        t:write(BEFORE)
+        t.app:moontide("run", "--until-idle")
+        assert.equal(policy == "halt" and 0 or 16, letters())
+        if policy ~= "halt" then t.app:ok("dead-letters", "retry", "--consumer", "x") end
+        t:run(BEFORE)
+        t:assert_once()
+      end)
+    end
+
+    local ORDERS, INVOICES = '{ aggregates = { "order" } }', '{ aggregates = { "invoice" } }'
+    local APART = ('on("x", "A B", %s), on("y", "A B", %s)'):format(ORDERS, INVOICES)
+
+    for name, releases in pairs {
+      ["types"] = { 'on("x", "A"), on("y", "B")', 'on("x", "A B")' },
+      ["aggregates"] = { APART, 'on("x", "A B", { aggregates = { "order", "invoice" } })' },
+      ["all aggregates"] = { APART, 'on("x", "A B")' },
+      ["aggregates under a new name"] = { (APART:gsub('"x"', '"z"')), 'on("x", "A B")' },
+      ["names"] = { 'on("z", "A", { renamed_from = "x" }), on("y", "B")',
+        'on("x", "A B", { renamed_from = { "z", "y" } })' },
+    } do
+      it("undoes and repeats a merge of " .. name .. SLOW, function()
+        for _ = 1, 2 do
+          t:apply(releases[1], "A B:invoice")
+          t:assert_once()
+          t:append "B:invoice A"
+          apply_without("x", "0, 1", releases[2], "B A:invoice A B:invoice")
+        end
+        t:run(releases[2])
+        t:assert_once()
+      end)
+    end
+
+    it("undoes a merge of listeners that share a type" .. SLOW, function()
+      t:run 'on("x", "A C"), on("y", "B C")'
+      t:apply('on("x", "A B C")', "C B")
+      t:run 'on("x", "A C"), on("y", "B C")'
+      assert.same({ 8, 8 }, { t.app:count "seen WHERE place > 8", t:seen_by "y" })
+    end)
+  end)
+end)

@@ -1,0 +1,147 @@
+-- Consumers that only share an event type are left alone.
+-- Tags: #full-postgres #full-mysql
+local await = require "spec.support.await"
+local dialect = require "spec.support.dialect"
+local moves = require "spec.support.moves"
+
+local REPLAYS = 'on("y", "B", { start = "beginning" })'
+
+dialect.each(function(database)
+  describe("the evidence for a move", function()
+    local t
+
+    before_each(function() t = moves.new(database) end)
+    after_each(function() t.app:close() end)
+
+    it("needs a common aggregate", function()
+      t:apply('on("x", "B", { aggregates = { "order" } })', "B:invoice B")
+      assert.not_matches("takes", t:run 'on("y", "B", { start = "beginning", aggregates = { "invoice" } })')
+      t:assert_once()
+    end)
+
+    it("needs a source that the giver still read", function()
+      t:apply('on("x", "B")', "B")
+      t:run 'on("x", "B", { source = "event-capture" })'
+      assert.not_matches("takes", t:run(REPLAYS))
+    end)
+
+    for name, later in pairs { existing = 'on("y", "A B")', new = 'on("y", "A"), on("z", "B")' } do
+      it("gives no backlog of a paused and removed listener to another one: " .. name, function()
+        t:run 'on("x", "B"), on("y", "A")'
+        t.app:ok("pause", "x")
+        t:apply('on("x", "B"), on("y", "A")', "B")
+        t:apply(later, "B")
+        assert.same({ 8, 8 }, { t.app:count "seen", t.app:count "seen WHERE place > 8" })
+      end)
+    end
+
+    it("still holds a new name that would repeat the work of a paused listener", function()
+      t:apply('on("x", "B")', "B")
+      t.app:ok("pause", "x")
+      assert.matches("would act again", t:run(REPLAYS, 1))
+    end)
+
+    it("is no handler of all types that was removed earlier", function()
+      t:apply('on("x", "*")', "B")
+      t:write(REPLAYS)
+      assert.matches("likely%-rename", t.app:expect(3, "plan").out)
+      t:run ""
+      t:run(REPLAYS)
+      assert.equal(8, t:seen_by "y")
+    end)
+
+    for side, releases in pairs {
+      giver = { 'on("x", "B", { renamed_from = false })', 'on("y", "B")' },
+      taker = { 'on("x", "B")', 'on("y", "B", { renamed_from = false })' },
+    } do
+      it("is denied by the " .. side .. ", so scripts that take turns get every event", function()
+        t:run(releases[1])
+        for i = 1, 4 do t:apply(releases[i % 2 + 1], "B") end
+        assert.not_matches("takes", t:run(releases[2]))
+        assert.same({ 32, 32 }, { t:seen_by "x", t:seen_by "y" })
+      end)
+    end
+
+    it("stays denied in a rollback to scripts without the option", function()
+      local before = 'on("x", "A B"), on("y", "C")'
+      t:run(before)
+      t:write 'on("x", "A"), on("y", "B C")'
+      assert.matches("\nmoved.*set renamed_from = false in 'y'", t.app:ok "plan")
+      t:run 'on("x", "A"), on("y", "B C", { renamed_from = false })'
+      assert.not_matches("takes", t:run(before))
+    end)
+
+    for _, declaration in ipairs {
+      'm.projection "p" { renamed_from = false, on = { A = type } }',
+      'm.listener "l" { renamed_from = false, delivery = "deferred", on = { A = type } }',
+    } do
+      it("cannot be denied by " .. declaration:match "%S+" .. " without handovers", function()
+        t:write(declaration)
+        assert.matches("renamed_from is false, which only", t.app:moontide("check").err)
+      end)
+    end
+
+    for remedy, case in pairs {
+      ["resume --accept"] = { 'on("x", "A"), ' .. REPLAYS, x = 16, y = 16 },
+      ["its denial"] = { 'on("x", "A"), on("y", "B", { start = "beginning", renamed_from = false })', x = 16, y = 16 },
+      ["the giver's denial"] = { 'on("x", "A", { renamed_from = false }), ' .. REPLAYS, x = 16, y = 16 },
+      ["a later start"] = { 'on("x", "A"), on("y", "B")', x = 16, y = 8 },
+      ["a rollback"] = { 'on("x", "A B")', x = 24, y = 0 },
+    } do
+      it("holds only the new consumer, until " .. remedy, function()
+        t:apply('on("x", "A B")', "B")
+        t:append "B A"
+        local log = t:run('on("x", "A"), ' .. REPLAYS, 1)
+        assert.matches("renamed_from = false", log)
+        assert.not_matches("moontide reload", log)
+        assert.same({ 16, 0 }, { t:seen_by "x", t:seen_by "y" })
+        if remedy == "resume --accept" then t.app:ok("resume", "y", "--accept") end
+        t:run(case[1])
+        assert.same({ case.x, case.y }, { t:seen_by "x", t:seen_by "y" })
+      end)
+    end
+
+    describe("lets a returning listener catch up", function()
+      before_each(function() t:apply('on("x", "B"), on("w", "B")', "B") end)
+
+      it("if the other one began after a gap", function()
+        t:apply("", "B")
+        t:apply('on("y", "B")', "B")
+        t:run 'on("x", "B")'
+        assert.equal(24, t:seen_by "x")
+      end)
+
+      it("if the other one has replayed", function()
+        t:run(REPLAYS, 1)
+        t.app:ok("resume", "y", "--accept")
+        t:apply(REPLAYS, "B")
+        t:run 'on("x", "B")'
+        assert.equal(16, t:seen_by "x")
+      end)
+
+      it("if a third one loses the type", function()
+        t:apply('on("y", "B"), on("w", "B")', "B")
+        assert.not_matches("takes", t:run 'on("x", "B"), on("y", "B")')
+        assert.equal(16, t:seen_by "x")
+      end)
+
+      it("with the aggregates that it did not hand over", function()
+        t:apply('on("y", "B", { aggregates = { "order" } }), on("w", "B")', "B:invoice B B:invoice")
+        t:run 'on("x", "B"), on("w", "B")'
+        assert.same({ 24, 8 }, { t:seen_by "x", t:seen_by "y" })
+      end)
+    end)
+
+    it("gives a gained aggregate no event that a running host has passed #wide", function()
+      local before = 'on("x", "B", { aggregates = { "order" } }), on("y", "B")'
+      t:run(before)
+      local host = await.running(t.app, "run", "--workers", "1")
+      t:append "B:invoice"
+      await.state(host, "the invoices", function() return t:seen_by "y" == 8 end)
+      t:run 'on("x", "B"), on("y", "B")'
+      assert.equal(0, t:seen_by "x")
+      assert.equal(0, t.app:count [[CONSUMER_CHECKPOINTS k JOIN CONSUMERS c ON c.id = k.consumer_id
+        WHERE consumer_name = 'x' AND coalesce(position, 0) < 8]])
+    end)
+  end)
+end)
