@@ -80,16 +80,48 @@ static bool fits(struct claims *all, struct claim *claim, bool abandoned)
     return true;
 }
 
+/* Leaves only the end of a projection's scan for the time under the lock. */
+static enum status scan_ahead(const struct claim *likely,
+                              struct type_scan *scan, struct diag *diag)
+{
+    struct application *app = scan->app;
+    const struct declaration *d = likely->declaration;
+    const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
+    const struct type_change change = {app, d, &likely->former, scan->arena};
+    enum type_scan_answer conflict;
+    struct fingerprint before;
+    struct consumer_row row;
+    enum status status;
+
+    if (!declaration_is_projection(d))
+        return STATUS_OK;
+    status = db_begin_read(app->db, diag);
+    if (status == STATUS_OK)
+        status = registry_read(app->db, app->catalog, &name, &row, diag);
+    if (status == STATUS_OK)
+        status = type_change_find_conflict(&change, &row, scan, &before,
+                                           &conflict, diag);
+    db_rollback(app->db);
+    return status;
+}
+
 static enum status adopt(const struct deployment *deployment,
-                         const struct declaration *d, const struct owner *seen,
-                         bool abandoned, enum outcome *outcome,
-                         struct diag *diag)
+                         const struct claim *likely, bool abandoned,
+                         enum outcome *outcome, struct diag *diag)
 {
     struct db *db = deployment->app->db;
     struct claims all = {.deployment = deployment};
-    enum status status = claims_begin(&all, d, 1, diag);
-    struct claim *claim = all.list;
+    const struct declaration *d = likely->declaration;
+    const struct owner *seen = &likely->former.owner;
+    struct type_scan scan = {
+        .app = deployment->app, .arena = &all.arena, .limit = INT64_MAX};
+    struct claim *claim;
+    enum status status = scan_ahead(likely, &scan, diag);
 
+    all.scan = &scan;
+    if (status == STATUS_OK)
+        status = claims_begin(&all, d, 1, diag);
+    claim = all.list;
     if (status == STATUS_OK && strcmp(claim->version, d->version) == 0 &&
         strcmp(claim->former.owner.version, seen->version) == 0 &&
         fits(&all, claim, abandoned)) {
@@ -151,8 +183,7 @@ enum status adoption_try(struct application *app, const struct declaration *d,
         /* Only a deployment changes both sides of a move at once. */
         status = claims_find_moves(&known, &moves, diag);
         if (status == STATUS_OK && !moves_involve(&moves, d->name, TEXT_NONE))
-            status = adopt(&deployment, d, &claim.former.owner, abandoned,
-                           &outcome, diag);
+            status = adopt(&deployment, &claim, abandoned, &outcome, diag);
     }
     claims_free(&known);
     if (outcome == UNEVEN)

@@ -130,8 +130,6 @@ static enum status keep_read_models(struct claims *all,
     char text[FINGERPRINT_MAX + 1];
     struct fingerprint before;
     struct consumer_row row;
-    struct type_scan own = {
-        .app = app, .arena = &all->arena, .limit = INT64_MAX};
     enum type_scan_answer conflict = TYPE_SCAN_ABSENT;
     enum status status = registry_read(app->db, app->catalog, &name, &row,
                                        diag);
@@ -141,9 +139,8 @@ static enum status keep_read_models(struct claims *all,
                 .verdict != FINGERPRINT_CHANGED)
         return status;
     if (!added_sources_explain(&change, &row, &before))
-        status = type_change_find_conflict(&change, &row,
-                                           all->scan != NULL ? all->scan : &own,
-                                           &before, &conflict, diag);
+        status = type_change_find_conflict(&change, &row, all->scan, &before,
+                                           &conflict, diag);
     if (status != STATUS_OK)
         return status;
     if (conflict != TYPE_SCAN_ABSENT ||

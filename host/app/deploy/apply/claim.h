@@ -29,7 +29,7 @@ struct claims {
     const struct deployment *deployment;
     bool whole; /* all declarations are claimed, and the whole manifest is
                    written */
-    struct type_scan *scan; /* what a plan has already searched, or NULL */
+    struct type_scan *scan; /* required for a claim with `must_fit` */
     struct arena arena;
     struct state_table state;
     struct manifest manifest;
