@@ -53,10 +53,18 @@ local function take_timeout(d, where, value)
   return timeout
 end
 
+--- The member that holds the saga's id in a command without a `message` function.
+---@param d table
+---@param message function?
+---@return string?
+local function id_member(d, message)
+  return message == nil and (d.key_field or "saga_id") or nil
+end
+
 --- What a message holds that no function makes: the field that the saga's id
 -- is taken from.
 local function plain_message(d)
-  local field = d.key_field or "saga_id"
+  local field = id_member(d)
   return function(instance)
     return { [field] = instance.id }
   end
@@ -91,6 +99,7 @@ local function take_local(d, where, spec, forward)
     aggregate = take_text(d, where, "aggregate", spec.aggregate == nil and forward.aggregate or spec.aggregate),
     command = take_text(d, where, "command", spec.command, "a command of the aggregate"),
     id = id_of,
+    id_member = id_member(d, spec.message),
     succeeds = {},
     timeout = LOCAL_RETRY,
     message = function(instance, event, ctx)
@@ -116,6 +125,7 @@ local function take_forward(d, where, spec)
     to = take_text(d, where, "to", spec.to, "the publisher that its command goes to"),
     command = take_text(d, where, "command", spec.command, "the type of the message that it sends"),
     message = take_message(d, where, spec),
+    id_member = id_member(d, spec.message),
     succeeds = take_types(d, where, "succeeds", spec.succeeds),
     timeout = 0,
   }
@@ -151,6 +161,7 @@ local function take_back(d, where, spec, forward)
     to = compensate.to == nil and forward.to or take_text(d, where, "to", compensate.to),
     command = take_text(d, where, "command", compensate.command, "the type of the message that undoes the step"),
     message = take_message(d, where, compensate),
+    id_member = id_member(d, compensate.message),
     succeeds = take_types(d, where, "succeeds", compensate.succeeds),
     timeout = forward.timeout,
   }

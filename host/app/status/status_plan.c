@@ -114,10 +114,12 @@ void status_plan_add(struct application *app, struct status_report *report)
         if (start == VERDICT_ALLOW || start == VERDICT_REBUILD ||
             is_reported(f, report))
             continue;
+        if (f->change == CHANGE_FAILING)
+            status_word_say(report, true, "%s", f->message);
         /* Nothing else explains the pause of such an inbox. */
-        if (f->change == CHANGE_LIKELY_RENAME &&
-            inbox_declaration_find(script_inboxes(app->script), f->name) !=
-                NULL)
+        else if (f->change == CHANGE_LIKELY_RENAME &&
+                 inbox_declaration_find(script_inboxes(app->script), f->name) !=
+                     NULL)
             status_word_say(report, true, "%s", f->message);
         else
             status_word_say(report, false, "the next start %s: %s",

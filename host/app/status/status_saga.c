@@ -1,8 +1,8 @@
 #include "app/status/status_saga.h"
 
+#include "app/deploy/facts/removed_steps.h"
 #include "app/deploy/plan/undeclared.h"
 #include "app/status/status_word.h"
-#include "model/saga/saga_declared.h"
 #include "model/saga/saga_restart.h"
 #include "model/saga/saga_steps.h"
 #include "sql_statements.h"
@@ -40,28 +40,26 @@ static enum status find_undeclared(struct application *app,
                                    struct status_report *report,
                                    struct diag *diag)
 {
-    struct buffer missing = BUFFER_EMPTY, sentence = BUFFER_EMPTY;
     enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && i < request->ndeclarations; i++) {
         const struct declaration *d = &request->declarations[i];
+        struct saga_declared steps = removed_steps_of(app, d, false);
 
         if (request->consumer != NULL &&
             strcmp(request->consumer, d->name) != 0)
             continue;
-        buffer_clear(&missing);
-        status = saga_declared_inspect(app->db, app->catalog, d, &missing,
-                                       diag);
-        if (status != STATUS_OK || missing.len == 0)
-            continue;
-        buffer_printf(
-            &sentence,
-            "saga '%s' is stalled on a host that has loaded %s:%d: %s", d->name,
-            d->file, d->line, missing.data);
-        status_word_keep(report, true, &sentence);
+        status = saga_declared_inspect(&steps, diag);
+        if (steps.missing.len > 0)
+            status_word_say(
+                report, true,
+                "saga '%s' is stalled on a host that has loaded %s:%d: %s",
+                d->name, d->file, d->line, steps.missing.data);
+        else if (steps.suspended.len > 0)
+            status_word_say(report, true, "saga '%s': %s", d->name,
+                            steps.suspended.data);
+        saga_declared_free(&steps);
     }
-    buffer_free(&missing);
-    buffer_free(&sentence);
     return status;
 }
 

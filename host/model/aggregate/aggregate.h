@@ -119,7 +119,8 @@ struct aggregate_outcome {
     struct uuid command_id;
     bool repeated; /* the command ran before; nothing was written */
     bool rejected;
-    bool invalid; /* FAILED because the arguments are invalid */
+    bool invalid;  /* FAILED because the arguments are invalid */
+    bool outdated; /* FAILED at a type that only later scripts apply */
     bool closed; /* REFUSED because the stream is closed; nothing was written */
     struct text reason;  /* rejected: readable text */
     struct text details; /* if rejected: JSON; .data is NULL if absent */

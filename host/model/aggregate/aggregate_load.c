@@ -234,6 +234,7 @@ static enum status explain_failure(const struct dispatch *d,
         failure_add(d->failure, "; the scripts that were deployed last have "
                                 "one, so update this host's");
     d->failure->waits |= later;
+    d->outcome->outdated = later;
     return status == STATUS_OK ? STATUS_FAILED : status;
 }
 

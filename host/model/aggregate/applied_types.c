@@ -26,20 +26,20 @@ static enum status write_one(const struct state_table *state,
     for (size_t r = 0; status == STATUS_OK && r < count; r++) {
         bool kept = strcmp(rows[r].name, d->name) != 0;
 
-        for (size_t t = 0; t < d->ntypes; t++)
-            kept |= is_row_of(&rows[r], d, d->types[t]);
+        for (size_t t = 0; t < d->nstored; t++)
+            kept |= is_row_of(&rows[r], d, d->stored[t]);
         if (!kept)
             status = state_table_delete(state, KIND, d->name, rows[r].key,
                                         diag);
     }
-    for (size_t t = 0; status == STATUS_OK && t < d->ntypes; t++) {
+    for (size_t t = 0; status == STATUS_OK && t < d->nstored; t++) {
         bool stored = false;
 
         for (size_t r = 0; r < count; r++)
-            stored |= is_row_of(&rows[r], d, d->types[t]);
+            stored |= is_row_of(&rows[r], d, d->stored[t]);
         if (!stored)
-            status = state_table_put(state, KIND, d->name, d->types[t].data, "",
-                                     diag);
+            status = state_table_put(state, KIND, d->name, d->stored[t].data,
+                                     "", diag);
     }
     return status;
 }

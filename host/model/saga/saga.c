@@ -22,6 +22,24 @@ static const struct declaration *declaration_of(const struct saga *s)
     return s->batch.options.declaration;
 }
 
+static enum status check_steps(struct saga_batch *b, struct db *db,
+                               struct diag *diag)
+{
+    const struct declaration *d = b->options.declaration;
+    struct saga_declared steps = {.db = db,
+                                  .catalog = b->options.catalog,
+                                  .names = b->options.names,
+                                  .declaration = d};
+    enum status status = saga_declared_inspect(&steps, diag);
+
+    if (status == STATUS_OK && steps.missing.len > 0)
+        status = diag_set(diag, STATUS_REFUSED, "%s:%d: %s", d->file, d->line,
+                          steps.missing.data);
+    b->has_suspended = steps.suspended.len > 0;
+    saga_declared_free(&steps);
+    return status;
+}
+
 static enum status saga_fits(void *self, struct db *db, struct diag *diag)
 {
     struct saga *s = self;
@@ -32,10 +50,7 @@ static enum status saga_fits(void *self, struct db *db, struct diag *diag)
     if (status == STATUS_OK)
         status = saga_association_store_check(db, s->batch.options.catalog,
                                               declaration_of(s), diag);
-    if (status != STATUS_OK)
-        return status;
-    return saga_declared_check(db, s->batch.options.catalog, declaration_of(s),
-                               diag);
+    return status == STATUS_OK ? check_steps(&s->batch, db, diag) : status;
 }
 
 static enum status saga_begin(void *self, struct db *db,

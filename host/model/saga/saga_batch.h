@@ -63,6 +63,7 @@ struct saga_batch {
     struct saga_deadlines *deadlines;
     struct handler_sql *sql;
     struct state_table state; /* opened by model/saga/saga_restart.c */
+    bool has_suspended;       /* some sagas await a suspended step */
     bool revised;             /* states may have a revision above 0 */
 
     /* the current transaction */

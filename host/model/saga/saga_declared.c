@@ -1,13 +1,32 @@
 #include "model/saga/saga_declared.h"
 
 #include "base/arena.h"
+#include "base/digest.h"
+#include "model/manifest_kind.h"
 #include "sql_statements.h"
+#include "store/schema/state_table.h"
+
+/* A step's name alone may fill the key's column. */
+const char *saga_declared_key(struct text step, struct arena *arena)
+{
+    char key[sizeof("step ") + DIGEST_LEN] = "step ";
+    struct digest digest;
+
+    digest_begin(&digest);
+    digest_text(&digest, step);
+    digest_end(&digest, key + strlen(key));
+    return arena_string(arena, text_of(key));
+}
+
+static bool is_state(struct text word, enum saga_step_state state)
+{
+    return text_equal(word, text_of(saga_step_state_word(state)));
+}
 
 static bool is_undoing(struct text state)
 {
-    return text_equal(state,
-                      text_of(saga_step_state_word(SAGA_STEP_COMPENSATING))) ||
-           text_equal(state, text_of(saga_step_state_word(SAGA_STEP_STUCK)));
+    return is_state(state, SAGA_STEP_COMPENSATING) ||
+           is_state(state, SAGA_STEP_STUCK);
 }
 
 void saga_declared_describe(struct text saga_id, struct text step,
@@ -24,67 +43,129 @@ void saga_declared_describe(struct text saga_id, struct text step,
 bool saga_declared_lacks(const struct saga_steps *steps,
                          const struct saga_step_row *row)
 {
+    const bool undoing = row->state == SAGA_STEP_COMPENSATING ||
+                         row->state == SAGA_STEP_STUCK;
+
     if (row->deadline_at == 0)
         return false;
     if (row->step == SAGA_STEP_GONE)
-        return true;
-    return (row->state == SAGA_STEP_COMPENSATING ||
-            row->state == SAGA_STEP_STUCK) &&
-           !steps->rules[row->step].compensated;
+        return undoing || !steps->has_suspended;
+    return undoing && !steps->rules[row->step].compensated;
 }
 
-static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
+struct needs {
+    struct arena *arena;
+    struct saga_need *items;
+    size_t count;
+};
+
+static enum status take_need(void *arg, struct db_rows *row, struct diag *diag)
 {
+    struct needs *list = arg;
+    const struct text state = arena_copy(list->arena, db_get_text(row, 2));
+
     (void)diag;
-    saga_declared_describe(db_get_text(row, 0), db_get_text(row, 1),
-                           db_get_text(row, 2), arg);
+    list->items = arena_grow(list->arena, list->items, list->count,
+                             sizeof(*list->items));
+    list->items[list->count++] = (struct saga_need){
+        .example = arena_copy(list->arena, db_get_text(row, 0)),
+        .step = arena_copy(list->arena, db_get_text(row, 1)),
+        .state = state,
+        .count = db_get_int64(row, 3),
+        .awaits_reply = is_state(state, SAGA_STEP_SENT) ||
+                        is_state(state, SAGA_STEP_OVERDUE),
+        .awaits_confirmation = is_undoing(state)};
     return STATUS_OK;
 }
 
-enum status saga_declared_inspect(struct db *db, const struct catalog *catalog,
-                                  const struct declaration *declaration,
-                                  struct buffer *missing, struct diag *diag)
+enum status saga_declared_needs(struct db *db, const struct catalog *catalog,
+                                const struct declaration *d,
+                                struct arena *arena, struct saga_need **needs,
+                                size_t *count, struct diag *diag)
 {
-    struct arena arena = ARENA_EMPTY;
-    struct text *names, *undone;
-    size_t count = 0;
+    struct text *names = arena_alloc(arena, d->nsteps * sizeof(*names) + 1);
+    struct text *undone = arena_alloc(arena, d->nsteps * sizeof(*undone) + 1);
+    struct needs list = {.arena = arena};
+    size_t nundone = 0;
     enum status status;
 
-    if (declaration->kind != DECLARATION_SAGA)
-        return STATUS_OK;
-    names = arena_alloc(&arena, declaration->nsteps * sizeof(*names) + 1);
-    undone = arena_alloc(&arena, declaration->nsteps * sizeof(*undone) + 1);
-    for (size_t i = 0; i < declaration->nsteps; i++) {
-        names[i] = declaration->steps[i].name;
-        if (declaration->steps[i].compensated)
-            undone[count++] = names[i];
+    for (size_t i = 0; i < d->nsteps; i++) {
+        names[i] = d->steps[i].name;
+        if (d->steps[i].compensated)
+            undone[nundone++] = names[i];
     }
-    const struct db_value params[] = {db_string(declaration->name),
-                                      db_texts(names, declaration->nsteps),
-                                      db_texts(undone, count)};
-
     status = db_rows_each(
         db,
-        catalog_sql(catalog_variant(catalog, text_of(declaration->name)),
+        catalog_sql(catalog_variant(catalog, text_of(d->name)),
                     SQL_SAGA_STEPS_UNDECLARED),
-        params, 3, take_row, missing, diag);
+        (struct db_value[]){db_string(d->name), db_texts(names, d->nsteps),
+                            db_texts(undone, nundone)},
+        3, take_need, &list, diag);
+    *needs = list.items;
+    *count = list.count;
+    return status;
+}
+
+/* A step without an entry may have had a compensation. */
+static void judge(struct saga_declared *s, const struct saga_need *need,
+                  const char *entry)
+{
+    const bool removable = entry != NULL &&
+                           strcmp(entry, SAGA_DECLARED_REQUIRED) != 0 &&
+                           !need->awaits_confirmation &&
+                           s->declaration->nsteps > 0;
+    const bool suspended = removable &&
+                           (s->suspends ||
+                            strcmp(entry, SAGA_DECLARED_SUSPENDED) == 0);
+
+    if (removable && !need->awaits_reply)
+        return;
+    if (!suspended && s->missing.len == 0)
+        saga_declared_describe(need->example, need->step, need->state,
+                               &s->missing);
+    if (suspended && s->suspended.len == 0)
+        buffer_printf(
+            &s->suspended,
+            "%lld %s the step '" TEXT_FORMAT
+            "', which only later scripts declare, for example '" TEXT_FORMAT
+            "'; deploy those scripts again, or skip the step with `moontide "
+            "sagas confirm`",
+            (long long)need->count,
+            need->count == 1 ? "saga awaits" : "sagas await",
+            TEXT_ARGS(need->step), TEXT_ARGS(need->example));
+}
+
+enum status saga_declared_inspect(struct saga_declared *s, struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    struct state_table state;
+    struct saga_need *needs;
+    size_t count;
+    enum status status;
+
+    if (s->declaration->kind != DECLARATION_SAGA)
+        return STATUS_OK;
+    status = saga_declared_needs(s->db, s->catalog, s->declaration, &arena,
+                                 &needs, &count, diag);
+    if (status == STATUS_OK && count > 0)
+        status = state_table_open(&state, s->db, s->catalog, s->names, diag);
+    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
+        const char *entry;
+
+        status = state_table_get(&state, MANIFEST_KIND, s->declaration->name,
+                                 saga_declared_key(needs[i].step, &arena),
+                                 &arena, &entry, diag);
+        if (status == STATUS_OK)
+            judge(s, &needs[i], entry);
+    }
     arena_free(&arena);
     return status;
 }
 
-enum status saga_declared_check(struct db *db, const struct catalog *catalog,
-                                const struct declaration *declaration,
-                                struct diag *diag)
+void saga_declared_free(struct saga_declared *s)
 {
-    struct buffer missing = BUFFER_EMPTY;
-    enum status status = saga_declared_inspect(db, catalog, declaration,
-                                               &missing, diag);
-
-    if (status == STATUS_OK && missing.len > 0)
-        status = diag_set(diag, STATUS_REFUSED, "%s:%d: %s", declaration->file,
-                          declaration->line, missing.data);
-    buffer_free(&missing);
-    return status;
+    buffer_free(&s->missing);
+    buffer_free(&s->suspended);
 }
 
 static bool has_deadline(const struct declaration *d, struct text name)

@@ -2,6 +2,10 @@
  * Saga declared -- checks that a declaration still has the steps that its
  * stored sagas need. The reply to an undeclared step would match no wanted type
  * and be skipped silently, so such a consumer must not run.
+ *
+ * A step with nothing to undo is the exception. A saga that has finished it no
+ * longer needs it. A rollback also suspends it: only the sagas that await it
+ * wait, because a rollback keeps the replies that it passes.
  */
 #ifndef HOST_MODEL_SAGA_SAGA_DECLARED_H
 #define HOST_MODEL_SAGA_SAGA_DECLARED_H
@@ -10,21 +14,47 @@
 #include "driver/db/db.h"
 #include "model/declaration.h"
 #include "model/saga/saga_steps.h"
+#include "store/schema/names.h"
 
-/** Looks for an undeclared step that awaits a reply or may need compensation,
- * in one round trip. `missing` receives a sentence about the first such step.
- * `missing` is unchanged if there is none, or if the declaration is not a
- * saga. */
-enum status saga_declared_inspect(struct db *db, const struct catalog *catalog,
-                                  const struct declaration *declaration,
-                                  struct buffer *missing,
-                                  struct diag *diag) MUST_CHECK;
+/* The values of a step's entry in the manifest, which outlasts the step. */
+#define SAGA_DECLARED_REQUIRED  "required step" /* compensated, or the pivot */
+#define SAGA_DECLARED_REMOVABLE "removable step"
+#define SAGA_DECLARED_SUSPENDED "suspended step"
 
-/** Runs saga_declared_inspect for a declaration that is about to run. REFUSED,
- * with the declaration's location, if a step is missing. */
-enum status saga_declared_check(struct db *db, const struct catalog *catalog,
+/** The key of that entry. It lives in `arena`. */
+const char *saga_declared_key(struct text step, struct arena *arena);
+
+/** The sagas that have one step in one state. */
+struct saga_need {
+    struct text example, step, state;
+    int64_t count;
+    bool awaits_reply, awaits_confirmation;
+};
+
+/** Lists the steps that the declaration lacks and that await a reply or may
+ * need compensation, in one round trip. The list lives in `arena`. */
+enum status saga_declared_needs(struct db *db, const struct catalog *catalog,
                                 const struct declaration *declaration,
-                                struct diag *diag) MUST_CHECK;
+                                struct arena *arena, struct saga_need **needs,
+                                size_t *count, struct diag *diag) MUST_CHECK;
+
+/** The caller sets the members before `missing`, and zeroes the rest. */
+struct saga_declared {
+    struct db *db;
+    const struct catalog *catalog;
+    const struct names *names;
+    const struct declaration *declaration;
+    bool suspends; /* a rollback is about to suspend the removable steps */
+    /* Each is empty, or a sentence about the first such step. */
+    struct buffer missing;   /* it stalls the consumer */
+    struct buffer suspended; /* some sagas wait for it */
+};
+
+/** Finds nothing unless the declaration is a saga. Call saga_declared_free,
+ * also after a failure. */
+enum status saga_declared_inspect(struct saga_declared *saga,
+                                  struct diag *diag) MUST_CHECK;
+void saga_declared_free(struct saga_declared *saga);
 
 /** Whether a row awaits a reply to a step or compensation that is no longer
  * declared. */

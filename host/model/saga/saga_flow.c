@@ -3,6 +3,7 @@
 #include "base/json.h"
 #include "base/json_member.h"
 #include "model/saga/saga_local.h"
+#include "sql_statements.h"
 
 /* An alarm to log when the batch ends. */
 struct saga_alert {
@@ -48,6 +49,7 @@ static struct saga_steps *make_steps(struct saga_batch *b,
         .retry = d->policy.retry,
         .instance = slot->row.id,
         .space = saga_batch_id_space(b, slot),
+        .has_suspended = b->has_suspended,
         .arena = &b->arena,
     };
     if (d->restarts) {
@@ -487,6 +489,16 @@ enum status saga_flow_deadline(struct saga_batch *b, size_t slot,
     const struct saga_step_row *row;
 
     begin(&f);
+    row = saga_steps_awaited(f.steps);
+    if (row != NULL && row->step == SAGA_STEP_GONE &&
+        !text_equal(what, TEXT_LITERAL("confirm"))) {
+        failure_set(failure, false, "held",
+                    "only later scripts declare the step '" TEXT_FORMAT
+                    "'; deploy them again",
+                    TEXT_ARGS(row->name));
+        failure->waits = true;
+        return STATUS_FAILED;
+    }
     if (text_equal(what, TEXT_LITERAL("retry")))
         saga_steps_retry(f.steps, &f.turn);
     else if (text_equal(what, TEXT_LITERAL("confirm")))
@@ -504,4 +516,23 @@ enum status saga_flow_deadline(struct saga_batch *b, size_t slot,
     slot_of(&f)->dirty = true;
     slot_of(&f)->steps = f.steps;
     return set_deadline(&f, false, row->deadline_at, diag);
+}
+
+enum status saga_flow_stop_timeouts(struct db *db,
+                                    const struct catalog *catalog,
+                                    const char *saga_type, struct text step,
+                                    const char *reason, struct diag *diag)
+{
+    const struct saga_step_row row = {
+        .name = step, .round = 1, .state = SAGA_STEP_SENT};
+    struct arena arena = ARENA_EMPTY;
+    const struct db_value params[] = {
+        db_string(saga_type), db_text_value(write_awaited(&arena, &row)),
+        db_string(reason)};
+    enum status status = db_execute(
+        db, catalog_sql(catalog, SQL_SAGA_STEP_TIMEOUTS_STOP), params, 3, NULL,
+        diag);
+
+    arena_free(&arena);
+    return status;
 }

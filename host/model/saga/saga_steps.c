@@ -313,16 +313,28 @@ static void succeed_late(struct saga_steps *steps, struct saga_steps_turn *turn,
     go_back(steps, turn);
 }
 
+/* A suspended step has no place in the rules, so the saga continues after its
+ * last declared step. */
+static size_t step_after(const struct saga_steps *steps,
+                         const struct saga_step_row *row)
+{
+    size_t next = steps->nrules;
+
+    if (row->step != SAGA_STEP_GONE)
+        return row->step + 1;
+    while (next > 0 && newest(steps, next - 1) == NULL)
+        next--;
+    return next;
+}
+
 static void succeed(struct saga_steps *steps, struct saga_steps_turn *turn,
                     struct saga_step_row *row)
 {
-    size_t step = row->step;
-
     if (awaits_reply(row)) {
         settle(turn, row, SAGA_STEP_SUCCEEDED);
         row->answered_at = steps->now;
         row->reason = TEXT_NONE;
-        go_on(steps, turn, step + 1);
+        go_on(steps, turn, step_after(steps, row));
     } else if (row->state == SAGA_STEP_FAILED || row->answered_at == 0) {
         succeed_late(steps, turn, row);
     }

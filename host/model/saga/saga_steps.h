@@ -21,6 +21,7 @@ struct saga_step_message {
     struct text to;        /* publisher */
     struct text aggregate; /* set instead of `to` for a local command */
     struct text command;   /* type of the message */
+    struct text id_member; /* without `message`: the payload's only member */
     const struct text *succeeds;
     size_t nsucceeds; /* 0: succeeds as soon as it is staged */
     int64_t timeout_us;
@@ -72,7 +73,7 @@ struct saga_step_row {
     struct uuid id;
     struct text name;
     /* Index in the rules. It can be SAGA_STEP_GONE only if the row awaits no
-     * reply. */
+     * reply, or the step is suspended. */
     size_t step;
     int round; /* from 1 */
     enum saga_step_state state;
@@ -95,7 +96,8 @@ struct saga_steps {
     struct uuid space; /* of the commands' ids */
     /* If the saga can restart, this marks the ids of all its instances. */
     const struct uuid *lineage;
-    bool ended; /* the instance is completed */
+    bool has_suspended; /* see model/saga/saga_declared.h */
+    bool ended;         /* the instance is completed */
     struct arena *arena;
     int64_t now;
     struct saga_step_row *rows; /* a step's rows are ordered by round */

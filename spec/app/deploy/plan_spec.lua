@@ -163,7 +163,7 @@ local CASES = {
   { "uneven", helped "a", helped "b", behind, again = lag, unchecked = KEYS, reload = "key",
     says = "with the previous scripts" },
   { "saga-ids", saga(WAITS:format "late"),
-    (saga(WAITS:format "late"):gsub('m.by "who"', "function(e) return e.payload.who:lower() end")) },
+    (saga(WAITS:format "late"):gsub('m.by "who"', "function(e) return e.payload.who or e.key end")) },
   { "types", PLAIN, 'totals("c", { on = { Paid = count, Unused = count } })' },
   { "unhandled", heard "Paid = type, Late = type", heard "Paid = type", late, says = "no longer handles 'Late'" },
   { "moved", heard "Paid = type", heard "Late = type" .. ', m.listener "d" { start = "now", on = { Paid = type } }' },
@@ -180,8 +180,9 @@ local CASES = {
   { "retractions", undoing("a", "upper"), undoing("b", "upper"), name = "another source" },
   { "step", OUT .. saga 'steps = { step "one", step "two" }', OUT .. saga 'steps = { step "two" }',
     says = "is no longer declared" },
-  { "unhandled", OUT .. saga 'steps = { step "one" }', name = "a reply", says = "no longer accepts the reply",
+  { "stranded", OUT .. saga 'steps = { step "one" }', name = "a reply", says = "no longer accepts the reply",
     OUT .. saga 'steps = { (function(s) s.succeeds = "Finished" return s end)(step "one") }' },
+  { "one-way", applying("a", "Paid"), applying("a", "Sent = type, Paid") },
   { "association", associated "one", associated "two" },
   { "deadline", saga(WAITS:format "late"), saga(WAITS:format "other") },
   { "webhook", HOOK:format "a", HOOK:format "b" },
@@ -257,6 +258,7 @@ describe("the manual's table of changes", function()
     local covered = { routine = true, trigger = true, grants = true, ["optional-grants"] = true, spelling = true }
     covered["added-source"] = true -- spec/run/tenants_spec.lua has the databases for it
     covered.arguments = true -- spec/model/decision_parameter_spec.lua has a database of 0.4.0
+    covered["failing-commands"], covered["past-events"], covered["step-payload"] = true, true, true -- stranded_spec.lua
     covered.inputs = true -- inputs_spec.lua changes a setting and another file
     covered["shared-table"] = true -- prefixes_spec.lua has two applications
     for _, case in ipairs(CASES) do

@@ -70,7 +70,7 @@ local TABLES = {
 
 -- An erasure does not search MOONTIDE_STATE. These modules write it, and store no data of events there.
 local STATE_WRITERS = "applied_types archived_replay closed_streams delivery_name dropped_source first_names "
-  .. "installation job_past job_roster job_routes lost_history manifest moves owner release renewed_ids "
+  .. "installation job_past job_roster job_routes lost_history lost_types manifest moves owner release renewed_ids "
   .. "running_hosts saga_restart source_store state_table tag_trigger unhandled"
 
 -- The ids of host/store/schema/names.h that differ from the table's name.

@@ -1,9 +1,9 @@
--- Finds an undeclared step that a saga still needs: one that awaits a reply or,
+-- Finds the undeclared steps that sagas still need: those that await a reply or,
 -- in a running saga, may need compensation. Only waiting sagas have a step
 -- deadline, so finished sagas are not read.
 -- ?1 saga type  ?2 declared steps  ?3 those with a compensation
--- Gives: saga id, step, state, for the first such saga; or no row.
-SELECT s.saga_id, s.step_name, s.state
+-- Gives: the first saga id, step, state and count, for each step and state.
+SELECT min(s.saga_id), s.step_name, s.state, count(*)
   FROM ${saga_deadlines_table} AS d
  CROSS JOIN LATERAL (
        SELECT p.*
@@ -20,5 +20,5 @@ SELECT s.saga_id, s.step_name, s.state
                           FROM ${saga_instances_table} AS i
                          WHERE i.id = s.instance_id
                            AND i.completed_at IS NULL)))
- ORDER BY s.saga_id, s.step_no, s.round
- LIMIT 1
+ GROUP BY s.step_name, s.state
+ ORDER BY min(s.saga_id), min(s.step_no), min(s.round)

@@ -2,13 +2,14 @@
 
 #include "app/archived_reads.h"
 #include "app/deploy/apply/align.h"
+#include "app/deploy/apply/step_suspension.h"
 #include "app/deploy/apply/undelivered_rekey.h"
 #include "app/deploy/facts/added_sources.h"
+#include "app/deploy/facts/removed_steps.h"
 #include "app/deploy/facts/runners.h"
 #include "app/deploy/facts/type_change.h"
 #include "app/rebuild/side_by_side.h"
 #include "engine/rows/checkpoint.h"
-#include "model/saga/saga_declared.h"
 
 static struct consumer_name name_of(const struct declaration *d)
 {
@@ -19,13 +20,15 @@ static struct consumer_name name_of(const struct declaration *d)
  * consumer while the declaration cannot run: during a side-by-side rebuild, or
  * while sagas need a step that the declaration lacks. The latter lets both
  * versions run, which two key functions must never do. */
-static enum status choose_version(struct application *app,
+static enum status choose_version(const struct claims *all,
                                   const struct claim *claim,
                                   const char **version, struct diag *diag)
 {
     const struct declaration *d = claim->declaration;
     const struct predecessor *former = &claim->former;
-    struct buffer missing = BUFFER_EMPTY;
+    struct application *app = all->deployment->app;
+    struct saga_declared steps = removed_steps_of(
+        app, d, removed_steps_are_suspended(&all->release, former, d));
     struct shadow shadow = shadow_step_of(app, d->name);
     bool waits = false;
     enum status status = STATUS_OK;
@@ -34,12 +37,11 @@ static enum status choose_version(struct application *app,
         status = shadow_read(&shadow, diag);
         waits = status == STATUS_OK && side_by_side_defers(&shadow, d);
     } else if (!predecessor_has_other_key(former, d)) {
-        status = saga_declared_inspect(app->db, app->catalog, d, &missing,
-                                       diag);
-        waits = missing.len > 0;
+        status = saga_declared_inspect(&steps, diag);
+        waits = steps.missing.len > 0;
     }
     *version = waits ? OWNER_ANY : d->version;
-    buffer_free(&missing);
+    saga_declared_free(&steps);
     shadow_free(&shadow);
     return status;
 }
@@ -59,7 +61,7 @@ static enum status lock(struct claims *all, struct claim *claim, bool *locked,
     if (status != STATUS_OK || owner->consumer_id[0] == '\0' ||
         strcmp(owner->version, d->version) == 0)
         return status;
-    status = choose_version(app, claim, &version, diag);
+    status = choose_version(all, claim, &version, diag);
     if (status != STATUS_OK || strcmp(owner->version, version) == 0)
         return status;
     memcpy(claim->version, version, strlen(version) + 1);
@@ -263,6 +265,8 @@ static enum status record_claim(struct claims *all, const struct claim *claim,
             diag);
     if (status == STATUS_OK)
         status = archived_reads_note(&all->state, d, diag);
+    if (status == STATUS_OK && !claim->uneven && d->nsteps > 0)
+        status = step_suspension_apply(all, claim, diag);
     if (status != STATUS_OK || claim->uneven)
         return status;
     return manifest_put(

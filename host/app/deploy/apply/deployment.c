@@ -2,6 +2,7 @@
 
 #include "app/deploy/apply/claim.h"
 #include "app/deploy/apply/handover_apply.h"
+#include "app/deploy/facts/lost_types.h"
 #include "app/deploy/plan/unhandled.h"
 #include "app/feature.h"
 #include "app/first_names.h"
@@ -73,8 +74,10 @@ enum status deployment_claim(const struct deployment *deployment,
     const struct declaration *list = script_declarations(script, &count);
     const struct declaration *aggregates = script_aggregates(script,
                                                              &naggregates);
-    enum status status = claims_begin(&claims, list, count, diag);
+    enum status status = lost_types_record(deployment->app, script, diag);
 
+    if (status == STATUS_OK)
+        status = claims_begin(&claims, list, count, diag);
     if (status == STATUS_OK)
         status = claims_lock_moves(&claims, &moves, diag);
     if (status == STATUS_OK && deployment->newest > 0 &&

@@ -1,15 +1,15 @@
 #include "app/deploy/facts/manifest.h"
 
+#include "app/deploy/facts/formats.h"
 #include "app/deploy/facts/scope.h"
 #include "base/hash.h"
 #include "base/json.h"
-#include "model/saga/saga_steps.h"
+#include "model/manifest_kind.h"
+#include "model/saga/saga_declared.h"
 #include "model/tags/tag_spelling.h"
 #include "script/value/sql_text.h"
 
 #include <stdio.h>
-
-#define KIND "manifest"
 
 static void add(struct manifest *manifest, struct arena *arena,
                 const char *name, const char *key, const char *value)
@@ -117,8 +117,8 @@ static void write_replies(struct text step, const struct text *types,
     }
 }
 
-static void add_replies(struct manifest *manifest, struct arena *arena,
-                        const struct declaration *d)
+static void add_steps(struct manifest *manifest, struct arena *arena,
+                      const struct declaration *d)
 {
     struct buffer list = BUFFER_EMPTY;
 
@@ -126,6 +126,9 @@ static void add_replies(struct manifest *manifest, struct arena *arena,
     for (size_t i = 0; i < d->nsteps; i++) {
         const struct saga_step_rule *r = &d->steps[i];
 
+        add(manifest, arena, d->name, saga_declared_key(r->name, arena),
+            r->compensated || r->pivot ? SAGA_DECLARED_REQUIRED
+                                       : SAGA_DECLARED_REMOVABLE);
         write_replies(r->name, r->forward.succeeds, r->forward.nsucceeds,
                       &list);
         write_replies(r->name, r->fails, r->nfails, &list);
@@ -209,7 +212,7 @@ struct manifest manifest_describe(const struct script *script,
         buffer_clear(&names);
         manifest_list_write(d->deadlines, d->ndeadlines, &names);
         add(&manifest, arena, d->name, MANIFEST_DEADLINES, names.data);
-        add_replies(&manifest, arena, d);
+        add_steps(&manifest, arena, d);
     }
     for (size_t i = 0; i < script_publishers(script)->noutboxes; i++) {
         const struct foreign_outbox *o = &script_publishers(script)
@@ -236,6 +239,7 @@ struct manifest manifest_describe(const struct script *script,
     add_files(&manifest, arena, script_event_types(script)->listeners,
               script_event_types(script)->nlisteners);
     add_spellings(&manifest, arena, script);
+    formats_describe(script, arena, &manifest);
     add_personal(&manifest, arena, script_event_types(script));
     return manifest;
 }
@@ -243,8 +247,8 @@ struct manifest manifest_describe(const struct script *script,
 enum status manifest_read(const struct state_table *state, struct arena *arena,
                           struct manifest *manifest, struct diag *diag)
 {
-    return state_table_list(state, KIND, NULL, arena, &manifest->entries,
-                            &manifest->count, diag);
+    return state_table_list(state, MANIFEST_KIND, NULL, arena,
+                            &manifest->entries, &manifest->count, diag);
 }
 
 enum status manifest_read_entry(const struct state_table *state,
@@ -252,7 +256,7 @@ enum status manifest_read_entry(const struct state_table *state,
                                 struct arena *arena, const char **value,
                                 struct diag *diag)
 {
-    return state_table_get(state, KIND, name, key, arena, value, diag);
+    return state_table_get(state, MANIFEST_KIND, name, key, arena, value, diag);
 }
 
 const char *manifest_get(const struct manifest *manifest, const char *name,
@@ -307,6 +311,6 @@ enum status manifest_put(const struct state_table *state,
 
     if (!state->writable || (was != NULL && strcmp(was, entry->value) == 0))
         return STATUS_OK;
-    return state_table_put(state, KIND, entry->name, entry->key, entry->value,
-                           diag);
+    return state_table_put(state, MANIFEST_KIND, entry->name, entry->key,
+                           entry->value, diag);
 }

@@ -4,11 +4,14 @@
 #include "app/deploy/plan/contracts.h"
 #include "app/deploy/plan/handover_finding.h"
 #include "app/deploy/plan/listener_tables.h"
+#include "app/deploy/plan/plan_aggregates.h"
 #include "app/deploy/plan/plan_consumer.h"
 #include "app/deploy/plan/plan_database.h"
 #include "app/deploy/plan/plan_first_names.h"
+#include "app/deploy/plan/plan_one_way.h"
 #include "app/deploy/plan/plan_prefixes.h"
 #include "app/deploy/plan/plan_projection.h"
+#include "app/deploy/plan/plan_sagas.h"
 #include "app/deploy/plan/plan_sources.h"
 #include "app/deploy/plan/plan_values.h"
 #include "app/deploy/plan/undeclared.h"
@@ -329,7 +332,7 @@ static const struct {
     {.run = undeclared_inspect},
     {.run = handover_inspect},
     {.run = plan_first_names},
-    {.run = undeclared_inspect_aggregates},
+    {.run = plan_aggregates},
     {.run = plan_sources},
     {.run = closing_inspect},
     {.features = FEATURE_BEFORE_ARCHIVES},
@@ -337,6 +340,8 @@ static const struct {
     {.features = FEATURE_BEFORE_CONTRACTS},
     {.run = contracts_inspect},
     {.run = plan_values},
+    {.run = plan_sagas},
+    {.run = plan_one_way},
     {.run = list_untried},
 };
 

@@ -150,7 +150,7 @@ static enum status inspect_saga(const struct subject *s, struct diag *diag)
     return saga_names_inspect(
         &(struct saga_names){s->plan, s->d->name, s->title, &s->stored,
                              previous_entry(s, MANIFEST_DEADLINES),
-                             previous_entry(s, MANIFEST_REPLIES)},
+                             previous_entry(s, MANIFEST_REPLIES), &s->former},
         diag);
 }
 

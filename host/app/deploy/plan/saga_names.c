@@ -1,8 +1,9 @@
 #include "app/deploy/plan/saga_names.h"
 
+#include "app/deploy/facts/formats.h"
+#include "app/deploy/facts/removed_steps.h"
 #include "app/deploy/plan/undeclared.h"
 #include "model/saga/saga_association_store.h"
-#include "model/saga/saga_declared.h"
 #include "model/saga/saga_table.h"
 #include "sql_statements.h"
 
@@ -10,24 +11,69 @@
 
 static enum status check_steps(const struct saga_names *s, struct diag *diag)
 {
-    struct application *app = s->plan->app;
-    struct buffer missing = BUFFER_EMPTY;
-    enum status status = saga_declared_inspect(app->db, app->catalog, s->stored,
-                                               &missing, diag);
+    struct plan *plan = s->plan;
+    struct saga_declared steps = removed_steps_of(
+        plan->app, s->stored,
+        removed_steps_are_suspended(&plan->release, s->former, s->stored));
+    enum status status = saga_declared_inspect(&steps, diag);
 
-    if (missing.len > 0)
-        plan_add(s->plan, CHANGE_STEP, s->name, "%s would stall: %s", s->title,
-                 missing.data);
-    buffer_free(&missing);
+    if (steps.missing.len > 0)
+        plan_add(plan, CHANGE_STEP, s->name, "%s would stall: %s", s->title,
+                 steps.missing.data);
+    else if (steps.suspends && steps.suspended.len > 0)
+        plan_add(plan, CHANGE_STRANDED, s->name, "%s: %s", s->title,
+                 steps.suspended.data);
+    saga_declared_free(&steps);
     return status;
 }
 
-static bool has_step(const struct declaration *d, struct text name)
+static bool accepts(const struct saga_names *s, const struct text *replies,
+                    size_t count, struct text type)
 {
-    for (size_t i = 0; i < d->nsteps; i++)
-        if (text_equal(d->steps[i].name, name))
+    for (size_t i = 0; i < count; i++)
+        if (text_equal(replies[i], type))
             return true;
+    return event_types_lead(script_event_types(s->plan->script), type, replies,
+                            count);
+}
+
+static bool loses_reply(const struct saga_names *s, struct text step,
+                        struct text type)
+{
+    for (size_t i = 0; i < s->stored->nsteps; i++) {
+        const struct saga_step_rule *r = &s->stored->steps[i];
+
+        if (text_equal(r->name, step))
+            return !accepts(s, r->forward.succeeds, r->forward.nsucceeds,
+                            type) &&
+                   !accepts(s, r->fails, r->nfails, type) &&
+                   !accepts(s, r->back.succeeds, r->back.nsucceeds, type);
+    }
     return false;
+}
+
+/* Without the list of confirmations, the reply may answer either message. */
+static enum status count_awaiting(const struct saga_names *s, struct text step,
+                                  struct text type, int64_t *awaiting,
+                                  struct diag *diag)
+{
+    struct plan *plan = s->plan;
+    const struct declaration without_steps = {.name = s->stored->name};
+    const struct formats back = formats_read(
+        &plan->previous, s->stored->name, FORMATS_CONFIRMATIONS, &plan->arena);
+    const bool confirms = formats_get(&back, type) != NULL;
+    struct saga_need *needs;
+    size_t count;
+    enum status status = saga_declared_needs(plan->app->db, plan->app->catalog,
+                                             &without_steps, &plan->arena,
+                                             &needs, &count, diag);
+
+    for (size_t i = 0; i < count; i++)
+        if (text_equal(needs[i].step, step) &&
+            ((needs[i].awaits_reply && !confirms) ||
+             (needs[i].awaits_confirmation && (confirms || !back.known))))
+            *awaiting += needs[i].count;
+    return status;
 }
 
 /* check_steps covers the replies of a removed step. */
@@ -40,13 +86,25 @@ static enum status check_replies(const struct saga_names *s, struct diag *diag)
     int64_t active = -1;
 
     for (size_t i = 0; status == STATUS_OK && i + 1 < count; i += 2) {
-        if (!has_step(s->stored, pairs[i]) ||
-            declaration_reads(s->stored, pairs[i + 1]))
+        int64_t awaiting = 0;
+
+        if (!loses_reply(s, pairs[i], pairs[i + 1]))
             continue;
         if (active < 0)
             status = undeclared_sagas(s->plan->app, CONSUMER_TYPE_SAGA,
                                       s->stored->name, &active, diag);
-        if (status == STATUS_OK && active > 0)
+        if (status == STATUS_OK)
+            status = count_awaiting(s, pairs[i], pairs[i + 1], &awaiting, diag);
+        if (status == STATUS_OK && awaiting > 0)
+            plan_add(s->plan, CHANGE_STRANDED, s->name,
+                     "%s: its step '" TEXT_FORMAT
+                     "' no longer accepts the reply '" TEXT_FORMAT
+                     "', which %" PRId64
+                     " %s; keep it listed until the replies have arrived, or "
+                     "drop them with `moontide reload --accept`",
+                     s->title, TEXT_ARGS(pairs[i]), TEXT_ARGS(pairs[i + 1]),
+                     awaiting, awaiting == 1 ? "saga awaits" : "sagas await");
+        else if (status == STATUS_OK && active > 0)
             plan_add(
                 s->plan, CHANGE_UNHANDLED, s->name,
                 "%s has %" PRId64 " in progress, and its step '" TEXT_FORMAT

@@ -13,6 +13,7 @@ struct saga_names {
     const struct declaration *stored; /* under the name of its instances */
     const char *deadlines; /* MANIFEST_DEADLINES of the owner, or NULL */
     const char *replies;   /* MANIFEST_REPLIES of the owner, or NULL */
+    const struct predecessor *former;
 };
 
 /** Adds a finding for each kind of lost name, in the plan's transaction. */

@@ -2,7 +2,6 @@
 
 #include "engine/rows/registry.h"
 #include "engine/rows/shadow.h"
-#include "model/aggregate/applied_types.h"
 #include "sql_statements.h"
 
 #include <inttypes.h>
@@ -114,50 +113,5 @@ enum status undeclared_inspect(struct plan *plan, struct diag *diag)
     }
     db_rollback(app->db);
     buffer_free(&remedy);
-    return status;
-}
-
-/* A type that an upcast step turns into others needs no `apply` function. */
-static bool is_applied(const struct plan *plan, const struct declaration *d,
-                       const char *type)
-{
-    const struct event_type *declared = event_types_find(
-        script_event_types(plan->script), text_of(type));
-
-    return declaration_reads(d, text_of(type)) ||
-           (declared != NULL && declared->ninto > 0);
-}
-
-enum status undeclared_inspect_aggregates(struct plan *plan, struct diag *diag)
-{
-    size_t count, nrows;
-    const struct declaration *list = script_aggregates(plan->script, &count);
-    struct state_row *rows;
-    enum status status = applied_types_read(&plan->state, &plan->arena, &rows,
-                                            &nrows, diag);
-
-    for (size_t r = 0; status == STATUS_OK && r < nrows; r++) {
-        const char *name = rows[r].name;
-        const struct declaration *d = list;
-
-        while (d < list + count && strcmp(d->name, name) != 0)
-            d++;
-        if (d < list + count && !is_applied(plan, d, rows[r].key))
-            plan_add(
-                plan, CHANGE_AGGREGATE, name,
-                "%s:%d: aggregate '%s' has lost its apply function for '%s', "
-                "so commands fail for each stream that has such an event; "
-                "restore it, or rename the type with an upcast step",
-                d->file, d->line, name, rows[r].key);
-        else if (d == list + count && !plan_has(plan, CHANGE_AGGREGATE, name) &&
-                 (plan->release.newest == 0 ||
-                  release_of_name(&plan->previous, name) ==
-                      plan->release.newest))
-            plan_add(plan, CHANGE_AGGREGATE, name,
-                     "aggregate '%s' is no longer declared; if it was renamed, "
-                     "restore the name, because its streams are stored under "
-                     "it, and a new name starts with none",
-                     name);
-    }
     return status;
 }

@@ -26,9 +26,4 @@ void undeclared_remedy(const char *type, const char *name, int64_t sagas,
 /** Adds a finding for each of them. */
 enum status undeclared_inspect(struct plan *plan, struct diag *diag) MUST_CHECK;
 
-/** Warns of aggregates and `apply` functions that the last deployment had. It
- * reads no events. */
-enum status undeclared_inspect_aggregates(struct plan *plan,
-                                          struct diag *diag) MUST_CHECK;
-
 #endif

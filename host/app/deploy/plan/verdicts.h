@@ -44,6 +44,11 @@ enum verdict {
     X(NO_MOVE, "cannot-move", REFUSE, ACCEPT)                                  \
     X(LIKELY_RENAME, "likely-rename", HALT, ACCEPT)                            \
     X(AGGREGATE, "aggregate", WARN, WARN)                                      \
+    X(STRANDED, "stranded", WARN, ACCEPT)                                      \
+    X(FAILING, "failing-commands", WARN, WARN)                                 \
+    X(ONE_WAY, "one-way", ALLOW, ALLOW)                                        \
+    X(PAST_EVENTS, "past-events", WARN, WARN)                                  \
+    X(STEP_PAYLOAD, "step-payload", WARN, WARN)                                \
     X(RETRACTIONS, "retractions", REFUSE, ACCEPT)                              \
     X(STEP, "step", HALT, ACCEPT)                                              \
     X(ASSOCIATION, "association", HALT, ACCEPT)                                \

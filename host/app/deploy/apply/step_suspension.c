@@ -1,0 +1,49 @@
+#include "app/deploy/apply/step_suspension.h"
+
+#include "app/deploy/facts/removed_steps.h"
+#include "model/saga/saga_flow.h"
+
+#define REASON                                                                 \
+    "held: a rollback may have passed the reply to this step; retry the "      \
+    "saga's dead letters first, and this deadline only if it remains"
+
+static const struct saga_step_rule *
+find_step(const struct declaration *d, const char *key, struct arena *arena)
+{
+    for (size_t i = 0; i < d->nsteps; i++)
+        if (strcmp(saga_declared_key(d->steps[i].name, arena), key) == 0)
+            return &d->steps[i];
+    return NULL;
+}
+
+enum status step_suspension_apply(struct claims *all, const struct claim *claim,
+                                  struct diag *diag)
+{
+    struct application *app = all->deployment->app;
+    const struct declaration *d = claim->declaration;
+    /* A stand-in passes no reply. */
+    const bool suspends = all->whole && removed_steps_are_suspended(
+                                            &all->release, &claim->former, d);
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < all->manifest.count; i++) {
+        const struct state_row *e = &all->manifest.entries[i];
+        const struct saga_step_rule *step;
+
+        if (strcmp(e->name, d->name) != 0)
+            continue;
+        step = find_step(d, e->key, &all->arena);
+        if (step == NULL && suspends &&
+            strcmp(e->value, SAGA_DECLARED_REMOVABLE) == 0)
+            status = manifest_put(
+                &all->state, &all->manifest,
+                &(struct state_row){e->name, e->key, SAGA_DECLARED_SUSPENDED},
+                diag);
+        /* The timeout of a retriable step only resends its command. */
+        else if (step != NULL && !step->retriable &&
+                 strcmp(e->value, SAGA_DECLARED_SUSPENDED) == 0)
+            status = saga_flow_stop_timeouts(app->db, app->catalog, d->name,
+                                             step->name, REASON, diag);
+    }
+    return status;
+}

@@ -1,0 +1,10 @@
+/*
+ * The kind of the manifest's rows in MOONTIDE_STATE. Only deployments write
+ * them (app/deploy/facts/manifest.h).
+ */
+#ifndef HOST_MODEL_MANIFEST_KIND_H
+#define HOST_MODEL_MANIFEST_KIND_H
+
+#define MANIFEST_KIND "manifest"
+
+#endif
