@@ -49,14 +49,14 @@ local HARMFUL = {
 describe("a key", function()
   local app
 
-  local function write(key_text, event_types) app:write("handlers/c.lua", SCRIPT:format(key_text, event_types or "")) end
+  local function write(key_text, types) app:write("handlers/c.lua", SCRIPT:format(key_text, types or "")) end
   local function deploy(...)
     app = application.new { database = dialect.sqlite(), config = "partitions = 4" }
     write(...)
     app:append { { type = "Paid", payload = '{"who":"Ann"}', revision = 0 } }
     app:ok("run", "--until-idle")
   end
-  local function rewind(partitions) app.db:execute("UPDATE CONSUMER_CHECKPOINTS SET position = 0 WHERE " .. partitions) end
+  local function rewind(which) app.db:execute("UPDATE CONSUMER_CHECKPOINTS SET position = 0 WHERE " .. which) end
 
   after_each(function() app:close() end)
 

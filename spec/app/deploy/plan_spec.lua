@@ -246,7 +246,8 @@ end
 describe("the manual's table of changes", function()
   it("has the verdicts of the code", function()
     local code = {}
-    for change, start, reload in read "host/app/deploy/plan/verdicts.h":gmatch 'X%([%u_]+, "([%w-]+)", (%u+), (%u+)%)' do
+    local header = read "host/app/deploy/plan/verdicts.h"
+    for change, start, reload in header:gmatch 'X%([%u_]+, "([%w-]+)", (%u+), (%u+)%)' do
       code[change] = { start = start:lower(), reload = reload:lower() }
     end
     assert.same(code, MANUAL)
