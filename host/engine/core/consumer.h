@@ -81,6 +81,7 @@ struct consumer_retries {
     int conflicts;     /* number of consecutive conflicts */
     struct consumer_drain drain;
     int64_t level_to; /* see consumer_is_levelling; set by start.c */
+    bool none_missed; /* missed.c has no dead letters to write */
 };
 
 /** The schedule of a saga's deadlines. Written by fire*.c and step.c. */

@@ -9,6 +9,7 @@
 #include "engine/rows/former.h"
 #include "engine/rows/hole.h"
 #include "engine/rows/lost_history.h"
+#include "engine/rows/missed_range.h"
 #include "engine/rows/owner.h"
 #include "engine/rows/renewed_ids.h"
 #include "engine/rows/undelivered.h"
@@ -507,13 +508,21 @@ static enum status note_state(struct operation *op, const char *source,
                                                         env->catalog,
                                                         env->names, op->name},
                                  NULL, diag);
-    if (!is_projection && (!gone || op->row.epoch == 0))
-        return STATUS_OK;
     status = state_table_open(&state, env->db, env->catalog, env->names, diag);
     if (status != STATUS_OK)
         return status;
-    return is_projection ? dropped_source_write(&state, &op->row, source, diag)
-                         : renewed_ids_clear(&state, &op->row, diag);
+    if (is_projection)
+        return dropped_source_write(&state, &op->row, source, diag);
+    for (size_t i = 0; status == STATUS_OK && i < op->nsources; i++) {
+        struct missed_ranges ranges = {&state, &op->row, op->sources[i].name,
+                                       .arena = &op->arena};
+
+        if (source == NULL || strcmp(source, ranges.source) == 0)
+            status = missed_ranges_clear(&ranges, diag);
+    }
+    return status == STATUS_OK && gone
+               ? renewed_ids_clear(&state, &op->row, diag)
+               : status;
 }
 
 /* Reports a read model topic that is still enabled but has no reader left. */

@@ -4,6 +4,7 @@
 #include "engine/operate/table_readers.h"
 #include "engine/rows/checkpoint.h"
 #include "engine/rows/hole.h"
+#include "engine/rows/missed_range.h"
 #include "engine/rows/renewed_ids.h"
 #include "sql_statements.h"
 #include "store/source/source.h"
@@ -305,6 +306,27 @@ static enum status renew_ids(struct operation *op, const struct seek *s,
                : status;
 }
 
+/* The ranges of all sources must follow to the next epoch. */
+static enum status cut_missed(struct operation *op, const struct seek *s,
+                              struct diag *diag)
+{
+    const struct operate_env *env = op->env;
+    struct state_table state;
+    enum status status = state_table_open(&state, env->db, env->catalog,
+                                          env->names, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < op->nsources; i++) {
+        const char *source = op->sources[i].name;
+        const bool moves = strcmp(source, s->order->source) == 0;
+        struct missed_ranges ranges = {&state, &op->row, source,
+                                       .arena = &op->arena};
+
+        status = missed_ranges_seek(
+            &ranges, moves ? s->order->position : MISSED_NO_END, diag);
+    }
+    return status;
+}
+
 /* An idle host may miss a short pause, but it notices a new epoch. */
 static enum status raise_epoch(struct operation *op, struct diag *diag)
 {
@@ -364,9 +386,10 @@ static enum status move(struct operation *op, void *arg, struct diag *diag)
         status = cut_holes(op, s, diag);
     if (status == STATUS_OK && r->new_ids)
         status = renew_ids(op, s, diag);
-    return status == STATUS_OK && (goes_back(s) || r->new_ids)
-               ? raise_epoch(op, diag)
-               : status;
+    if (status != STATUS_OK || !(goes_back(s) || r->new_ids))
+        return status;
+    status = cut_missed(op, s, diag);
+    return status == STATUS_OK ? raise_epoch(op, diag) : status;
 }
 
 enum status seek_run(const struct operate_env *env,

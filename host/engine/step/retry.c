@@ -17,6 +17,7 @@
 #include "engine/recovery/recovery_retry.h"
 #include "engine/rows/deadline.h"
 #include "engine/rows/failure_trace.h"
+#include "engine/step/missed.h"
 #include "store/source/source.h"
 #include "store/topic/previous_messages.h"
 
@@ -250,6 +251,8 @@ static enum status rows_to_units(struct consumer *c, struct batch *batch,
                              ? link_previous(c, batch, diag)
                              : STATUS_OK;
 
+    if (status == STATUS_OK)
+        status = missed_mark_rows(c, batch->rows, batch->count, diag);
     if (status != STATUS_OK)
         return status;
     c->batch.nunits = c->batch.nentries = c->batch.nskipping = 0;

@@ -2,12 +2,14 @@
 #include "app/declared_table.h"
 #include "app/deploy/apply/deploy_tables.h"
 #include "app/deploy/apply/renaming.h"
+#include "app/deploy/facts/dropped_types.h"
 #include "app/rebuild/projection_rename.h"
 #include "app/rebuild/rebuild_run.h"
 #include "base/memory.h"
 #include "engine/core/attempt_slot.h"
 #include "engine/core/declared.h"
 #include "engine/step/checkpoint_cache.h"
+#include "engine/step/missed.h"
 #include "engine/step/rebuild.h"
 #include "engine/step/start.h"
 #include "engine/step/step.h"
@@ -369,6 +371,10 @@ static enum status run_consumer(struct host *host, struct host_consumer *hosted,
     else
         status = step_consumer(consumer, &hosted->topic->watch.mark, worked,
                                diag);
+    if (status == STATUS_OK && missed_is_due(consumer))
+        status = missed_step(consumer,
+                             dropped_types_key(hosted->declared.declaration),
+                             worked, diag);
 
     if (status == STATUS_OK && *worked && host->lose_answer)
         return drop_answer(host, diag);

@@ -213,14 +213,14 @@ dialect.each(function(database)
       assert.matches("no longer handles 'B'.*some are waiting", run 'now("x", A)')
     end)
 
-    it("stays in status after a rollback has passed it, until a seek", function()
+    it("is repeated by a seek after a rollback has passed it", function()
       apply('now("x", A)', "A")
       apply('now("x", AB)', "B")
       append "B"
-      for _, release in ipairs { 'now("x", A)', 'now("x", AB)' } do
-        run(release)
-        assert.matches("passed events of type 'B'.*17 and 24.*`moontide seek x 16`", app:ok "status")
-      end
+      run 'now("x", A)'
+      assert.matches("passed events of type 'B'.*17 and 24", app:ok "status")
+      run 'now("x", AB)'
+      assert.equal(8, app:count "CONSUMER_UNDELIVERED_MESSAGES")
       app:ok("pause", "x")
       app:ok("seek", "x", "16")
       app:ok("resume", "x")

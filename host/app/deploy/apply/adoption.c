@@ -1,6 +1,7 @@
 #include "app/deploy/apply/adoption.h"
 
 #include "app/deploy/apply/claim.h"
+#include "app/deploy/apply/missed_record.h"
 #include "app/deploy/facts/runners.h"
 #include "app/deploy/facts/type_change.h"
 
@@ -126,6 +127,8 @@ static enum status adopt(const struct deployment *deployment,
         strcmp(claim->former.owner.version, seen->version) == 0 &&
         fits(&all, claim, abandoned)) {
         status = claims_take(&all, diag);
+        if (status == STATUS_OK)
+            status = missed_record_close(&all, NULL, diag);
         if (status == STATUS_OK)
             status = db_commit(db, NULL, diag);
         if (status == STATUS_OK)

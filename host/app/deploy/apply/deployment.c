@@ -2,8 +2,8 @@
 
 #include "app/deploy/apply/claim.h"
 #include "app/deploy/apply/handover_apply.h"
+#include "app/deploy/apply/missed_record.h"
 #include "app/deploy/facts/lost_types.h"
-#include "app/deploy/plan/unhandled.h"
 #include "app/feature.h"
 #include "app/first_names.h"
 #include "app/running_hosts.h"
@@ -95,11 +95,13 @@ enum status deployment_claim(const struct deployment *deployment,
                                script != deployment->app->script,
                                &claims.release, diag);
     if (status == STATUS_OK)
+        status = missed_record_open(&claims, &moves, diag);
+    if (status == STATUS_OK)
         status = claims_take(&claims, diag);
     if (status == STATUS_OK)
         status = handover_apply(&claims, &moves, diag);
     if (status == STATUS_OK)
-        status = unhandled_record(&moves, deployment->accept, diag);
+        status = missed_record_close(&claims, &moves, diag);
     if (status == STATUS_OK)
         status = applied_types_write(&claims.state, aggregates, naggregates,
                                      diag);

@@ -1,105 +1,118 @@
 #include "app/deploy/plan/unhandled.h"
 
+#include "app/deploy/facts/dropped_types.h"
 #include "app/deploy/facts/progress.h"
-#include "app/deploy/facts/type_change.h"
+#include "engine/rows/missed_range.h"
 
-#include <stdio.h>
-#include <stdlib.h>
+/* A range can grow without limit, so only `moontide plan` searches more than
+ * this many of its positions. */
+#define SEARCHED_POSITIONS 1000
 
-/* A row's name has the consumer's id, its epoch and the source, so a seek
- * backward outdates it. The key is the type, and the value "AFTER UPTO". */
-#define KIND "passed-type"
-#define OPEN INT64_MAX
-
-struct ranges {
-    struct progress progress;
-    char name[128];
-    struct state_row *rows;
-    size_t count;
-};
-
-static enum status read_ranges(const struct moves *m, const struct party *p,
-                               size_t source, struct ranges *r,
-                               struct diag *diag)
+/* Finds the first position up to `upto` that may hold a missed event. */
+static enum status find_first(const struct progress *s,
+                              const struct missed_range *r, int64_t upto,
+                              int64_t *first, struct diag *diag)
 {
-    enum status status;
+    struct progress left = *s;
+    int64_t unread = 0;
+    enum status status = progress_find(s, &r->type, 1, PROGRESS_ALL, r->after,
+                                       upto, first, diag);
 
-    *r = (struct ranges){.progress = {.app = m->app,
-                                      .d = declaration_source(p->d, source),
-                                      .own_key = p->former.own_key}};
-    if (!p->former.known || !progress_can_search(p->d->sources[source]))
-        return STATUS_OK;
-    (void)snprintf(r->name, sizeof(r->name), "%s %lld %s", p->row.id,
-                   (long long)p->row.epoch, p->d->sources[source]);
-    status = state_table_list(m->state, KIND, r->name, m->arena, &r->rows,
-                              &r->count, diag);
-    if (status != STATUS_OK ||
-        (r->count == 0 && strcmp(p->former.owner.version, p->d->version) == 0))
+    if (status != STATUS_OK || *first > upto || r->phase == MISSED_INEXACT ||
+        *first > checkpoints_highest(&r->left.at))
         return status;
-    return progress_read(&r->progress, p->row.id, m->arena, diag);
+    left.checkpoints = r->left.at;
+    left.own_key = r->left.key != MISSED_STREAM_KEY;
+    status = progress_find_unread(&left, r->type, upto, &unread, diag);
+    *first = unread > *first ? unread : *first;
+    return status;
 }
 
-/* Returns whether the range is open. It then ends at the highest checkpoint. */
-static bool range_of(const struct ranges *r, size_t i, int64_t *after,
-                     int64_t *upto)
+static void write_remedy(const struct declaration *d, bool exact, int64_t first,
+                         struct buffer *text)
 {
-    char *rest;
-
-    *after = strtoll(r->rows[i].value, &rest, 10);
-    *upto = strtoll(rest, NULL, 10);
-    if (*upto != OPEN)
-        return false;
-    *upto = checkpoints_highest(&r->progress.checkpoints);
-    return true;
-}
-
-static bool goes_back(const struct moves *m, const struct party *p)
-{
-    return p->former.ntypes > p->former.nread ||
-           (m->release.number > 0 && m->release.number < p->former.release);
-}
-
-static bool is_dropped(const struct moves *m, const struct party *p,
-                       struct text type)
-{
-    return !type_change_handles(p->d, type) &&
-           !moves_involve(m, p->d->name, type);
-}
-
-static enum status report_passed(struct plan *plan, const struct ranges *r,
-                                 const char *title, struct diag *diag)
-{
-    const struct declaration *d = r->progress.d;
-    struct buffer seek = BUFFER_EMPTY;
-    enum status status = STATUS_OK;
-
-    for (size_t i = 0; status == STATUS_OK && i < r->count; i++) {
-        const struct text type = text_of(r->rows[i].key);
-        int64_t after, upto, first;
-
-        (void)range_of(r, i, &after, &upto);
-        status = progress_find(&r->progress, &type, 1, PROGRESS_ALL, after,
-                               upto, &first, diag);
-        buffer_clear(&seek);
-        if (d->kind != DECLARATION_SAGA)
-            buffer_printf(
-                &seek,
-                ", or pause it, run `moontide seek %s %lld%s%s` and resume it, "
-                "which also repeats its other events since then",
-                d->name, (long long)first - 1,
-                d->nsources > 1 ? " --source " : "",
-                d->nsources > 1 ? d->source : "");
-        if (status == STATUS_OK && first <= upto)
-            plan_add(
-                plan, CHANGE_UNHANDLED, d->name,
-                "%s has passed events of type '%s' without a handler after a "
-                "rollback, between positions %lld and %lld of %s; "
-                "deploy the handler, and then write those events again%s; "
-                "deploying with `moontide reload --accept` ends this warning",
-                title, type.data, (long long)first, (long long)upto, d->source,
-                buffer_text(&seek).data);
+    if (exact) {
+        buffer_append_string(
+            text,
+            "they become dead letters when it runs with the handler again");
+        return;
     }
-    buffer_free(&seek);
+    buffer_append_string(
+        text, "deploy the handler, and then write those events again");
+    if (d->kind != DECLARATION_SAGA)
+        buffer_printf(
+            text,
+            ", or pause it, run `moontide seek %s %lld%s%s` and resume it, "
+            "which also repeats its other events since then",
+            d->name, (long long)first - 1, d->nsources > 1 ? " --source " : "",
+            d->nsources > 1 ? d->source : "");
+    buffer_append_string(
+        text, "; deploying with `moontide reload --accept` ends this warning");
+}
+
+static enum status report_range(struct plan *plan, const struct progress *s,
+                                const struct missed_range *r, const char *title,
+                                struct diag *diag)
+{
+    const int64_t upto = r->upto == MISSED_NO_END
+                             ? checkpoints_highest(&s->checkpoints)
+                             : r->upto;
+    const bool whole = (plan->occasion == PLAN_PREVIEW && !plan->for_status) ||
+                       upto - r->after <= SEARCHED_POSITIONS;
+    const int64_t searched = whole ? upto : r->after + SEARCHED_POSITIONS;
+    struct buffer remedy = BUFFER_EMPTY;
+    int64_t first;
+    enum status status = find_first(s, r, searched, &first, diag);
+
+    if (status != STATUS_OK || first > upto)
+        return status;
+    write_remedy(s->d, r->phase != MISSED_INEXACT, first, &remedy);
+    plan_add(plan, CHANGE_UNHANDLED, s->d->name,
+             "%s %s passed events of type '%s' without a handler after a "
+             "rollback, between positions %lld and %lld of %s%s; %s",
+             title,
+             first <= searched && progress_can_search(s->d->source) &&
+                     !missed_range_is_wildcard(r)
+                 ? "has"
+                 : "may have",
+             r->type.data, (long long)first, (long long)upto, s->d->source,
+             first > searched ? " (`moontide plan` searches for them)" : "",
+             remedy.data);
+    buffer_free(&remedy);
+    return STATUS_OK;
+}
+
+/* Reports the source's ranges. Sets *waiting if it has unread events of a
+ * dropped type. */
+static enum status inspect_source(struct plan *plan, const struct party *p,
+                                  size_t source, const char *title,
+                                  bool *waiting, struct diag *diag)
+{
+    const struct moves *m = &plan->moves;
+    struct progress s = {.app = m->app,
+                         .d = declaration_source(p->d, source),
+                         .own_key = p->former.own_key};
+    struct missed_ranges ranges = {m->state, &p->row, s.d->source,
+                                   .arena = m->arena};
+    enum status status = missed_ranges_read_all(&ranges, diag);
+
+    if (status == STATUS_OK && ranges.count > 0)
+        status = progress_read(&s, p->row.id, m->arena, diag);
+    for (size_t i = 0; status == STATUS_OK && i < ranges.count; i++)
+        status = report_range(plan, &s, &ranges.list[i], title, diag);
+    for (size_t t = 0; status == STATUS_OK && t < p->former.ntypes; t++) {
+        int64_t first = INT64_MAX;
+
+        if (!dropped_types_include(m, p, p->former.types[t]))
+            continue;
+        if (!s.subscribed)
+            status = progress_read(&s, p->row.id, m->arena, diag);
+        /* Without a host, the mark stays below the latest events. */
+        if (status == STATUS_OK)
+            status = progress_find_unread(&s, p->former.types[t], s.mark.end,
+                                          &first, diag);
+        *waiting |= first <= s.mark.end;
+    }
     return status;
 }
 
@@ -109,98 +122,33 @@ enum status unhandled_inspect(struct plan *plan, const struct declaration *d,
     const struct moves *m = &plan->moves;
     const struct party *p = NULL;
     struct text named = TEXT_NONE;
-    bool waiting = false, further = false;
+    size_t dropped = 0;
+    bool waiting = false;
     enum status status = STATUS_OK;
 
     for (size_t i = 0; i < m->nparties; i++)
         p = m->parties[i].d == d ? &m->parties[i] : p;
-    if (p == NULL)
+    if (p == NULL || !p->row.exists)
         return STATUS_OK;
-    for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++) {
-        struct ranges r;
-
-        status = read_ranges(m, p, i, &r, diag);
-        if (status == STATUS_OK)
-            status = report_passed(plan, &r, title, diag);
-        for (size_t t = 0; status == STATUS_OK && t < p->former.ntypes; t++) {
-            const struct text type = p->former.types[t];
-            /* Without a host, the mark stays below the latest events. */
-            const int64_t end = r.progress.mark.end;
-            int64_t first;
-
-            if (!is_dropped(m, p, type))
-                continue;
-            status = progress_find_unread(&r.progress, type, end, &first, diag);
-            waiting |= first <= end;
-            named = named.data == NULL ? type : named;
-            further |= !text_equal(named, type);
-        }
-    }
+    for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
+        status = inspect_source(plan, p, i, title, &waiting, diag);
+    for (size_t t = 0; t < p->former.ntypes; t++)
+        if (dropped_types_include(m, p, p->former.types[t]) && dropped++ == 0)
+            named = p->former.types[t];
     if (p->former.known && !predecessor_reads_same(&p->former, d))
         plan_add(plan, CHANGE_UNHANDLED, d->name,
                  "%s reads other sources or aggregates, so it no longer "
                  "handles the messages that only the former ones have",
                  title);
-    else if (named.data != NULL && (waiting || goes_back(m, p)))
+    else if (dropped > 0 && (waiting || dropped_types_by_rollback(m, p)))
         plan_add(plan, CHANGE_UNHANDLED, d->name,
                  "%s no longer handles '" TEXT_FORMAT
-                 "'%s, so it passes such events%s; deploying the handler again "
-                 "will not apply them",
-                 title, TEXT_ARGS(named), further ? " and further types" : "",
-                 waiting ? ", of which some are waiting" : "");
-    return status;
-}
-
-static enum status put(const struct moves *m, const struct ranges *r,
-                       const char *type, int64_t after, int64_t upto,
-                       struct diag *diag)
-{
-    char value[48];
-
-    (void)snprintf(value, sizeof(value), "%lld %lld", (long long)after,
-                   (long long)upto);
-    return state_table_put(m->state, KIND, r->name, type, value, diag);
-}
-
-static enum status record(const struct moves *m, const struct party *p,
-                          size_t source, bool accept, struct diag *diag)
-{
-    struct ranges r;
-    int64_t after, upto;
-    enum status status = read_ranges(m, p, source, &r, diag);
-
-    for (size_t i = 0; status == STATUS_OK && i < r.count; i++)
-        if (accept)
-            status = state_table_delete(m->state, KIND, r.name, r.rows[i].key,
-                                        diag);
-        else if (range_of(&r, i, &after, &upto) &&
-                 type_change_handles(p->d, text_of(r.rows[i].key)))
-            status = put(m, &r, r.rows[i].key, after, upto, diag);
-    for (size_t t = 0; status == STATUS_OK && t < p->former.ntypes; t++) {
-        const struct text type = p->former.types[t];
-
-        if (!r.progress.subscribed || !goes_back(m, p) ||
-            !is_dropped(m, p, type))
-            continue;
-        status = progress_find_unread(&r.progress, type, r.progress.mark.mark,
-                                      &after, diag);
-        if (status == STATUS_OK)
-            status = put(m, &r, type.data, after - 1, OPEN, diag);
-    }
-    return status;
-}
-
-enum status unhandled_record(const struct moves *m, bool accept,
-                             struct diag *diag)
-{
-    enum status status = STATUS_OK;
-
-    for (size_t i = 0; m->state->writable && i < m->nparties; i++) {
-        const struct party *p = &m->parties[i];
-
-        for (size_t s = 0;
-             status == STATUS_OK && p->d != NULL && s < p->d->nsources; s++)
-            status = record(m, p, s, accept, diag);
-    }
+                 "'%s, so it passes such events%s; %s",
+                 title, TEXT_ARGS(named),
+                 dropped > 1 ? " and further types" : "",
+                 waiting ? ", of which some are waiting" : "",
+                 dropped_types_by_rollback(m, p)
+                     ? "they become dead letters when the handler returns"
+                     : "deploying the handler again will not apply them");
     return status;
 }

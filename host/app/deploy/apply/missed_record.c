@@ -1,0 +1,321 @@
+#include "app/deploy/apply/missed_record.h"
+
+#include "app/deploy/facts/dropped_types.h"
+#include "app/deploy/facts/progress.h"
+#include "app/deploy/facts/type_change.h"
+#include "engine/rows/missed_range.h"
+#include "sql_statements.h"
+
+/* One consumer in one source. */
+struct reader {
+    struct claims *claims;
+    struct consumer_name name;
+    struct consumer_row row;
+    struct progress progress;
+    struct missed_ranges ranges;
+};
+
+/* `d` is a declaration of that source. */
+static enum status read_reader(struct claims *all, struct consumer_name name,
+                               const struct declaration *d, struct reader *r,
+                               struct diag *diag)
+{
+    struct application *app = all->deployment->app;
+    enum status status;
+
+    *r = (struct reader){
+        all, name, .progress = {.app = app, .d = d},
+        .ranges = {&all->state, &r->row, d->source, .arena = &all->arena}};
+    status = db_flush(app->db, NULL, diag);
+    if (status == STATUS_OK)
+        status = registry_read(app->db, app->catalog, &name, &r->row, diag);
+    if (status != STATUS_OK || !r->row.exists)
+        return status;
+    status = missed_ranges_read(&r->ranges, false, diag);
+    return status == STATUS_OK
+               ? progress_read(&r->progress, r->row.id, &all->arena, diag)
+               : status;
+}
+
+/* The other workers of a reloading host must not finish their batches. */
+static enum status fence(const struct reader *r, struct diag *diag)
+{
+    return deployment_fence(r->claims->deployment, &r->name, true, diag);
+}
+
+static void exclude(struct arena *arena, struct missed_range *range,
+                    struct text type)
+{
+    struct text *list;
+
+    if (!missed_range_is_wildcard(range) || text_equal(type, range->type) ||
+        !missed_range_covers(range, type))
+        return;
+    list = arena_alloc(arena, (range->nexcept + 1) * sizeof(*list));
+    for (size_t i = 0; i < range->nexcept; i++)
+        list[i] = range->except[i];
+    list[range->nexcept++] = type;
+    range->except = list;
+}
+
+static enum status end_as_warning(const struct reader *r,
+                                  struct missed_range *range, struct diag *diag)
+{
+    range->phase = MISSED_INEXACT;
+    range->upto = checkpoints_highest(&r->progress.checkpoints);
+    return missed_range_put(&r->ranges, range, diag);
+}
+
+/* --- opening -------------------------------------------------------------- */
+
+static enum status open_range(struct reader *r, const struct moves *m,
+                              const struct party *p, struct text type,
+                              struct diag *diag)
+{
+    struct missed_range range = {
+        .phase = MISSED_OPEN,
+        .type = type,
+        .after = checkpoints_lowest(&r->progress.checkpoints),
+        .upto = MISSED_NO_END,
+        .left = {dropped_types_former_key(&p->former),
+                 r->progress.checkpoints}};
+    enum status status;
+
+    for (size_t i = 0; i < r->ranges.count; i++)
+        if (r->ranges.list[i].phase == MISSED_OPEN &&
+            missed_range_covers(&r->ranges.list[i], type))
+            return STATUS_OK;
+    for (size_t i = 0; i < p->d->nstored; i++)
+        exclude(m->arena, &range, p->d->stored[i]);
+    for (size_t i = 0; i < p->former.ntypes; i++)
+        exclude(m->arena, &range, p->former.types[i]);
+    for (size_t i = 0; i < m->count; i++)
+        if (m->list[i].from == p)
+            exclude(m->arena, &range, m->list[i].type);
+    status = missed_range_put(&r->ranges, &range, diag);
+    return status == STATUS_OK ? fence(r, diag) : status;
+}
+
+/* Whether a handler may have run although the range is open. An earlier program
+ * can have deployed it, or another consumer has had the type. */
+static bool is_outdated(const struct moves *m, const struct party *p,
+                        const struct missed_range *range)
+{
+    for (size_t i = 0; i < m->count; i++)
+        if (m->list[i].to == p && m->list[i].earlier == NULL &&
+            text_equal(m->list[i].type, range->type))
+            return true;
+    return p->former.known ? dropped_types_was_read(&p->former, range->type)
+                           : strcmp(p->former.owner.version, OWNER_ANY) != 0;
+}
+
+static enum status open_source(struct reader *r, const struct moves *m,
+                               const struct party *p, bool changes,
+                               struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < r->ranges.count; i++) {
+        struct missed_range *range = &r->ranges.list[i];
+
+        if (range->phase == MISSED_INEXACT && r->claims->deployment->accept)
+            status = missed_range_delete(&r->ranges, range, diag);
+        else if (range->phase == MISSED_OPEN && changes &&
+                 is_outdated(m, p, range))
+            status = end_as_warning(r, range, diag);
+    }
+    if (!changes || !dropped_types_by_rollback(m, p))
+        return status;
+    for (size_t i = 0; status == STATUS_OK && i < p->former.ntypes; i++)
+        if (dropped_types_include(m, p, p->former.types[i]))
+            status = open_range(r, m, p, p->former.types[i], diag);
+    return status;
+}
+
+static bool changes_owner(const struct claim *claim)
+{
+    return claim->version[0] != '\0';
+}
+
+enum status missed_record_open(struct claims *all, const struct moves *m,
+                               struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; all->state.writable && i < m->nparties; i++) {
+        const struct party *p = &m->parties[i];
+        bool changes = false;
+
+        for (size_t c = 0; c < all->count; c++)
+            changes |= all->list[c].declaration == p->d &&
+                       changes_owner(&all->list[c]);
+        if (p->d == NULL || !(changes || all->deployment->accept))
+            continue;
+        for (size_t s = 0; status == STATUS_OK && s < p->d->nsources; s++) {
+            struct reader r;
+
+            status = read_reader(all, p->name, declaration_source(p->d, s), &r,
+                                 diag);
+            if (status == STATUS_OK && r.progress.subscribed)
+                status = open_source(&r, m, p, changes, diag);
+        }
+    }
+    return status;
+}
+
+/* --- closing -------------------------------------------------------------- */
+
+/* Stores the range as a closed one of the consumer that has the handler. */
+static enum status add_closed(const struct reader *to,
+                              struct missed_range range, struct diag *diag)
+{
+    const struct text special[] = {TEXT_LITERAL(MESSAGE_FORGOTTEN),
+                                   TEXT_LITERAL(MESSAGE_CLOSED)};
+    const struct declaration *d = to->progress.d;
+    struct application *app = to->progress.app;
+    const struct uuid uuid = uuid_v7(&app->ids, clock_now(&app->clock));
+    char id[UUID_TEXT_LEN + 1];
+    enum status status;
+
+    /* A stand-in also awaits deadlines, which are not events. */
+    if (d->nstored > 0 && !declaration_reads(d, range.type))
+        return STATUS_OK;
+    for (size_t i = 0; i < sizeof(special) / sizeof(*special); i++)
+        if (d->nstored > 0 && !declaration_reads(d, special[i]))
+            exclude(to->ranges.arena, &range, special[i]);
+    if (range.phase == MISSED_OPEN)
+        range.returned = (struct missed_edge){dropped_types_key(d),
+                                              to->progress.checkpoints};
+    if (range.upto > checkpoints_highest(&to->progress.checkpoints))
+        range.upto = checkpoints_highest(&to->progress.checkpoints);
+    uuid_format(&uuid, id);
+    range.id = id;
+    range.phase = MISSED_CLOSED;
+    status = missed_range_put(&to->ranges, &range, diag);
+    return status == STATUS_OK ? fence(to, diag) : status;
+}
+
+/* Takes the events of one type out of a range of `from`, and gives them to
+ * `to`, which may be the same consumer. */
+static enum status give(const struct reader *from, struct missed_range *range,
+                        struct text type, const struct reader *to,
+                        struct diag *diag)
+{
+    struct missed_range part = *range;
+    enum status status;
+
+    if (range->phase == MISSED_INEXACT || !missed_range_covers(range, type))
+        return STATUS_OK;
+    if (text_equal(type, range->type)) {
+        status = missed_range_delete(&from->ranges, range, diag);
+    } else {
+        part.type = type;
+        part.nexcept = 0;
+        exclude(from->ranges.arena, range, type);
+        status = missed_range_put(&from->ranges, range, diag);
+    }
+    return status == STATUS_OK ? add_closed(to, part, diag) : status;
+}
+
+static enum status close_range(const struct reader *r,
+                               const struct claim *claim,
+                               struct missed_range *range, struct diag *diag)
+{
+    const struct declaration *d = claim->declaration;
+    enum status status = STATUS_OK;
+
+    /* The former scripts keep the consumer, so the type has not left. */
+    if (claim->uneven)
+        return range->phase == MISSED_OPEN &&
+                       dropped_types_was_read(&claim->former, range->type)
+                   ? missed_range_delete(&r->ranges, range, diag)
+                   : STATUS_OK;
+    if (type_change_handles(d, range->type))
+        return range->phase == MISSED_OPEN
+                   ? give(r, range, range->type, r, diag)
+                   : end_as_warning(r, range, diag);
+    for (size_t i = 0; status == STATUS_OK && i < d->nstored; i++)
+        status = give(r, range, d->stored[i], r, diag);
+    return status;
+}
+
+static enum status close_source(struct claims *all, const struct claim *claim,
+                                size_t source, struct diag *diag)
+{
+    const struct declaration *d = claim->declaration;
+    struct reader r;
+    enum status status = read_reader(
+        all, (struct consumer_name){declaration_consumer_type(d), d->name},
+        declaration_source(d, source), &r, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < r.ranges.count; i++)
+        if (r.ranges.list[i].upto == MISSED_NO_END)
+            status = close_range(&r, claim, &r.ranges.list[i], diag);
+    return status;
+}
+
+/* A new consumer would choose its position later, but the range needs it. */
+static enum status begin_now(struct reader *to, const struct progress *giver,
+                             struct diag *diag)
+{
+    struct application *app = giver->app;
+    const int64_t passed = checkpoints_highest(&giver->checkpoints);
+    const int64_t now = giver->mark.mark > passed ? giver->mark.mark : passed;
+    enum status status = registry_subscribe(
+        app->db, app->catalog, &to->name, to->ranges.source,
+        app->settings->partitions, &app->ids, clock_now(&app->clock), &to->row,
+        diag);
+
+    if (status == STATUS_OK)
+        status = db_execute(
+            app->db, catalog_sql(app->catalog, SQL_CHECKPOINT_BEGIN),
+            (struct db_value[]){db_string(to->row.id),
+                                db_string(to->ranges.source), db_integer(now)},
+            3, NULL, diag);
+    return status == STATUS_OK ? progress_read(&to->progress, to->row.id,
+                                               to->ranges.arena, diag)
+                               : status;
+}
+
+/* The missed events of a type follow it to another consumer. */
+static enum status follow_move(struct claims *all, const struct move *move,
+                               size_t source, struct diag *diag)
+{
+    const struct declaration *d = declaration_source(move->to->d, source);
+    struct reader from, to;
+    enum status status = read_reader(all, move->from->name, d, &from, diag);
+
+    if (status == STATUS_OK)
+        status = missed_ranges_read(&from.ranges, true, diag);
+    if (status != STATUS_OK || from.ranges.count == 0)
+        return status;
+    status = read_reader(all, move->to->name, d, &to, diag);
+    /* A taker that is halted before its start has taken nothing yet. */
+    if (moves_is_held(&to.row))
+        return status;
+    if (status == STATUS_OK && d->starts_now)
+        status = begin_now(&to, &from.progress, diag);
+    for (size_t i = 0; status == STATUS_OK && i < from.ranges.count; i++)
+        status = give(&from, &from.ranges.list[i], move->type, &to, diag);
+    return status;
+}
+
+enum status missed_record_close(struct claims *all, const struct moves *m,
+                                struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    if (!all->state.writable)
+        return STATUS_OK;
+    for (const struct claim *c = all->list; c < all->list + all->count; c++)
+        for (size_t s = 0; status == STATUS_OK && s < c->declaration->nsources;
+             s++)
+            if (changes_owner(c) && !declaration_is_projection(c->declaration))
+                status = close_source(all, c, s, diag);
+    for (size_t i = 0; m != NULL && i < m->count; i++)
+        for (size_t s = 0;
+             status == STATUS_OK && s < m->list[i].to->d->nsources; s++)
+            if (!m->list[i].doubtful && m->list[i].from != m->list[i].to)
+                status = follow_move(all, &m->list[i], s, diag);
+    return status;
+}

@@ -1,0 +1,49 @@
+#include "app/deploy/facts/dropped_types.h"
+
+#include "app/deploy/facts/type_change.h"
+#include "base/hash.h"
+#include "engine/rows/missed_range.h"
+
+bool dropped_types_by_rollback(const struct moves *m, const struct party *p)
+{
+    return p->former.ntypes > p->former.nread ||
+           (m->release.number > 0 && m->release.number < p->former.release);
+}
+
+bool dropped_types_include(const struct moves *m, const struct party *p,
+                           struct text type)
+{
+    return !type_change_handles(p->d, type) &&
+           !moves_involve(m, p->d->name, type);
+}
+
+bool dropped_types_was_read(const struct predecessor *former, struct text type)
+{
+    struct predecessor reader = *former;
+
+    reader.ntypes = reader.nread;
+    return predecessor_takes(&reader, type);
+}
+
+static int64_t key_of(const char *version, const char *logic, const char *reach)
+{
+    const struct text text = {version, FINGERPRINT_VERSION_KEY};
+    const uint64_t hash = *logic != '\0' ? hash_fnv1a64(text_of(logic))
+                                         : hash_fnv1a64(text) ^
+                                               hash_fnv1a64(text_of(
+                                                   reach != NULL ? reach : ""));
+
+    return (int64_t)(hash >> 1) | 1; /* never MISSED_STREAM_KEY */
+}
+
+int64_t dropped_types_key(const struct declaration *d)
+{
+    return d->own_key ? key_of(d->version, d->key_logic, d->key_reach)
+                      : MISSED_STREAM_KEY;
+}
+
+int64_t dropped_types_former_key(const struct predecessor *p)
+{
+    return p->own_key ? key_of(p->owner.version, p->key_logic, p->key_reach)
+                      : MISSED_STREAM_KEY;
+}

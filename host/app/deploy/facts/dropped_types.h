@@ -1,0 +1,26 @@
+/*
+ * Dropped types -- the facts from which a deployment decides that a consumer
+ * misses events (engine/rows/missed_range.h).
+ */
+#ifndef HOST_APP_DEPLOY_FACTS_DROPPED_TYPES_H
+#define HOST_APP_DEPLOY_FACTS_DROPPED_TYPES_H
+
+#include "app/deploy/facts/moves.h"
+
+/** Whether the deployment is a rollback for this consumer. */
+bool dropped_types_by_rollback(const struct moves *moves,
+                               const struct party *party);
+
+/** Whether a declared consumer loses one of its predecessor's types, and no
+ * other consumer takes all its events. */
+bool dropped_types_include(const struct moves *moves, const struct party *party,
+                           struct text type);
+
+/** Whether the predecessor has a handler that receives the type. */
+bool dropped_types_was_read(const struct predecessor *former, struct text type);
+
+/** The `key` of a struct missed_edge. The predecessor must be known. */
+int64_t dropped_types_key(const struct declaration *declaration);
+int64_t dropped_types_former_key(const struct predecessor *former);
+
+#endif

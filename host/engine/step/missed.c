@@ -1,0 +1,352 @@
+#include "engine/step/missed.h"
+
+#include "base/hash.h"
+#include "engine/batch/entries.h"
+#include "engine/batch/page_units.h"
+#include "engine/batch/transaction.h"
+#include "engine/batch/units.h"
+#include "engine/core/attempt_slot.h"
+#include "engine/rows/missed_range.h"
+#include "sql_statements.h"
+#include "store/topic/events/archived_streams.h"
+#include "store/topic/previous_messages.h"
+
+#define CLASS "rollback"
+
+struct letters {
+    struct consumer *consumer;
+    int64_t key;
+    struct arena arena;
+    struct state_table state;
+    struct missed_ranges ranges;
+    struct missed_range *range;
+    struct event_filter filter;
+    struct event_page page;
+    const struct message *message;
+    struct undelivered_recorded *recorded;
+    size_t nrecorded;
+    struct failure certain, doubtful;
+};
+
+static bool reads(const struct consumer *c, struct text type)
+{
+    const struct event_filter *filter = &c->options.filter;
+
+    for (size_t i = 0; i < filter->ntypes; i++)
+        if (text_equal(filter->types[i], type))
+            return true;
+    return filter->ntypes == 0;
+}
+
+enum side { BEFORE, AFTER, UNKNOWN };
+
+/* The partition that another key function chose cannot be computed. */
+static enum side side_of(const struct letters *l,
+                         const struct missed_edge *edge, int partition)
+{
+    const int64_t position = l->message->position;
+
+    if (edge->key != l->key)
+        partition = edge->key == MISSED_STREAM_KEY ? l->message->partition : -1;
+    if (partition >= 0 && partition < edge->at.partitions)
+        return position > edge->at.position[partition] ? AFTER : BEFORE;
+    return position > checkpoints_highest(&edge->at)  ? AFTER
+           : position > checkpoints_lowest(&edge->at) ? UNKNOWN
+                                                      : BEFORE;
+}
+
+/* A crash can leave a row beyond its partition's checkpoint. */
+static bool has_row(const struct letters *l, struct text key, int partition)
+{
+    for (size_t i = 0; i < l->nrecorded; i++) {
+        const struct undelivered_recorded *row = &l->recorded[i];
+
+        if (row->position == l->message->position &&
+            row->partition == partition &&
+            (row->unresolved || key.data == NULL || text_equal(row->key, key)))
+            return true;
+    }
+    return false;
+}
+
+static void add_letter(struct letters *l, struct text key, int partition)
+{
+    const enum side left = side_of(l, &l->range->left, partition);
+    const enum side returned = side_of(l, &l->range->returned, partition);
+    const bool certain = left == AFTER && returned == BEFORE;
+
+    if (left == BEFORE || returned == AFTER || has_row(l, key, partition))
+        return;
+    entries_add(l->consumer,
+                &(struct undelivered_entry){
+                    .message = l->message,
+                    .key = key,
+                    .partition = partition,
+                    .status = UNDELIVERED_DEAD_LETTER,
+                    .failure_count = 1,
+                    .failure = certain ? &l->certain : &l->doubtful,
+                    .unresolved = key.data == NULL,
+                });
+}
+
+static void take_key(void *arg, struct text key)
+{
+    struct letters *l = arg;
+
+    add_letter(l, arena_copy(&l->arena, key),
+               hash_partition(key, l->consumer->env->partitions));
+}
+
+static enum status add_message(struct letters *l, struct message *m,
+                               struct diag *diag)
+{
+    struct consumer *c = l->consumer;
+    struct failure failure;
+    size_t linked;
+    enum status status = STATUS_OK;
+
+    l->message = m;
+    if (!c->options.own_key && !message_is_unplaced(m)) {
+        const struct text key = page_units_key(c, m);
+
+        if (key.data != NULL)
+            add_letter(l, key, m->partition);
+        return STATUS_OK;
+    }
+    if (c->options.filter.firsts)
+        status = first_events_link(&l->page.firsts, c->topic, c->env->db, m, 1,
+                                   &linked, diag);
+    if (status == STATUS_OK && c->options.filter.previous)
+        status = previous_messages_link_page(c->topic, c->env->db, m, 1,
+                                             &l->arena, diag);
+    if (status != STATUS_OK)
+        return status;
+    status = c->applier.ops->keys(c->applier.self, m, 1, take_key, l, &failure);
+    for (int p = 0; status == STATUS_FAILED && p < c->env->partitions; p++)
+        add_letter(l, TEXT_NONE, p);
+    return status == STATUS_OK || status == STATUS_FAILED
+               ? STATUS_OK
+               : diag_set(diag, status, "%s", failure.reason);
+}
+
+/* Other workers expect no new rows below their checkpoints, and would never
+ * notice an operator's retry. A fence makes them read their state again. */
+static enum status fence_others(const struct consumer *c, struct diag *diag)
+{
+    const struct text self = text_of(c->env->instance);
+    const struct db_value params[] = {
+        db_string(c->name.type), db_string(c->name.name), db_texts(&self, 1)};
+
+    return db_queue(c->env->db,
+                    catalog_sql(c->env->catalog, SQL_OWNERSHIP_FENCE), params,
+                    3, DB_ANY_ROWS, -1, diag);
+}
+
+/* Queues the page's letters, and removes their positions from the range. */
+static enum status write_page(struct letters *l, struct diag *diag)
+{
+    struct consumer *c = l->consumer;
+    const struct consumer_env *env = c->env;
+    enum status status = undelivered_recorded(
+        env->db, env->catalog, c->row.id, c->source, l->range->after,
+        l->page.through, &l->arena, &l->recorded, &l->nrecorded, diag);
+
+    c->batch.began = clock_monotonic();
+    units_set_slot(c, ATTEMPT_RETRY);
+    l->range->after = l->page.through;
+    for (size_t i = 0; status == STATUS_OK && i < l->page.count; i++) {
+        struct message *m = &l->page.messages[i];
+
+        if (missed_range_covers(l->range, m->type))
+            status = add_message(l, m, diag);
+        if (units_time_is_up(c)) {
+            l->range->after = m->position;
+            break;
+        }
+    }
+    if (status == STATUS_OK)
+        status = missed_range_put(&l->ranges, l->range, diag);
+    if (status == STATUS_OK && l->range->after >= l->range->upto)
+        status = fence_others(c, diag);
+    if (status != STATUS_OK)
+        return status;
+    return undelivered_record(env->db, env->names, c->row.id, c->source,
+                              c->batch.entries, c->batch.nentries, env->ids,
+                              clock_now(env->clock), &l->arena, diag);
+}
+
+/* After another rollback, a range waits: its events need the key function that
+ * comes with their handler. */
+static enum status find_range(struct letters *l, struct diag *diag)
+{
+    const struct consumer *c = l->consumer;
+    enum status status;
+
+    l->ranges = (struct missed_ranges){&l->state, &c->row, c->source,
+                                       .arena = &l->arena};
+    l->range = NULL;
+    status = missed_ranges_read(&l->ranges, true, diag);
+    for (size_t i = 0; l->range == NULL && i < l->ranges.count; i++)
+        if (reads(c, l->ranges.list[i].type))
+            l->range = &l->ranges.list[i];
+    return status;
+}
+
+static enum status read_page(struct letters *l, struct diag *diag)
+{
+    const struct consumer *c = l->consumer;
+    const struct event_range range = {l->range->after, l->range->upto,
+                                      c->env->batch, c->env->batch_bytes};
+
+    l->filter = (struct event_filter){
+        .types = &l->range->type,
+        .ntypes = !missed_range_is_wildcard(l->range),
+        .aggregates = c->options.filter.aggregates,
+        .naggregates = c->options.filter.naggregates};
+    return event_page_read(c->topic, c->env->db, &l->filter, &range, &l->page,
+                           diag);
+}
+
+static enum status report(struct letters *l, struct diag *diag)
+{
+    const struct consumer *c = l->consumer;
+    const struct log_about about = {.consumer = c->name.name,
+                                    .topic = c->source};
+    const int64_t began = checkpoints_lowest(&l->range->left.at);
+    struct archived_streams archived = {
+        .db = c->env->db, .catalog = c->env->catalog, .arena = &l->arena};
+    enum status status = STATUS_OK;
+
+    if (c->batch.nentries > 0)
+        log_write(c->env->log, LOG_WARN, &about,
+                  "the events of type '%s' that it missed during a rollback "
+                  "are now dead letters; apply them with `moontide "
+                  "dead-letters retry --consumer %s`",
+                  l->range->type.data, c->name.name);
+    if (l->range->after < l->range->upto)
+        return STATUS_OK;
+    if (strcmp(c->source, TOPIC_EVENT_STORE) == 0)
+        status = archived_streams_read(&archived, diag);
+    if (l->page.start > began ||
+        (archived.through > began &&
+         archived_streams_match(&archived, &l->filter, NULL)))
+        log_write(c->env->log, LOG_WARN, &about,
+                  "had no handler for '%s' between positions %lld and %lld; "
+                  "events that were archived or purged there have no dead "
+                  "letters",
+                  l->range->type.data, (long long)began + 1,
+                  (long long)l->range->upto);
+    return status;
+}
+
+static enum status write_batch(struct letters *l, struct diag *diag)
+{
+    struct consumer *c = l->consumer;
+    const struct missed_range seen = *l->range;
+    struct checkpoint_lock lock = {.epoch = 0};
+    bool run = false;
+    enum status status = read_page(l, diag);
+
+    if (status == STATUS_OK)
+        status = transaction_begin(c, &run, &lock, diag);
+    if (status != STATUS_OK || !run)
+        return status;
+    /* The commit of a lost connection may have ended during the lock wait. */
+    status = find_range(l, diag);
+    if (status == STATUS_OK &&
+        (l->range == NULL || strcmp(l->range->id, seen.id) != 0 ||
+         l->range->after != seen.after))
+        status = diag_set(diag, STATUS_FENCED,
+                          "another process has written the dead letters");
+    c->batch.nentries = 0;
+    if (status == STATUS_OK)
+        status = write_page(l, diag);
+    if (status == STATUS_OK)
+        status = transaction_commit(c, true, diag);
+    db_rollback(c->env->db);
+    c->retries.any |= c->batch.nentries > 0;
+    if (status == STATUS_OK)
+        status = report(l, diag);
+    c->batch.nentries = 0;
+    return status;
+}
+
+bool missed_is_due(const struct consumer *c)
+{
+    return !c->retries.none_missed && consumer_runs(c) &&
+           !c->declaration.unchecked && c->leases.count > 0 &&
+           leases_hold(&c->leases, 0) &&
+           strcmp(c->name.type, CONSUMER_TYPE_PROJECTION) != 0;
+}
+
+enum status missed_step(struct consumer *c, int64_t key, bool *worked,
+                        struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    struct letters l = {.consumer = c, .key = key};
+    enum status status = state_table_open(&l.state, env->db, env->catalog,
+                                          env->names, diag);
+
+    failure_set(&l.certain, true, CLASS,
+                "the event was passed while a rollback had removed its "
+                "handler; retry it to apply it out of order");
+    failure_set(&l.doubtful, true, CLASS,
+                "the event may have been passed while a rollback had removed "
+                "its handler; the key function has changed since, so check "
+                "for its effect before you retry it");
+    if (status == STATUS_OK && l.state.writable)
+        status = find_range(&l, diag);
+    c->retries.none_missed = status == STATUS_OK && l.range == NULL;
+    if (l.range != NULL) {
+        status = write_batch(&l, diag);
+        *worked |= status == STATUS_OK;
+    }
+    event_page_free(&l.page);
+    arena_free(&l.arena);
+    return status;
+}
+
+static bool is_absent(const struct missed_ranges *ranges, struct text type)
+{
+    for (size_t i = 0; i < ranges->count; i++)
+        if (ranges->list[i].phase == MISSED_OPEN &&
+            missed_range_covers(&ranges->list[i], type))
+            return true;
+    return false;
+}
+
+static bool lacks_handler(const struct consumer *c,
+                          const struct undelivered_row *row)
+{
+    return row->has_copy && row->damage == NULL && !reads(c, row->message.type);
+}
+
+enum status missed_mark_rows(struct consumer *c, struct undelivered_row *rows,
+                             size_t count, struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    struct state_table state;
+    struct missed_ranges ranges = {&state, &c->row, c->source,
+                                   .arena = &c->arena};
+    struct failure *failure;
+    size_t i = 0;
+    enum status status;
+
+    while (i < count && !lacks_handler(c, &rows[i]))
+        i++;
+    if (i == count)
+        return STATUS_OK;
+    failure = arena_alloc(&c->arena, sizeof(*failure));
+    failure_set(failure, true, CLASS,
+                "a rollback has removed the event's handler; deploy the "
+                "handler again, and then retry the event");
+    failure->dead_letter = true;
+    status = state_table_open(&state, env->db, env->catalog, env->names, diag);
+    if (status == STATUS_OK)
+        status = missed_ranges_read(&ranges, false, diag);
+    for (; i < count; i++)
+        if (lacks_handler(c, &rows[i]) &&
+            is_absent(&ranges, rows[i].message.type))
+            rows[i].damage = failure;
+    return status;
+}
