@@ -243,9 +243,10 @@ bool result_use_is_dropped(struct handler_code *code, lua_State *L, int level)
         lua_getinfo(L, "n", &callee) == 0)
         return false;
     buffer_clear(&code->scratch);
-    buffer_printf(&code->scratch, "%s() %d %s",
-                  callee.name != NULL ? callee.name : "", caller.currentline,
-                  caller.source);
+    buffer_append(&code->scratch, caller.source, strlen(caller.source) + 1);
+    buffer_append(&code->scratch, &caller.currentline, sizeof(int));
+    if (callee.name != NULL)
+        buffer_append_string(&code->scratch, callee.name);
     site = buffer_text(&code->scratch);
     known = map_get(&code->tested_sites, site);
     if (known != MAP_ABSENT)
