@@ -140,7 +140,7 @@ dialect.each(function(database)
     it("survive reload --accept #wide", function()
       app:configure "partitions = 4, reload = { watch = false }"
       roll_back(OLD, NEW)
-      local host = await.running(app, "run")
+      local host = await.running(app, "run", "--workers", database.one_writer and "1" or "2")
       for _, release in ipairs { 'listener "AC"', NEW } do
         write(release)
         app:ok("reload", "--accept")
@@ -233,6 +233,35 @@ dialect.each(function(database)
         assert_recovered(8, 1, case[3])
       end)
     end
+
+    it("stay a warning if another listener takes only some aggregates", function()
+      roll_back(OLD, NEW)
+      run 'listener "A", listener("B", { aggregates = { "other" } }, "y")'
+      assert.equal(0, app:count(LETTERS))
+      assert.matches("listener 'x' has passed events of type 'B'", app:ok "status")
+    end)
+
+    it("reach their sagas through an association", function()
+      local form = [[m.saga "x" { id = function(e) return "s" .. e.key end, start = "now", starts = { "A" },
+        associations = { stream = { value = function(e) return e.key end, events = { "C", %s } } },
+        on = each(%q, function(s, e, ctx) s:associate("stream", e.key) note(e, ctx) end) }]]
+      local old, new = form:format("", "AC"), form:format('"B"', "ABC")
+      run(old, new)
+      append "ABC"
+      run(old, new)
+      append "C"
+      run(new)
+      assert_recovered(8)
+    end)
+
+    it("include one that had halted the consumer", function()
+      local broken = 'm.listener "x" { start = "now", on_error = "halt", on = { A = note, B = error } }'
+      run(OLD, broken)
+      append "BA"
+      app:expect(1, "run", "--until-idle")
+      run(OLD, NEW)
+      assert_recovered(8)
+    end)
 
     it("have letters that state the doubt if another key function chose the partitions", function()
       local form = 'listener("%s", { key = %s })'

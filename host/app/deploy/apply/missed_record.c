@@ -277,9 +277,19 @@ static enum status begin_now(struct reader *to, const struct progress *giver,
                                : status;
 }
 
-/* The missed events of a type follow it to another consumer. */
-static enum status follow_move(struct claims *all, const struct move *move,
-                               size_t source, struct diag *diag)
+static bool is_partial(const struct moves *m, const struct move *move,
+                       const char *source)
+{
+    return !aggregate_set_is_empty(
+        aggregate_set_minus(scope_aggregates(&move->from->former.scope, source),
+                            moves_aggregates(m, move, source), m->arena));
+}
+
+/* The missed events of a type follow it to another consumer. Those of the
+ * aggregates that it does not take remain as a warning. */
+static enum status follow_move(struct claims *all, const struct moves *m,
+                               const struct move *move, size_t source,
+                               struct diag *diag)
 {
     const struct declaration *d = declaration_source(move->to->d, source);
     struct reader from, to;
@@ -295,8 +305,17 @@ static enum status follow_move(struct claims *all, const struct move *move,
         return status;
     if (status == STATUS_OK && d->starts_now)
         status = begin_now(&to, &from.progress, diag);
-    for (size_t i = 0; status == STATUS_OK && i < from.ranges.count; i++)
+    for (size_t i = 0; status == STATUS_OK && i < from.ranges.count; i++) {
+        struct missed_range rest = from.ranges.list[i];
+
+        if (rest.phase == MISSED_INEXACT ||
+            !missed_range_covers(&rest, move->type))
+            continue;
+        rest.type = text_of(arena_string(m->arena, move->type));
         status = give(&from, &from.ranges.list[i], move->type, &to, diag);
+        if (status == STATUS_OK && is_partial(m, move, d->source))
+            status = end_as_warning(&from, &rest, diag);
+    }
     return status;
 }
 
@@ -316,6 +335,6 @@ enum status missed_record_close(struct claims *all, const struct moves *m,
         for (size_t s = 0;
              status == STATUS_OK && s < m->list[i].to->d->nsources; s++)
             if (!m->list[i].doubtful && m->list[i].from != m->list[i].to)
-                status = follow_move(all, &m->list[i], s, diag);
+                status = follow_move(all, m, &m->list[i], s, diag);
     return status;
 }
