@@ -113,7 +113,8 @@ dialect.each(function(database)
         rig.host:advance "3h"
         rig:run()
         assert.same({ "greet", "greet" }, { awaits "O-1", awaits "O-2" })
-        tell("O-1", "greet.Done")
+        rig.host:retry { consumer = "order" }
+        rig:run()
         rig.host:call("deadlines.retry", { type = "order" })
         rig:run()
         assert.same({ "pay", nil, "" }, { awaits "O-1", awaits "O-2", problems() })

@@ -49,6 +49,15 @@ function actions.reply()
   end
 end
 
+--- The replies that the old scripts have passed are dead letters once the step is back.
+function actions.retry()
+  if steps == OLD then return end
+  kit.host:retry { consumer = "order" }
+  for _, order in ipairs(orders) do
+    if order.passed and order.awaits == "greet" then continue(order) end
+  end
+end
+
 function actions.confirm()
   for _, order in ipairs(orders) do
     if order.awaits and kit.maybe(true, 0.3) then
