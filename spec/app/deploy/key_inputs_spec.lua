@@ -66,7 +66,10 @@ describe("a key", function()
         deploy(case[1], case[3])
         rewind "partition_no = 0"
         write(case[1], case[2])
-        assert.matches(cases == HARMLESS and "^code [^\n]*\n$" or "\nuneven ", app:moontide("plan").out)
+        local plan = app:expect(cases == HARMLESS and 0 or 3, "plan").out
+        for _, change in ipairs { "key%-code ", "uneven " } do
+          assert.equal(cases == HARMFUL, plan:find(change) ~= nil, plan)
+        end
         if cases == HARMLESS then app:ok("run", "--until-idle") end
       end)
     end
