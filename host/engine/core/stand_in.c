@@ -18,11 +18,11 @@ enum status stand_in_load(struct consumer *c, const struct owner *owner,
     struct state_table state;
     enum status status;
 
-    if (s->stopped && owner_is_stand_in(owner))
+    if (s->stopped && owner->is_stand_in)
         return stand_in_stop(c, diag);
     arena_free(&s->arena);
     *s = (struct consumer_stand_in){.arena = ARENA_EMPTY};
-    if (!owner_is_stand_in(owner))
+    if (!owner->is_stand_in)
         return STATUS_OK;
     status = state_table_open(&state, c->env->db, c->env->catalog,
                               c->env->names, diag);

@@ -10,8 +10,63 @@
  * least every 4 seconds. */
 #define AWAITED_US (15 * CLOCK_SECOND)
 
-#define STAND_IN     '?'
 #define AWAITED_KIND "awaited-type"
+
+/* The marks in the stored text. No version has them, so a program that does not
+ * know a mark takes the owner for another declaration, and does not run. */
+#define ANY      "*" /* in place of the version */
+#define HELD     "!" /* after the version's prefix */
+#define RETIRED  "~" /* at the end */
+#define STAND_IN '?' /* replaces the character at STAND_IN_AT */
+
+#define STAND_IN_AT FINGERPRINT_VERSION_KEY
+
+void owner_decode(struct text stored, struct owner *owner)
+{
+    char *text = memset(owner->version, 0, sizeof(owner->version));
+
+    memcpy(text, stored.data, stored.len);
+    if (strstr(text, RETIRED) != NULL)
+        owner->role = OWNER_RETIRED;
+    else if (strstr(text, HELD) != NULL)
+        owner->role = OWNER_HELD;
+    else if (strcmp(text, ANY) == 0)
+        owner->role = OWNER_ANY;
+    else
+        owner->role = stored.len > 0 ? OWNER_DEPLOYED : OWNER_NONE;
+    owner->is_stand_in = text[STAND_IN_AT] == STAND_IN;
+    text[strcspn(text, ANY HELD RETIRED)] = '\0';
+}
+
+void owner_encode(const struct owner *owner, char stored[DIGEST_LEN + 1])
+{
+    static const struct {
+        size_t kept; /* characters of the version */
+        const char *mark;
+    } forms[] = {
+        [OWNER_NONE] = {0, ""},
+        [OWNER_ANY] = {0, ANY},
+        [OWNER_DEPLOYED] = {DIGEST_LEN, ""},
+        [OWNER_HELD] = {FINGERPRINT_VERSION_PREFIX, HELD},
+        [OWNER_RETIRED] = {DIGEST_LEN - 1, RETIRED},
+    };
+    const size_t len = strnlen(owner->version, forms[owner->role].kept);
+    const char *mark = forms[owner->role].mark;
+
+    memcpy(stored, owner->version, len);
+    memcpy(stored + len, mark, strlen(mark) + 1);
+    if (owner->is_stand_in && len > STAND_IN_AT)
+        stored[STAND_IN_AT] = STAND_IN;
+}
+
+struct owner owner_deployed(const char *consumer_id, const char *version)
+{
+    struct owner owner = {.role = OWNER_DEPLOYED};
+
+    memcpy(owner.consumer_id, consumer_id, strnlen(consumer_id, UUID_TEXT_LEN));
+    memcpy(owner.version, version, strnlen(version, DIGEST_LEN));
+    return owner;
+}
 
 static enum status take_owner(void *arg, struct db_rows *row, struct diag *diag)
 {
@@ -27,7 +82,7 @@ static enum status take_owner(void *arg, struct db_rows *row, struct diag *diag)
             "' has an invalid id or an invalid row in SCRIPT_VERSIONS",
             TEXT_ARGS(id));
     memcpy(owner->consumer_id, id.data, id.len);
-    memcpy(owner->version, version.data, version.len);
+    owner_decode(version, owner);
     return STATUS_OK;
 }
 
@@ -38,43 +93,55 @@ enum status owner_read(struct db *db, const struct catalog *catalog,
     const struct db_value params[] = {db_string(name->type),
                                       db_string(name->name)};
 
-    *owner = (struct owner){.version = ""};
+    *owner = (struct owner){.role = OWNER_NONE};
     return db_rows_each(db, catalog_sql(catalog, SQL_OWNER_READ), params, 2,
                         take_owner, owner, diag);
 }
 
+bool owner_equal(const struct owner *a, const struct owner *b)
+{
+    char first[DIGEST_LEN + 1], second[DIGEST_LEN + 1];
+
+    owner_encode(a, first);
+    owner_encode(b, second);
+    return strcmp(first, second) == 0;
+}
+
+bool owner_is(const struct owner *owner, const char *version)
+{
+    return owner->role == OWNER_DEPLOYED && !owner->is_stand_in &&
+           strcmp(owner->version, version) == 0;
+}
+
 bool owner_allows(const struct owner *owner, const char *version)
 {
-    if (strcmp(owner->version, OWNER_ANY) == 0)
-        return true;
+    return owner->role != OWNER_HELD && owner->role != OWNER_RETIRED &&
+           owner_matches(owner, version);
+}
+
+bool owner_matches(const struct owner *owner, const char *version)
+{
     for (size_t i = 0; owner->version[i] != '\0'; i++)
-        if (version[i] == '\0' ||
-            (owner->version[i] != version[i] && owner->version[i] != STAND_IN))
+        if (version[i] == '\0' || (owner->version[i] != version[i] &&
+                                   !(owner->is_stand_in && i == STAND_IN_AT)))
             return false;
     return true;
 }
 
-void owner_mark_stand_in(char version[DIGEST_LEN + 1])
+bool owner_is_known(const struct owner *owner)
 {
-    version[FINGERPRINT_VERSION_KEY] = STAND_IN;
+    return strlen(owner->version) >= FINGERPRINT_VERSION_PREFIX;
 }
 
-bool owner_is_stand_in(const struct owner *owner)
+bool owner_has_key_of(const struct owner *owner, const char *version)
 {
-    return strchr(owner->version, STAND_IN) != NULL;
+    return strncmp(owner->version, version, FINGERPRINT_VERSION_KEY) == 0;
 }
 
-void owner_mark_retired(char version[DIGEST_LEN + 1])
+bool owner_has_declaration_of(const struct owner *owner, const char *version)
 {
-    const size_t len = strcspn(version, OWNER_RETIRED);
-
-    memcpy(version + len - (len == DIGEST_LEN), OWNER_RETIRED,
-           sizeof(OWNER_RETIRED));
-}
-
-bool owner_is_retired(const struct owner *owner)
-{
-    return strstr(owner->version, OWNER_RETIRED) != NULL;
+    return !owner->is_stand_in &&
+           strncmp(owner->version, version, FINGERPRINT_VERSION_PREFIX) == 0;
 }
 
 enum status owner_awaited_read(const struct state_table *state,
@@ -86,7 +153,7 @@ enum status owner_awaited_read(const struct state_table *state,
     enum status status = STATUS_OK;
 
     *awaited = (struct owner_awaited){.count = 0};
-    if (owner_is_stand_in(owner))
+    if (owner->is_stand_in)
         status = state_table_list(state, AWAITED_KIND, owner->consumer_id,
                                   arena, &rows, &awaited->count, diag);
     awaited->types = types = arena_alloc(arena,
@@ -115,14 +182,26 @@ enum status owner_awaited_write(const struct state_table *state,
 }
 
 enum status owner_write(struct db *db, const struct catalog *catalog,
-                        const char *consumer_id, const char *version,
-                        bool replace, struct diag *diag)
+                        const struct owner *owner, bool replace,
+                        struct diag *diag)
 {
-    const struct db_value params[] = {db_string(consumer_id),
-                                      db_string(version), db_boolean(replace)};
+    char stored[DIGEST_LEN + 1];
 
-    return db_queue(db, catalog_sql(catalog, SQL_OWNER_WRITE), params, 3,
-                    DB_ANY_ROWS, -1, diag);
+    owner_encode(owner, stored);
+    return db_queue(db, catalog_sql(catalog, SQL_OWNER_WRITE),
+                    (const struct db_value[]){db_string(owner->consumer_id),
+                                              db_string(stored),
+                                              db_boolean(replace)},
+                    3, DB_ANY_ROWS, -1, diag);
+}
+
+enum status owner_deploy(struct db *db, const struct catalog *catalog,
+                         const char *consumer_id, const char *version,
+                         bool replace, struct diag *diag)
+{
+    const struct owner owner = owner_deployed(consumer_id, version);
+
+    return owner_write(db, catalog, &owner, replace, diag);
 }
 
 enum status owner_forget(struct db *db, const struct catalog *catalog,

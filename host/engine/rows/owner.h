@@ -20,36 +20,56 @@
 #include "engine/rows/registry.h"
 #include "store/schema/state_table.h"
 
-/** The version that lets any declaration run the consumer. */
-#define OWNER_ANY "*"
+/** docs/internals/internals.md draws the transitions. */
+enum owner_role {
+    OWNER_NONE,     /* nothing is stored, so any declaration may run */
+    OWNER_ANY,      /* the deployed declaration cannot run yet, so any may */
+    OWNER_DEPLOYED, /* only `version` may run */
+    OWNER_HELD,     /* none may run, because its key is being changed */
+    OWNER_RETIRED,  /* it was removed, and another consumer took its types */
+};
 
 struct owner {
     /* Empty if the consumer is not registered. */
     char consumer_id[UUID_TEXT_LEN + 1];
-    char version[DIGEST_LEN + 1]; /* empty if no owner is stored */
+    enum owner_role role;
+    bool is_stand_in; /* it has awaited types */
+    /* Only a part may be known, so compare it with the functions below. */
+    char version[DIGEST_LEN + 1];
 };
+
+/** An owner with the role OWNER_DEPLOYED. */
+struct owner owner_deployed(const char *consumer_id, const char *version);
 
 enum status owner_read(struct db *db, const struct catalog *catalog,
                        const struct consumer_name *name, struct owner *owner,
                        struct diag *diag) MUST_CHECK;
 
-/** Whether a declaration with this version may run the consumer. The stored
- * version may be only a prefix, which allows any code. */
+/** Convert from and to the stored text, which has at most DIGEST_LEN bytes. */
+void owner_decode(struct text stored, struct owner *owner);
+void owner_encode(const struct owner *owner, char stored[DIGEST_LEN + 1]);
+
+/** Whether both would be stored as the same text. */
+bool owner_equal(const struct owner *a, const struct owner *b);
+
+/** Whether exactly this version is deployed, and is no stand-in. */
+bool owner_is(const struct owner *owner, const char *version);
+
+/** Whether a declaration with this version may run the consumer. */
 bool owner_allows(const struct owner *owner, const char *version);
 
-/** Marks the version as that of a stand-in. Programs before 0.5.0 then take it
- * for another declaration, and do not run the consumer. */
-void owner_mark_stand_in(char version[DIGEST_LEN + 1]);
+/** Whether the known part of its version matches, whatever its role. */
+bool owner_matches(const struct owner *owner, const char *version);
 
-bool owner_is_stand_in(const struct owner *owner);
+/** Whether at least its sources, key and shape are known. */
+bool owner_is_known(const struct owner *owner);
 
-/** Ends the version of a removed consumer whose types another one has taken.
- * No declaration has such a version. */
-#define OWNER_RETIRED "~"
+/** Whether its key function has the same text as that of `version`. */
+bool owner_has_key_of(const struct owner *owner, const char *version);
 
-void owner_mark_retired(char version[DIGEST_LEN + 1]);
-
-bool owner_is_retired(const struct owner *owner);
+/** Whether it is no stand-in, and differs from `version` at most in its code.
+ */
+bool owner_has_declaration_of(const struct owner *owner, const char *version);
 
 struct owner_awaited {
     const struct text *types;
@@ -73,8 +93,13 @@ enum status owner_awaited_write(const struct state_table *state,
  * caller must also fence running hosts, by the epoch, the state or the leases.
  */
 enum status owner_write(struct db *db, const struct catalog *catalog,
-                        const char *consumer_id, const char *version,
-                        bool replace, struct diag *diag) MUST_CHECK;
+                        const struct owner *owner, bool replace,
+                        struct diag *diag) MUST_CHECK;
+
+/** The same for the result of owner_deployed. */
+enum status owner_deploy(struct db *db, const struct catalog *catalog,
+                         const char *consumer_id, const char *version,
+                         bool replace, struct diag *diag) MUST_CHECK;
 
 /** Queues the deletion of the owner of a consumer that is being deleted. */
 enum status owner_forget(struct db *db, const struct catalog *catalog,

@@ -249,7 +249,7 @@ static enum status set_declaration(struct db *db, const struct catalog *catalog,
     if (status != STATUS_OK)
         return status;
     fingerprint_version(declared, version);
-    return owner_write(db, catalog, row->id, version, true, diag);
+    return owner_deploy(db, catalog, row->id, version, true, diag);
 }
 
 enum status registry_fingerprint_accept(struct db *db,

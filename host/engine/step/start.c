@@ -262,8 +262,8 @@ static enum status start_once(struct consumer *c, struct diag *diag)
     if (status == STATUS_OK && revives)
         status = revive(c, diag);
     if (status == STATUS_OK)
-        status = owner_write(env->db, env->catalog, c->row.id,
-                             c->declaration.version, false, diag);
+        status = owner_deploy(env->db, env->catalog, c->row.id,
+                              c->declaration.version, false, diag);
     if (status == STATUS_OK)
         status = declared_check(c, true, &outcome, diag);
     if (status == STATUS_OK && c->options.filter.previous)

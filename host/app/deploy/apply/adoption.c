@@ -18,10 +18,9 @@ static enum status watch_absence(struct application *app,
     enum status status = runners_add(app, &name, &runners, diag);
 
     if (status != STATUS_OK || runners.any ||
-        (owner_allows(owner, d->version) && !owner_is_stand_in(owner)))
+        (owner_allows(owner, d->version) && !owner->is_stand_in))
         adoption->since = 0;
-    else if (adoption->since == 0 ||
-             strcmp(owner->version, adoption->owner.version) != 0)
+    else if (adoption->since == 0 || !owner_equal(owner, &adoption->owner))
         *adoption = (struct adoption){.owner = *owner,
                                       .since = clock_monotonic()};
     *abandoned = adoption->since != 0 &&
@@ -59,11 +58,11 @@ static bool fits(struct claims *all, struct claim *claim, bool abandoned)
     const bool later = all->release.number > former->release;
 
     if (owner_allows(&former->owner, d->version) ||
-        owner_is_retired(&former->owner))
+        former->owner.role == OWNER_RETIRED)
         return false;
     if (!former->known || !all->state.writable)
-        return abandoned && strncmp(former->owner.version, d->version,
-                                    FINGERPRINT_VERSION_PREFIX) == 0;
+        return abandoned &&
+               owner_has_declaration_of(&former->owner, d->version);
     if (!(later || abandoned) || !predecessor_reads_same(former, d) ||
         !predecessor_keeps_key_text(former, d) ||
         strcmp(former->shape, d->fingerprint.part[FINGERPRINT_SHAPE]) != 0 ||
@@ -123,8 +122,8 @@ static enum status adopt(const struct deployment *deployment,
     if (status == STATUS_OK)
         status = claims_begin(&all, d, 1, diag);
     claim = all.list;
-    if (status == STATUS_OK && strcmp(claim->version, d->version) == 0 &&
-        strcmp(claim->former.owner.version, seen->version) == 0 &&
+    if (status == STATUS_OK && owner_is(&claim->next, d->version) &&
+        owner_equal(&claim->former.owner, seen) &&
         fits(&all, claim, abandoned)) {
         status = claims_take(&all, diag);
         if (status == STATUS_OK)

@@ -21,8 +21,8 @@ static struct consumer_name name_of(const struct declaration *d)
  * while sagas need a step that the declaration lacks. The latter lets both
  * versions run, which two key functions must never do. */
 static enum status choose_version(const struct claims *all,
-                                  const struct claim *claim,
-                                  const char **version, struct diag *diag)
+                                  const struct claim *claim, struct owner *next,
+                                  struct diag *diag)
 {
     const struct declaration *d = claim->declaration;
     const struct predecessor *former = &claim->former;
@@ -40,7 +40,9 @@ static enum status choose_version(const struct claims *all,
         status = saga_declared_inspect(&steps, diag);
         waits = steps.missing.len > 0;
     }
-    *version = waits ? OWNER_ANY : d->version;
+    *next = owner_deployed(former->owner.consumer_id, d->version);
+    if (waits)
+        next->role = OWNER_ANY;
     saga_declared_free(&steps);
     shadow_free(&shadow);
     return status;
@@ -53,18 +55,18 @@ static enum status lock(struct claims *all, struct claim *claim, bool *locked,
     const struct declaration *d = claim->declaration;
     const struct consumer_name name = name_of(d);
     const struct owner *owner = &claim->former.owner;
-    const char *version;
+    struct owner next;
     enum status status = predecessor_read(&all->state, &all->manifest, &name,
                                           &all->arena, &claim->former, diag);
 
-    claim->version[0] = '\0';
+    claim->next.role = OWNER_NONE;
     if (status != STATUS_OK || owner->consumer_id[0] == '\0' ||
-        strcmp(owner->version, d->version) == 0)
+        owner_is(owner, d->version))
         return status;
-    status = choose_version(all, claim, &version, diag);
-    if (status != STATUS_OK || strcmp(owner->version, version) == 0)
+    status = choose_version(all, claim, &next, diag);
+    if (status != STATUS_OK || owner_equal(owner, &next))
         return status;
-    memcpy(claim->version, version, strlen(version) + 1);
+    claim->next = next;
     *locked = true;
     /* Checkpoints are locked before leases, as in a batch. */
     return checkpoint_lock_all(app->db, app->catalog, owner->consumer_id, diag);
@@ -184,16 +186,15 @@ static enum status reserve_types(struct claims *all, const struct claim *claim,
     struct owner_awaited awaited = {.count = 0};
     enum status status = STATUS_OK;
 
-    if (strlen(owner.version) == DIGEST_LEN && !owner_is_stand_in(&owner))
+    if (owner.role == OWNER_DEPLOYED && !owner.is_stand_in)
         status = type_change_added(&change, &awaited, diag);
     if (status != STATUS_OK || awaited.count == 0)
         return status;
-    owner_mark_stand_in(owner.version);
+    owner.is_stand_in = true;
     status = owner_awaited_write(&all->state, owner.consumer_id, &awaited,
                                  diag);
     if (status == STATUS_OK)
-        status = owner_write(app->db, app->catalog, owner.consumer_id,
-                             owner.version, true, diag);
+        status = owner_write(app->db, app->catalog, &owner, true, diag);
     return status == STATUS_OK
                ? deployment_fence(all->deployment, &name, true, diag)
                : status;
@@ -212,9 +213,8 @@ static enum status take(struct claims *all, struct claim *claim,
     bool rekeys = false;
     enum status status;
 
-    if (strcmp(claim->version, OWNER_ANY) == 0)
-        return owner_write(app->db, app->catalog, owner->consumer_id, OWNER_ANY,
-                           true, diag);
+    if (claim->next.role == OWNER_ANY)
+        return owner_write(app->db, app->catalog, &claim->next, true, diag);
     status = key_change_detect(&change, &rekeys, diag);
     if (status == STATUS_OK && rekeys)
         status = key_change_check(&change, diag);
@@ -231,15 +231,12 @@ static enum status take(struct claims *all, struct claim *claim,
      * key does not allow. */
     if (status == STATUS_OK && (!rekeys || claim->former.own_key))
         status = settle_types(all, claim, diag);
-    if (status == STATUS_OK &&
-        (claim->awaited.count > 0 || owner_is_stand_in(owner)))
+    if (status == STATUS_OK && (claim->awaited.count > 0 || owner->is_stand_in))
         status = owner_awaited_write(&all->state, owner->consumer_id,
                                      &claim->awaited, diag);
-    if (claim->awaited.count > 0)
-        owner_mark_stand_in(claim->version);
+    claim->next.is_stand_in = claim->awaited.count > 0;
     if (status == STATUS_OK)
-        status = owner_write(app->db, app->catalog, owner->consumer_id,
-                             claim->version, true, diag);
+        status = owner_write(app->db, app->catalog, &claim->next, true, diag);
     /* Two key functions must never run at the same time, and unsaved progress
      * may have passed an event of a projection's new type. */
     return status == STATUS_OK
@@ -252,7 +249,7 @@ static enum status record_claim(struct claims *all, const struct claim *claim,
                                 struct diag *diag)
 {
     const struct declaration *d = claim->declaration;
-    const bool stays = claim->version[0] == '\0' &&
+    const bool stays = claim->next.role == OWNER_NONE &&
                        claim->former.release > all->release.number;
     enum status status = STATUS_OK;
 
@@ -295,7 +292,7 @@ enum status claims_take(struct claims *all, struct diag *diag)
     enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && i < all->count; i++) {
-        if (all->list[i].version[0] != '\0')
+        if (all->list[i].next.role != OWNER_NONE)
             status = take(all, &all->list[i], diag);
         if (status == STATUS_OK)
             status = record_claim(all, &all->list[i], diag);
@@ -352,8 +349,8 @@ enum status claim_types(const struct deployment *deployment,
 
     all.list->must_fit = true;
     /* It continues instead of being rebuilt side by side. */
-    if (strcmp(all.list->version, OWNER_ANY) == 0)
-        memcpy(all.list->version, d->version, strlen(d->version) + 1);
+    if (all.list->next.role == OWNER_ANY)
+        all.list->next.role = OWNER_DEPLOYED;
     if (status == STATUS_OK)
         status = release_number(&all.state, deployment->script,
                                 deployment->script != deployment->app->script,

@@ -16,8 +16,7 @@
 struct claim {
     const struct declaration *declaration;
     struct predecessor former;
-    char version[DIGEST_LEN +
-                 1]; /* of the next owner; empty if the owner stays */
+    struct owner next;            /* OWNER_NONE if the owner stays */
     struct owner_awaited awaited; /* if the scripts become a stand-in */
     bool must_fit; /* CONFLICT unless a projection can continue with other types
                     */

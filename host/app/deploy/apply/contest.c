@@ -49,7 +49,7 @@ static enum status add_rival(struct application *app,
         contest_count_rival(rivals, declaration_consumer_type(d), d->name);
         status = runners_add(app, &name, &rivals->runners, diag);
     } else if (status == STATUS_OK &&
-               (owner_is_stand_in(&owner) || successor != NULL)) {
+               (owner.is_stand_in || successor != NULL)) {
         contest_count_rival(rivals, declaration_consumer_type(d), d->name);
     }
     shadow_free(&shadow);

@@ -37,8 +37,8 @@ static enum status seek(const struct deployment *deployment,
             status = transfer_events(deployment->script, t, &t->handovers[i],
                                      row.id, diag);
     if (status == STATUS_OK)
-        status = owner_write(app->db, app->catalog, row.id,
-                             t->party->d->version, true, diag);
+        status = owner_deploy(app->db, app->catalog, row.id,
+                              t->party->d->version, true, diag);
     return status == STATUS_OK ? db_flush(app->db, NULL, diag) : status;
 }
 
@@ -50,10 +50,9 @@ static enum status stop_giver(const struct deployment *deployment,
     struct owner owner = giver->former.owner;
     enum status status = STATUS_OK;
 
-    owner_mark_retired(owner.version);
+    owner.role = OWNER_RETIRED;
     if (giver->d == NULL)
-        status = owner_write(app->db, app->catalog, owner.consumer_id,
-                             owner.version, true, diag);
+        status = owner_write(app->db, app->catalog, &owner, true, diag);
     return status == STATUS_OK
                ? deployment_fence(deployment, &giver->name, true, diag)
                : status;
@@ -191,7 +190,7 @@ enum status handover_apply(const struct claims *claims, const struct moves *m,
         status = handover_judge(&takers[i], diag);
         for (size_t c = 0; c < claims->count; c++)
             if (claims->list[c].uneven ||
-                strcmp(claims->list[c].version, OWNER_ANY) == 0)
+                claims->list[c].next.role == OWNER_ANY)
                 handover_object_to_waiting(&takers[i],
                                            claims->list[c].declaration->name);
     }

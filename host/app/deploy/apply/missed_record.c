@@ -106,7 +106,7 @@ static bool is_outdated(const struct moves *m, const struct party *p,
             text_equal(m->list[i].type, range->type))
             return true;
     return p->former.known ? dropped_types_was_read(&p->former, range->type)
-                           : strcmp(p->former.owner.version, OWNER_ANY) != 0;
+                           : p->former.owner.role != OWNER_ANY;
 }
 
 static enum status open_source(struct reader *r, const struct moves *m,
@@ -134,7 +134,7 @@ static enum status open_source(struct reader *r, const struct moves *m,
 
 static bool changes_owner(const struct claim *claim)
 {
-    return claim->version[0] != '\0';
+    return claim->next.role != OWNER_NONE;
 }
 
 enum status missed_record_open(struct claims *all, const struct moves *m,

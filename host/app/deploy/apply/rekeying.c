@@ -39,22 +39,19 @@ static enum status try_hold(const struct deployment *deployment,
                                       deployment->accept};
     enum status status = lock_owner(app, &name, &hold->before, diag);
 
-    if (status != STATUS_OK || strcmp(hold->before.version, d->version) == 0 ||
-        strlen(hold->before.version) < FINGERPRINT_VERSION_PREFIX) {
+    if (status != STATUS_OK || owner_is(&hold->before, d->version) ||
+        !owner_is_known(&hold->before)) {
         db_rollback(app->db);
         return status;
     }
-    if (strcmp(hold->before.version, hold->former.owner.version) != 0)
+    if (!owner_equal(&hold->before, &hold->former.owner))
         hold->former = (struct predecessor){.owner = hold->before};
     status = hold->waits ? key_change_check_level(&change, diag)
                          : key_change_check(&change, diag);
     if (status == STATUS_OK) {
-        /* This version has the owner's key, and code that no host has. */
         hold->held = hold->before;
-        memcpy(hold->held.version + FINGERPRINT_VERSION_PREFIX, "!",
-               sizeof("!"));
-        status = owner_write(app->db, app->catalog, hold->held.consumer_id,
-                             hold->held.version, true, diag);
+        hold->held.role = OWNER_HELD;
+        status = owner_write(app->db, app->catalog, &hold->held, true, diag);
     }
     if (status == STATUS_OK)
         status = deployment_fence(deployment, &name, true, diag);
@@ -109,11 +106,11 @@ void rekeying_release(struct application *app, const struct rekeying *hold)
     struct owner owner;
     struct diag ignored;
 
-    if (hold->held.version[0] != '\0' &&
+    if (hold->held.role == OWNER_HELD &&
         lock_owner(app, &name, &owner, &ignored) == STATUS_OK &&
-        strcmp(owner.version, hold->held.version) == 0 &&
-        owner_write(app->db, app->catalog, owner.consumer_id,
-                    hold->before.version, true, &ignored) == STATUS_OK)
+        owner_equal(&owner, &hold->held) &&
+        owner_write(app->db, app->catalog, &hold->before, true, &ignored) ==
+            STATUS_OK)
         (void)!db_commit(app->db, NULL, &ignored);
     db_rollback(app->db);
 }

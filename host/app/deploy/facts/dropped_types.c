@@ -7,7 +7,7 @@
 bool dropped_types_by_rollback(const struct moves *m, const struct party *p)
 {
     return p->former.ntypes > p->former.nread ||
-           (m->release.number > 0 && m->release.number < p->former.release);
+           release_goes_back(&m->release, p->former.release);
 }
 
 bool dropped_types_include(const struct moves *m, const struct party *p,

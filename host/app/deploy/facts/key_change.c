@@ -360,9 +360,8 @@ enum status key_change_detect(const struct key_change *change, bool *applies,
     *applies = false;
     if (declaration_is_projection(d) && (change->accept || other))
         status = keeps_rows(change, &keeps, applies, diag);
-    if (status != STATUS_OK || *applies ||
-        strlen(former->owner.version) < FINGERPRINT_VERSION_KEY ||
-        strcmp(former->owner.version, d->version) == 0)
+    if (status != STATUS_OK || *applies || !owner_is_known(&former->owner) ||
+        owner_is(&former->owner, d->version))
         return status;
     if (!predecessor_keeps_key_text(former, d))
         *applies = !declaration_is_projection(d) &&

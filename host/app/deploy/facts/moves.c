@@ -21,7 +21,7 @@ handed_over(const struct moves *m, const struct party *p, struct text type)
 {
     const struct left_type *row = row_of(m, p, type);
 
-    if (row == NULL && owner_is_retired(&p->former.owner))
+    if (row == NULL && p->former.owner.role == OWNER_RETIRED)
         row = row_of(m, p, DECLARATION_ANY_TYPE);
     return row != NULL && row->heirs.count > 0 ? row : NULL;
 }
@@ -206,7 +206,7 @@ static bool has_evidence(const struct moves *m, const struct move *move)
         return false;
     if (leads_to(m, handed, move, m->nparties))
         return true;
-    if (handed != NULL && owner_is_retired(&to->former.owner))
+    if (handed != NULL && to->former.owner.role == OWNER_RETIRED)
         return false;
     /* A paused and removed consumer hands over nothing, but its successor must
      * still not repeat its work. */
@@ -360,8 +360,7 @@ enum status moves_find(struct moves *m, struct diag *diag)
     for (size_t i = 0; i < count; i++)
         if (!declaration_is_projection(&list[i]))
             declare(m, &list[i]);
-    m->goes_back = m->release.number > 0 &&
-                   m->release.number < m->release.newest;
+    m->goes_back = release_goes_back(&m->release, m->release.newest);
     for (size_t i = 0; i < m->nparties; i++)
         clear_suspicions(m, &m->parties[i]);
     for (size_t i = 0; status == STATUS_OK && i < m->nparties; i++)

@@ -46,14 +46,6 @@ const char *predecessor_facts(const struct declaration *d, int64_t release,
     return json;
 }
 
-/* A version that is retired, or that app/deploy/apply/rekeying.h holds, still
- * stands for its scripts. */
-static bool is_version_of(struct owner owner, const char *version)
-{
-    owner.version[strcspn(owner.version, "!" OWNER_RETIRED)] = '\0';
-    return version != NULL && owner_allows(&owner, version);
-}
-
 static void take_facts(struct predecessor *p, const struct text *facts,
                        size_t count, const struct owner_awaited *awaited,
                        struct arena *arena)
@@ -103,7 +95,8 @@ enum status predecessor_read(const struct state_table *state,
 
     *p = (struct predecessor){.known = false};
     status = owner_read(state->db, state->catalog, name, &p->owner, diag);
-    if (status != STATUS_OK || !is_version_of(p->owner, version))
+    if (status != STATUS_OK || version == NULL ||
+        !owner_matches(&p->owner, version))
         return status;
     p->key_reach = manifest_get(manifest, name->name, MANIFEST_KEY);
     take_key_core(p, manifest_get(manifest, name->name, MANIFEST_KEY_CORE),
@@ -114,8 +107,8 @@ enum status predecessor_read(const struct state_table *state,
     p->scope = scope_read(manifest_get(manifest, name->name, SCOPE_KEY),
                           version, arena);
     p->strict = strict != NULL && strcmp(strict, "true") == 0;
-    if (strlen(p->owner.version) < FINGERPRINT_VERSION_PREFIX ||
-        count <= FACTS || strcmp(facts[VERSION].data, version) != 0)
+    if (!owner_is_known(&p->owner) || count <= FACTS ||
+        strcmp(facts[VERSION].data, version) != 0)
         return STATUS_OK;
     status = owner_awaited_read(state, &p->owner, arena, &awaited, diag);
     if (status == STATUS_OK)
@@ -136,10 +129,9 @@ bool predecessor_keeps_key_text(const struct predecessor *p,
                                 const struct declaration *d)
 {
     for (size_t i = 0; i < d->nearlier; i++)
-        if (strncmp(p->owner.version, d->earlier[i].version,
-                    FINGERPRINT_VERSION_KEY) == 0)
+        if (owner_has_key_of(&p->owner, d->earlier[i].version))
             return true;
-    return strncmp(p->owner.version, d->version, FINGERPRINT_VERSION_KEY) == 0;
+    return owner_has_key_of(&p->owner, d->version);
 }
 
 /* The digests of earlier releases cover all upcast steps. They equal key_core

@@ -42,6 +42,23 @@ int64_t release_of_name(const struct manifest *manifest, const char *name)
     return number_of(manifest_get(manifest, name, KEY));
 }
 
+/* A row's value is the number, followed by the first number of its scripts. */
+static int64_t first_number(const struct release *release, int64_t number)
+{
+    for (size_t i = 0; i < release->count; i++) {
+        const char *first = strchr(release->all[i].value, ' ');
+
+        if (first != NULL && number_of(release->all[i].value) == number)
+            return number_of(first);
+    }
+    return number;
+}
+
+bool release_goes_back(const struct release *release, int64_t number)
+{
+    return release->first > 0 && release->first < first_number(release, number);
+}
+
 enum status release_read(const struct state_table *state,
                          const struct manifest *manifest,
                          const struct script *script, struct arena *arena,
@@ -56,6 +73,7 @@ enum status release_read(const struct state_table *state,
     for (size_t i = 0; status == STATUS_OK && i < release->count; i++)
         if (strcmp(release->all[i].name, script_version(script)) == 0)
             release->number = number_of(release->all[i].value);
+    release->first = first_number(release, release->number);
     for (size_t i = 0; (name = name_at(script, i)) != NULL; i++)
         if (release_of_name(manifest, name) > release->newest)
             release->newest = release_of_name(manifest, name);
@@ -66,7 +84,7 @@ enum status release_number(const struct state_table *state,
                            const struct script *script, bool renumbers,
                            struct release *release, struct diag *diag)
 {
-    char text[24];
+    char text[48];
     enum status status = STATUS_OK;
 
     if (!state->writable || (release->number > 0 &&
@@ -76,11 +94,14 @@ enum status release_number(const struct state_table *state,
         if (number_of(release->all[i].value) > release->newest)
             release->newest = number_of(release->all[i].value);
     release->number = ++release->newest;
+    if (release->first == 0)
+        release->first = release->number;
     for (size_t i = 0; status == STATUS_OK && i < release->count; i++)
         if (number_of(release->all[i].value) <= release->number - KEPT)
             status = state_table_delete(state, KIND, release->all[i].name, NULL,
                                         diag);
-    (void)snprintf(text, sizeof(text), "%" PRId64, release->number);
+    (void)snprintf(text, sizeof(text), "%" PRId64 " %" PRId64, release->number,
+                   release->first);
     return status == STATUS_OK
                ? state_table_put(state, KIND, script_version(script), "", text,
                                  diag)

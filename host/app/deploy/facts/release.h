@@ -15,6 +15,7 @@
 /** All numbers are 0 without MOONTIDE_STATE. */
 struct release {
     int64_t number; /* 0: the scripts were never deployed */
+    int64_t first;  /* their number before any renumbering */
     int64_t newest; /* of the releases that declare one of its names */
     struct state_row *all;
     size_t count;
@@ -25,6 +26,9 @@ enum status release_read(const struct state_table *state,
                          const struct manifest *manifest,
                          const struct script *script, struct arena *arena,
                          struct release *release, struct diag *diag) MUST_CHECK;
+
+/** Whether the scripts were first deployed before those of release `number`. */
+bool release_goes_back(const struct release *release, int64_t number);
 
 /** The newest release that has declared the name, or 0. */
 int64_t release_of_name(const struct manifest *manifest, const char *name);

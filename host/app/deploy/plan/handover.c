@@ -177,7 +177,7 @@ static struct cut kept_aggregates(const struct taker *t,
     const struct predecessor *former = &t->party->former;
 
     kept.types = &h->move->type;
-    kept.count = owner_is_retired(&former->owner) &&
+    kept.count = former->owner.role == OWNER_RETIRED &&
                          predecessor_takes(former, h->move->type)
                      ? 1
                      : 0;
@@ -276,7 +276,7 @@ static enum status place_all(struct taker *t, const struct handover *list,
 {
     const struct party *party = t->party;
     const struct declaration *d = list->from.d;
-    const enum obstacle obstacle = owner_is_retired(&party->former.owner)
+    const enum obstacle obstacle = party->former.owner.role == OWNER_RETIRED
                                        ? OBSTACLE_RETURNS
                                        : OBSTACLE_LAGS;
     struct cut *own = cuts + count;

@@ -38,7 +38,7 @@ static void explain_strict(const struct subject *s)
     const char *previous = previous_entry(s, MANIFEST_STRICT);
     const bool strict = script_is_strict(s->plan->script);
 
-    if (s->former.owner.version[0] != '\0' &&
+    if (s->former.owner.role != OWNER_NONE &&
         !predecessor_keeps_key_text(&s->former, s->d) &&
         strict != (previous != NULL && strcmp(previous, "true") == 0))
         plan_add(s->plan, CHANGE_KEY_CODE, s->d->name,
@@ -134,8 +134,7 @@ static enum status check_retractions(const struct subject *s, struct diag *diag)
 
     if (status != STATUS_OK || !s->d->applies_all ||
         s->former.owner.consumer_id[0] == '\0' ||
-        strncmp(s->former.owner.version, s->d->version,
-                FINGERPRINT_VERSION_PREFIX) == 0)
+        owner_has_declaration_of(&s->former.owner, s->d->version))
         return status;
     return totals_check_sources(app, s->former.owner.consumer_id, s->d, diag);
 }

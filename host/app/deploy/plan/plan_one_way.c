@@ -58,8 +58,8 @@ static enum status inspect_revision(struct plan *plan,
                  type->file, type->line, name.data, revision);
     /* An undeclared type is read as stored. New scripts may intend that. */
     if (revision < deployed && declaration_reads(d, name) &&
-        (type != NULL || (plan->release.number > 0 &&
-                          plan->release.number < plan->release.newest)))
+        (type != NULL ||
+         release_goes_back(&plan->release, plan->release.newest)))
         return find_newer(plan, d, name, revision, diag);
     return STATUS_OK;
 }
