@@ -19,7 +19,8 @@ local function on(name, types, spec)
   end
   return m.listener(name)(spec)
 end
-return { m.projection "view" { topic = true, changes = "every", on = { V = function(s, e) s.at = e.position end } }, %s }
+return { m.projection "view" { topic = true, changes = "every",
+  on = { V = function(s, e) s.at = e.position end } }, %s }
 ]]
 
 ---@class spec.Moves

@@ -298,7 +298,7 @@ function moontide.sql_projection(name) end
 ---@field throttle? boolean deferred: status 429 snoozes the job and slows the listener down
 ---@field on_failed? fun(event: moontide.Event, failure: moontide.JobFailure, ctx: moontide.Ctx) deferred
 ---@field max_age? number | string deferred: older jobs fail
----@field renamed_from? string | string[] | false former names whose progress or jobs it takes over; `false` prevents handovers
+---@field renamed_from? string | string[] | false former names whose progress or jobs it takes; `false` prevents moves
 ---@field tables? string | table<string, string> an SQL file that creates its tables
 ---@field start? "now" | "beginning" skip or process the messages that exist at its first start
 ---@field source? moontide.Source | moontide.Source[] the topics to read; default "event-store"
@@ -418,7 +418,7 @@ function Saga:complete() end
 ---@field stored_as? string the first name of a renamed association
 
 ---@class moontide.SagaSpec
----@field renamed_from? string | string[] | false former names whose work it continues; `false` prevents handovers
+---@field renamed_from? string | string[] | false former names whose work it continues; `false` prevents moves
 ---@field revision? integer the newest revision of the state; default 0
 ---@field upcast? table<integer, moontide.UpcastStep> converts older states; keyed by the revision to convert from
 ---@field associations? table<string, moontide.Association> second ids by which events find the saga, by name
@@ -554,7 +554,7 @@ function moontide.schedule(name) end
 function moontide.query(name) end
 
 ---@class moontide.RouteSpec
----@field renamed_from? string | string[] | false former names whose work it continues; `false` prevents handovers
+---@field renamed_from? string | string[] | false former names whose work it continues; `false` prevents moves
 ---@field to string a publisher
 ---@field start "now" | "beginning" skip or forward the messages that exist at its first start
 ---@field source? string the topic to read; default "event-store"

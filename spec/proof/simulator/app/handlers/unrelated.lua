@@ -1,4 +1,4 @@
--- Listeners that come and go with the releases of changes.lua. They share event types, but none continues another's work.
+-- Listeners that come and go with the releases of changes.lua. They share event types, but no work.
 local moontide = require "moontide"
 local RELEASE = require "release"
 
