@@ -9,9 +9,8 @@ bool removed_steps_are_suspended(const struct release *release,
     for (size_t i = 0; i < d->nsources; i++)
         if (!progress_can_search(d->sources[i]))
             return false;
-    return former->known &&
-           (former->ntypes > former->nread ||
-            (release->number > 0 && release->number < former->release));
+    return former->known && (former->ntypes > former->nread ||
+                             release_goes_back(release, former->release));
 }
 
 struct saga_declared removed_steps_of(const struct application *app,
