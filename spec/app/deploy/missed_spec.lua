@@ -3,6 +3,7 @@
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
+local source = require "spec.support.source"
 
 local PRELUDE = [[
 local m = require "moontide"
@@ -352,5 +353,25 @@ dialect.each(function(database)
       app:ok("unsubscribe", "x")
       assert.equal(0, app:count "MOONTIDE_STATE WHERE kind = 'passed-type'")
     end)
+  end)
+end)
+
+dialect.only("postgres", function(database)
+  it("the rows of a source that a rollback passes become dead letters", function()
+    local form = [[moontide.listener "x" { source = "table:shop", start = "beginning",
+      on = { %s = function(e, ctx) ctx:execute("INSERT INTO seen VALUES (?)", e.position) end } }]]
+    local old, new = form:format "Old", form:format "Old = type, New"
+    local app = source.new(database, { host = database, others = old })
+    finally(function() app:close() end)
+    app.db:execute "CREATE TABLE seen (place BIGINT)"
+    for i, release in ipairs { old, new, old, new } do
+      app:add { { "A", i, type = "'New'" } }
+      app:declare(app.fields, release)
+      app:drain()
+    end
+    assert.equal("3", app.db:value("SELECT message_position FROM " .. LETTERS))
+    app:ok("dead-letters", "retry", "--consumer", "x")
+    app:drain()
+    assert.equal("2\n3\n4", app.db:value "SELECT place FROM seen ORDER BY 1")
   end)
 end)
