@@ -4,6 +4,7 @@
 #include "engine/batch/alias.h"
 #include "engine/core/observe.h"
 #include "engine/rows/failure_trace.h"
+#include "sql_statements.h"
 
 #include <stdio.h>
 
@@ -183,4 +184,15 @@ enum status entries_record(struct consumer *c, bool halt, struct diag *diag)
     c->row.halt_reason = HALT_APPLY_ERROR;
     return registry_set_state(env->db, env->catalog, &c->row, CONSUMER_HALTED,
                               HALT_APPLY_ERROR, clock_now(env->clock), diag);
+}
+
+enum status entries_fence_others(const struct consumer *c, struct diag *diag)
+{
+    const struct text self = text_of(c->env->instance);
+    const struct db_value params[] = {
+        db_string(c->name.type), db_string(c->name.name), db_texts(&self, 1)};
+
+    return db_queue(c->env->db,
+                    catalog_sql(c->env->catalog, SQL_OWNERSHIP_FENCE), params,
+                    3, DB_ANY_ROWS, -1, diag);
 }

@@ -23,6 +23,11 @@ void entries_add_skip(struct consumer *consumer, const struct unit *unit,
 enum status entries_record(struct consumer *consumer, bool halt,
                            struct diag *diag) MUST_CHECK;
 
+/** Queues a fence after rows were added to other workers' partitions. They
+ * expect no new rows below their checkpoints, and would not notice a retry. */
+enum status entries_fence_others(const struct consumer *consumer,
+                                 struct diag *diag) MUST_CHECK;
+
 /** After the commit: counts and logs the failures, and schedules their
  * retries. */
 void entries_report(struct consumer *consumer);

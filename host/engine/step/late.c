@@ -155,6 +155,9 @@ static enum status record(struct consumer *c, struct recording *r,
     if (status == STATUS_OK)
         status = holes_write(&owner, DB_UPSERT, r->rest, r->nrest, r->arena,
                              diag);
+    if (status == STATUS_OK && c->batch.nentries > 0 &&
+        !leases_hold_all(&c->leases))
+        status = entries_fence_others(c, diag);
     return status == STATUS_OK ? entries_record(c, false, diag) : status;
 }
 

@@ -7,7 +7,6 @@
 #include "engine/batch/units.h"
 #include "engine/core/attempt_slot.h"
 #include "engine/rows/missed_range.h"
-#include "sql_statements.h"
 #include "store/topic/events/archived_streams.h"
 #include "store/topic/previous_messages.h"
 
@@ -129,19 +128,6 @@ static enum status add_message(struct letters *l, struct message *m,
                : diag_set(diag, status, "%s", failure.reason);
 }
 
-/* Other workers expect no new rows below their checkpoints, and would never
- * notice an operator's retry. A fence makes them read their state again. */
-static enum status fence_others(const struct consumer *c, struct diag *diag)
-{
-    const struct text self = text_of(c->env->instance);
-    const struct db_value params[] = {
-        db_string(c->name.type), db_string(c->name.name), db_texts(&self, 1)};
-
-    return db_queue(c->env->db,
-                    catalog_sql(c->env->catalog, SQL_OWNERSHIP_FENCE), params,
-                    3, DB_ANY_ROWS, -1, diag);
-}
-
 /* Queues the page's letters, and removes their positions from the range. */
 static enum status write_page(struct letters *l, struct diag *diag)
 {
@@ -167,7 +153,7 @@ static enum status write_page(struct letters *l, struct diag *diag)
     if (status == STATUS_OK)
         status = missed_range_put(&l->ranges, l->range, diag);
     if (status == STATUS_OK && l->range->after >= l->range->upto)
-        status = fence_others(c, diag);
+        status = entries_fence_others(c, diag);
     if (status != STATUS_OK)
         return status;
     return undelivered_record(env->db, env->names, c->row.id, c->source,
