@@ -32,6 +32,7 @@ dialect.each(function(database)
         t:apply('on("x", "B"), on("y", "A")', "B")
         t:apply(later, "B")
         assert.same({ 8, 8 }, { t.app:count "seen", t.app:count "seen WHERE place > 8" })
+        assert.equal(0, t.app:count "CONSUMER_UNDELIVERED_MESSAGES")
       end)
     end
 
