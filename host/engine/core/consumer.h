@@ -191,10 +191,15 @@ struct consumer_declaration {
 struct consumer_stand_in {
     struct arena arena;
     const struct text *types;
-    size_t count;          /* 0: the consumer stands in for no owner */
+    size_t count;          /* 0: the consumer awaits nothing */
     int64_t clear_through; /* no such message lies up to here */
     bool found;            /* the next position holds one */
     bool stopped;          /* this process has reached it */
+    /* Of reservations (engine/rows/reservation.h): */
+    bool only_reserved; /* the consumer is the owner, so it keeps its leases */
+    bool single_owner;
+    bool wait_logged;
+    int64_t check_at; /* monotonic time to read them again, or 0 */
 };
 
 /** The cached checkpoints. Written by checkpoint_cache.c, page.c,

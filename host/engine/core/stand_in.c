@@ -1,6 +1,11 @@
 #include "engine/core/stand_in.h"
 
-enum status stand_in_stop(struct consumer *c, struct diag *diag)
+#include "engine/rows/reservation.h"
+#include "sql_statements.h"
+
+#define CHECK_US CLOCK_SECOND
+
+static enum status stop(struct consumer *c, struct diag *diag)
 {
     c->stand_in.stopped = c->declaration.superseded = true;
     c->declaration.unchecked = true;
@@ -10,30 +15,91 @@ enum status stand_in_stop(struct consumer *c, struct diag *diag)
                     c->name.type, c->name.name);
 }
 
+enum status stand_in_wait(struct consumer *c, struct diag *diag)
+{
+    struct consumer_stand_in *s = &c->stand_in;
+
+    if (!s->only_reserved)
+        return stop(c, diag);
+    if (!s->wait_logged)
+        log_write(
+            c->env->log, LOG_WARN,
+            &(struct log_about){.consumer = c->name.name, .topic = c->source},
+            "waits before position %lld, which only the older scripts of a "
+            "restarted host handle; stop or update that host, or "
+            "stop the newer hosts to roll back",
+            (long long)s->clear_through + 1);
+    s->wait_logged = true;
+    return STATUS_OK;
+}
+
+/* The other workers leave the consumer. Unlike a new assignment, that needs no
+ * agreement: a worker that knows no reservations just keeps its share. */
+static enum status leave_to_one(struct consumer *c, struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    const struct db_value params[] = {db_string(c->name.type),
+                                      db_string(c->name.name),
+                                      db_string(env->instance)};
+    int64_t one;
+    bool other = false;
+    enum status status = db_query_int64(
+        env->db, catalog_sql(env->catalog, SQL_MEMBER_PRECEDES), params, 3,
+        &one, &other, diag);
+
+    if (status != STATUS_OK || !other)
+        return status;
+    c->declaration.superseded = c->declaration.unchecked = true;
+    return diag_set(
+        diag, STATUS_REFUSED,
+        "another worker runs all partitions of %s '%s' while a restarted host "
+        "has older "
+        "scripts with another key function, so that a rollback stays possible",
+        c->name.type, c->name.name);
+}
+
 enum status stand_in_load(struct consumer *c, const struct owner *owner,
                           struct diag *diag)
 {
     struct consumer_stand_in *s = &c->stand_in;
-    struct owner_awaited awaited = {.count = 0};
+    struct reservation all = {.single_owner = false};
     struct state_table state;
     enum status status;
 
     if (s->stopped && owner->is_stand_in)
-        return stand_in_stop(c, diag);
+        return stop(c, diag);
     arena_free(&s->arena);
-    *s = (struct consumer_stand_in){.arena = ARENA_EMPTY};
-    if (!owner->is_stand_in)
+    *s = (struct consumer_stand_in){.only_reserved = !owner->is_stand_in,
+                                    .wait_logged = s->wait_logged &&
+                                                   s->count > 0};
+    if (!owner->is_stand_in && !owner->is_reserved)
         return STATUS_OK;
     status = state_table_open(&state, c->env->db, c->env->catalog,
                               c->env->names, diag);
     if (status == STATUS_OK)
-        status = owner_awaited_read(&state, owner, &s->arena, &awaited, diag);
-    s->types = awaited.types;
-    s->count = awaited.count;
-    s->clear_through = awaited.after;
+        status = owner_awaited_read(&state, owner, &s->arena, &all.awaited,
+                                    diag);
     /* A user who cannot read the types must not pass them. */
-    return status == STATUS_OK && s->count == 0 ? stand_in_stop(c, diag)
-                                                : status;
+    if (status == STATUS_OK && owner->is_stand_in && all.awaited.count == 0)
+        return stop(c, diag);
+    if (status == STATUS_OK && s->only_reserved)
+        status = reservation_read(&state, owner, c->declaration.version,
+                                  &s->arena, &all, diag);
+    s->types = all.awaited.types;
+    s->count = all.awaited.count;
+    s->clear_through = all.awaited.after;
+    s->single_owner = all.single_owner;
+    if (s->only_reserved && !reservation_is_empty(&all))
+        s->check_at = clock_monotonic() + CHECK_US;
+    return status == STATUS_OK && s->single_owner && c->env->live
+               ? leave_to_one(c, diag)
+               : status;
+}
+
+bool stand_in_is_outdated(const struct consumer *c)
+{
+    return c->stand_in.check_at != 0 &&
+           clock_monotonic() >= c->stand_in.check_at;
 }
 
 bool stand_in_awaits(const struct consumer *c, struct text name,
@@ -41,10 +107,10 @@ bool stand_in_awaits(const struct consumer *c, struct text name,
 {
     for (size_t i = 0; i < c->stand_in.count; i++)
         if (text_equal(c->stand_in.types[i], name)) {
-            failure_set(failure, false, "held",
-                        "only later scripts handle '" TEXT_FORMAT
-                        "'; deploy them again",
-                        TEXT_ARGS(name));
+            failure_set(
+                failure, false, "held",
+                "only %s scripts handle '" TEXT_FORMAT "'; deploy them again",
+                c->stand_in.only_reserved ? "older" : "later", TEXT_ARGS(name));
             failure->waits = true;
             return true;
         }

@@ -1,6 +1,7 @@
 /*
  * Stand-in -- keeps older scripts from passing a message that only the absent
- * owner of their consumer handles (engine/rows/owner.h).
+ * owner of their consumer handles (engine/rows/owner.h). It likewise makes an
+ * owner obey reservations (engine/rows/reservation.h).
  */
 #ifndef HOST_ENGINE_CORE_STAND_IN_H
 #define HOST_ENGINE_CORE_STAND_IN_H
@@ -9,7 +10,8 @@
 #include "engine/rows/owner.h"
 
 /** Reads the awaited types in the caller's transaction, if the owner has any.
- * REFUSED if the consumer has stopped before one. */
+ * REFUSED if the consumer has stopped before one, or another worker must run
+ * it. */
 enum status stand_in_load(struct consumer *consumer, const struct owner *owner,
                           struct diag *diag) MUST_CHECK;
 
@@ -23,7 +25,11 @@ enum status stand_in_limit(struct consumer *consumer, int64_t *upto,
                            struct diag *diag) MUST_CHECK;
 
 /** Call it when the consumer has reached a message that stand_in_limit has
- * found. Returns REFUSED. */
-enum status stand_in_stop(struct consumer *consumer, struct diag *diag);
+ * found. REFUSED for a stand-in, which must release its leases. */
+enum status stand_in_wait(struct consumer *consumer,
+                          struct diag *diag) MUST_CHECK;
+
+/** Whether stand_in_load is due again, because a reservation may have ended. */
+bool stand_in_is_outdated(const struct consumer *consumer);
 
 #endif

@@ -21,6 +21,8 @@
 
 #define STAND_IN_AT FINGERPRINT_VERSION_KEY
 
+#define RESERVED "?" /* in the column of the host name */
+
 void owner_decode(struct text stored, struct owner *owner)
 {
     char *text = memset(owner->version, 0, sizeof(owner->version));
@@ -83,6 +85,9 @@ static enum status take_owner(void *arg, struct db_rows *row, struct diag *diag)
             TEXT_ARGS(id));
     memcpy(owner->consumer_id, id.data, id.len);
     owner_decode(version, owner);
+    owner->is_reserved = !db_is_null(row, 2) &&
+                         text_equal(db_get_text(row, 2),
+                                    TEXT_LITERAL(RESERVED));
     return STATUS_OK;
 }
 
@@ -202,6 +207,17 @@ enum status owner_deploy(struct db *db, const struct catalog *catalog,
     const struct owner owner = owner_deployed(consumer_id, version);
 
     return owner_write(db, catalog, &owner, replace, diag);
+}
+
+enum status owner_set_reserved(struct db *db, const struct catalog *catalog,
+                               const char *consumer_id, bool reserved,
+                               struct diag *diag)
+{
+    const struct db_value params[] = {db_string(consumer_id),
+                                      db_string(reserved ? RESERVED : "")};
+
+    return db_queue(db, catalog_sql(catalog, SQL_OWNER_RESERVE), params, 2,
+                    DB_ANY_ROWS, -1, diag);
 }
 
 enum status owner_forget(struct db *db, const struct catalog *catalog,

@@ -34,6 +34,7 @@ struct owner {
     char consumer_id[UUID_TEXT_LEN + 1];
     enum owner_role role;
     bool is_stand_in; /* it has awaited types */
+    bool is_reserved; /* see engine/rows/reservation.h */
     /* Only a part may be known, so compare it with the functions below. */
     char version[DIGEST_LEN + 1];
 };
@@ -100,6 +101,11 @@ enum status owner_write(struct db *db, const struct catalog *catalog,
 enum status owner_deploy(struct db *db, const struct catalog *catalog,
                          const char *consumer_id, const char *version,
                          bool replace, struct diag *diag) MUST_CHECK;
+
+/** Queues the write of `is_reserved`, which owner_write leaves alone. */
+enum status owner_set_reserved(struct db *db, const struct catalog *catalog,
+                               const char *consumer_id, bool reserved,
+                               struct diag *diag) MUST_CHECK;
 
 /** Queues the deletion of the owner of a consumer that is being deleted. */
 enum status owner_forget(struct db *db, const struct catalog *catalog,

@@ -45,8 +45,8 @@ static bool may_share(const struct shared *shared, struct consumer *c)
     return applier_sharing(&c->applier) != APPLIER_ALONE &&
            (!alias_is_used(c) || leases_hold_all(&c->leases)) &&
            !drain_is_due(c) && c->sources.count == 1 &&
-           c->stand_in.count == 0 && is_plain(c) && !retry_turn_comes(c) &&
-           !gap_is_met(c, shared->mark->start) &&
+           c->stand_in.count == 0 && !c->stand_in.single_owner && is_plain(c) &&
+           !retry_turn_comes(c) && !gap_is_met(c, shared->mark->start) &&
            clock_monotonic() >= c->live.alone_until;
 }
 

@@ -24,6 +24,7 @@
 
 enum status step_check(struct consumer *c, struct diag *diag)
 {
+    c->declaration.unchecked |= stand_in_is_outdated(c);
     return c->declaration.unchecked ? declared_check_again(c, diag) : STATUS_OK;
 }
 
@@ -188,7 +189,7 @@ static enum status next_page(struct consumer *c,
         return end_levelling(c, worked, diag);
     if (!found && c->stand_in.found) {
         status = checkpoint_cache_save(c, diag);
-        return status == STATUS_OK ? stand_in_stop(c, diag) : status;
+        return status == STATUS_OK ? stand_in_wait(c, diag) : status;
     }
     if (!found)
         return handle_idle(c, mark->start, worked, diag);

@@ -35,14 +35,14 @@ static void host_free(struct host *host)
 
 /* A deployment claims its consumers last, so that a host that cannot start
  * takes no consumers from running hosts. */
-static enum status start_all(struct host *host, struct diag *diag)
+enum status host_start_all(struct host *host,
+                           const struct deployment *deployment,
+                           struct diag *diag)
 {
     struct application *app = host->app;
-    const struct deployment deployment = {
-        .app = app, .script = app->script, .newest = host->options.newest};
     enum status status = STATUS_OK;
 
-    host->env.deploying = !host->options.deployed;
+    host->env.deploying = deployment != NULL;
     if (!host->env.deploying)
         status = deploy_tables_prepare(app, app->script, app->script, diag);
     if (status == STATUS_OK && !host->env.deploying)
@@ -54,7 +54,7 @@ static enum status start_all(struct host *host, struct diag *diag)
     if (status == STATUS_OK)
         status = host_tasks_open(host, true, diag);
     if (status == STATUS_OK && host->env.deploying)
-        status = deployment_claim(&deployment, diag);
+        status = deployment_claim(deployment, diag);
     host->env.deploying = false;
     return status;
 }
@@ -64,6 +64,7 @@ enum status host_open(struct application *app,
                       struct host **host_out, struct diag *diag)
 {
     struct host *host = mem_alloc(sizeof(*host));
+    struct deployment deployment = {.app = app, .script = app->script};
     enum status status = STATUS_OK;
 
     host->app = app;
@@ -102,7 +103,11 @@ enum status host_open(struct application *app,
     for (size_t i = 0; host->options.deployed && i < host->nconsumers; i++)
         consumer_join(&host->consumers[i].declared.consumer);
     host_shadow_open(host, NULL);
-    status = start_all(host, diag);
+    deployment.newest = host->options.newest;
+    status = host_start_all(host, host->options.deployed ? NULL : &deployment,
+                            diag);
+    if (status == STATUS_OK)
+        status = host_rollback_open(host, diag);
     if (status == STATUS_OK)
         status = host_lease_open(host, diag);
     if (status != STATUS_OK) {
@@ -238,8 +243,10 @@ enum status host_step(struct host *host, struct host_progress *progress,
                       struct diag *diag)
 {
     bool refreshes = host_refresh_is_due(host), worked = false;
-    enum status status = refreshes ? host_end_stalls(host, diag) : STATUS_OK;
+    enum status status = refreshes ? host_rollback_step(host, diag) : STATUS_OK;
 
+    if (status == STATUS_OK && refreshes)
+        status = host_end_stalls(host, diag);
     if (status == STATUS_OK)
         status = host_tasks_open(host, false, diag);
     if (status == STATUS_OK)

@@ -41,6 +41,8 @@ struct host_options {
      */
     bool stays;
     int64_t newest; /* see struct deployment */
+    const volatile sig_atomic_t
+        *stop; /* with `yields`: ends the start's wait */
     /** Called by host_run between rounds to wait at most `us` microseconds.
      * Returns true, early, if there may be new work. It may also return false
      * early. With NULL, the host waits for the database (run/upkeep/wake.h). */

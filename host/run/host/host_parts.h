@@ -14,6 +14,7 @@
 #include "run/host/host.h"
 #include "run/host/host_lease.h"
 #include "run/host/host_live.h"
+#include "run/host/host_rollback.h"
 #include "run/host/host_shadow.h"
 #include "run/host/host_tables.h"
 #include "run/host/host_tags.h"
@@ -88,6 +89,7 @@ struct host {
     struct host_live live;
     struct host_tasks tasks;
     struct host_tags tags;
+    struct host_rollback rollback;
     struct host_shadow *shadow;
     int wakeup; /* an eventfd; -1 until a background thread needs it */
     struct host_consumer *consumers;
@@ -99,10 +101,7 @@ struct host {
     struct pace pace;  /* the polling interval when idle */
     int64_t marked_at; /* monotonic time of the last poll of the marks */
     bool worked;       /* the last round applied something */
-    /* With options.yields, in monotonic time: the next look for later hosts,
-     * and the last that found one. */
-    int64_t contest_at, overtaken_at;
-    bool marks_wait; /* this round postponed the poll of a mark */
+    bool marks_wait;   /* this round postponed the poll of a mark */
     struct cleanup cleanup;
     struct compactor compactor;
     struct wake *wake;      /* during host_run, unless options.wait is set */
@@ -158,6 +157,11 @@ static inline bool host_awaits_repair(const struct host *host,
            diag->blame == BLAME_HOST;
 }
 
+/** Starts the consumers and tasks, and then claims them unless `deployment` is
+ * NULL. */
+enum status host_start_all(struct host *host,
+                           const struct deployment *deployment,
+                           struct diag *diag) MUST_CHECK;
 /** Starts all consumers of a new host, and checks their checkpoints. */
 enum status host_open_consumers(struct host *host,
                                 struct diag *diag) MUST_CHECK;

@@ -101,6 +101,7 @@ static void forget(struct host *host)
     host_topics_forget(host);
     host_lease_poll_soon(host);
     host_shadow_forget(host);
+    host_rollback_interrupt(host);
     host_fill_forget(host);
     host->tags = (struct host_tags){.poll_at = 0};
     cleanup_forget(&host->cleanup);

@@ -1,5 +1,3 @@
-#include "app/deploy/apply/contest.h"
-#include "app/deploy/apply/deployment.h"
 #include "engine/recovery/recovery.h"
 #include "engine/step/checkpoint_cache.h"
 #include "engine/step/fire.h"
@@ -59,7 +57,8 @@ void host_stall(struct host *host, struct host_consumer *hosted)
     /* Only the adoption knows if these scripts are the later ones, and why they
      * wait. */
     if (consumer->declaration.superseded && hosted->stall_logged == STATUS_OK &&
-        adoption_try(host->app, hosted->declared.declaration, &hosted->absence,
+        adoption_try(host->app, hosted->declared.declaration,
+                     host_rollback_reason(host), &hosted->absence,
                      &why) == STATUS_REFUSED)
         hosted->error = why;
     if (hosted->stall_logged != hosted->error.status)
@@ -95,7 +94,8 @@ static enum status begin_again(struct host *host, struct host_consumer *hosted)
 
     if (hosted->declared.consumer.declaration.superseded)
         status = adoption_try(host->app, hosted->declared.declaration,
-                              &hosted->absence, &hosted->error);
+                              host_rollback_reason(host), &hosted->absence,
+                              &hosted->error);
     if (status == STATUS_OK)
         status = host_table_check(hosted, &hosted->error);
     if (status != STATUS_OK)
@@ -110,37 +110,10 @@ static enum status begin_again(struct host *host, struct host_consumer *hosted)
     return status;
 }
 
-/* After a rolling rollback, no other host serves the schedules and typed events
- * of these scripts. The wait for a lease's duration lets a later host restart.
- */
-static enum status end_yield(struct host *host, int64_t now, struct diag *diag)
-{
-    struct application *app = host->app;
-    struct contest contest = {.since = 0};
-    enum status status = contest_start(app, !host->env.live, &contest, diag);
-
-    host->contest_at = now + app->settings->lease_heartbeat_us;
-    if (status != STATUS_OK || contest.verdict != CONTEST_TAKE ||
-        host->overtaken_at == 0)
-        host->overtaken_at = now;
-    if (now - host->overtaken_at < app->settings->lease_duration_us)
-        return status;
-    status = deployment_claim_features(
-        &(struct deployment){.app = app, .script = app->script}, diag);
-    host->options.yields = status != STATUS_OK;
-    return status;
-}
-
 enum status host_end_stalls(struct host *host, struct diag *diag)
 {
     int64_t now = clock_monotonic();
 
-    if (host->options.yields && now >= host->contest_at) {
-        enum status status = end_yield(host, now, diag);
-
-        if (status != STATUS_OK)
-            return status;
-    }
     for (size_t i = 0; i < host->nconsumers; i++) {
         struct host_consumer *hosted = &host->consumers[i];
         enum status status;

@@ -31,7 +31,7 @@ consumer_of(const struct host *host, const struct declaration *declaration)
 /* Keeps the learned batch size, so that the first page after a reload is not
  * too long. */
 static void follow(struct host_consumer *hosted,
-                   const struct host_consumer *prior)
+                   const struct host_consumer *prior, bool keeps_halt)
 {
     struct consumer *c = &hosted->declared.consumer;
 
@@ -39,8 +39,8 @@ static void follow(struct host_consumer *hosted,
     if (prior == NULL)
         return;
     consumer_inherit(c, &prior->declared.consumer, prior->started);
-    if (strcmp(prior->declared.declaration->version,
-               hosted->declared.declaration->version) == 0)
+    if (keeps_halt && strcmp(prior->declared.declaration->version,
+                             hosted->declared.declaration->version) == 0)
         consumer_keep_halt(c);
 }
 
@@ -48,12 +48,11 @@ static void take_over(struct host *host, struct script *script,
                       const struct reload_terms *terms)
 {
     struct application *app = host->app;
-    struct script *old = app->script;
+    struct script *old = app->script != script ? app->script : NULL;
     size_t count;
     struct host_consumer *consumers;
 
     app->script = script;
-    host->options.yields = false;
     host_fill_forget(host);
     script_watch(script, host->options.slot);
     consumers = host_make_consumers(host, script, &count);
@@ -63,7 +62,8 @@ static void take_over(struct host *host, struct script *script,
         if (terms->accept)
             consumer_accept_change(&consumers[i].declared.consumer);
         follow(&consumers[i],
-               consumer_of(host, consumers[i].declared.declaration));
+               consumer_of(host, consumers[i].declared.declaration),
+               old != NULL || terms->checked);
     }
     host_free_consumers(host);
     host->consumers = consumers;
@@ -145,6 +145,32 @@ enum status host_switch(struct host *host, struct script *script,
     if (host_shadow_arrange(host, diag) == STATUS_OK)
         host_start_consumers(host);
     return STATUS_OK; /* the next round assigns the consumers' leases */
+}
+
+enum status host_redeploy(struct host *host, int64_t newest, struct diag *diag)
+{
+    struct application *app = host->app;
+    struct deployment deployment = {
+        .app = app, .script = app->script, .newest = newest};
+    struct diag ignored; /* the next round starts the consumers */
+    enum status status = host_save(host, diag);
+
+    if (status == STATUS_OK)
+        status = apply(host, &deployment, diag);
+    if (status != STATUS_OK)
+        return status;
+    host_tasks_close(host, HOST_RELOADS);
+    db_withdraw(app->db);
+    traits_expire(app->db);
+    take_over(host, app->script, &(struct reload_terms){.checked = false});
+    status = host_start_all(host, &deployment, diag);
+    if (status == STATUS_OK)
+        return status;
+    /* The consumers have started as if they were the owners. */
+    host_tasks_close(host, HOST_RELOADS);
+    take_over(host, app->script, &(struct reload_terms){.checked = true});
+    (void)!host_shadow_arrange(host, &ignored);
+    return status;
 }
 
 static void fill_report(const struct script *from, const struct script *to,

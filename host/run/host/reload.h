@@ -53,6 +53,12 @@ enum status host_switch(struct host *host, struct script *script,
                         const struct reload_terms *terms,
                         struct diag *diag) MUST_CHECK;
 
+/** Deploys the running scripts as a start does; see struct deployment for
+ * `newest`. After a failure, the host runs the consumers that they still own.
+ */
+enum status host_redeploy(struct host *host, int64_t newest,
+                          struct diag *diag) MUST_CHECK;
+
 /** Calls contest_reload for a reload of unchanged scripts. The verdict is
  * LEAVE if the database cannot be read. */
 void host_contest(struct host *host, bool accept, struct contest *contest);

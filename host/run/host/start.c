@@ -123,7 +123,7 @@ static enum status deploy(struct start *start, struct application *app,
         &app->log, LOG_WARN, NULL,
         "later scripts have been deployed, so this start changes nothing, and "
         "runs only the consumers that these scripts still own; to go back to "
-        "them, run `moontide reload --accept`, or stop the other hosts first");
+        "them, run `moontide reload --accept`, or stop the newer hosts");
     return STATUS_OK;
 }
 
@@ -138,6 +138,7 @@ enum status start_host(struct start *start, struct application *app,
     enum status status;
 
     own.stays = !start->levels;
+    own.stop = start->stop;
     begin(start);
     do {
         tried = connect_again(app, tried, diag);

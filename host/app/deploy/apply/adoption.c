@@ -58,7 +58,8 @@ static bool fits(struct claims *all, struct claim *claim, bool abandoned)
     const bool later = all->release.number > former->release;
 
     if (owner_allows(&former->owner, d->version) ||
-        former->owner.role == OWNER_RETIRED)
+        former->owner.role == OWNER_RETIRED ||
+        release_is_displaced(&all->release))
         return false;
     if (!former->known || !all->state.writable)
         return abandoned &&
@@ -123,7 +124,7 @@ static enum status adopt(const struct deployment *deployment,
         status = claims_begin(&all, d, 1, diag);
     claim = all.list;
     if (status == STATUS_OK && owner_is(&claim->next, d->version) &&
-        owner_equal(&claim->former.owner, seen) &&
+        !claim->lacks_step && owner_equal(&claim->former.owner, seen) &&
         fits(&all, claim, abandoned)) {
         status = claims_take(&all, diag);
         if (status == STATUS_OK)
@@ -161,7 +162,8 @@ static enum status record_stop(struct application *app,
 }
 
 enum status adoption_try(struct application *app, const struct declaration *d,
-                         struct adoption *adoption, struct diag *diag)
+                         const char *reason, struct adoption *adoption,
+                         struct diag *diag)
 {
     const struct deployment deployment = {.app = app, .script = app->script};
     const struct consumer_name name = {declaration_consumer_type(d), d->name};
@@ -202,7 +204,7 @@ enum status adoption_try(struct application *app, const struct declaration *d,
                       : "");
     else if (status == STATUS_OK && abandoned)
         status = record_stop(app, d, adoption,
-                             outcome == UNEVEN ? why.message : NULL, diag);
+                             outcome == UNEVEN ? why.message : reason, diag);
     if (status != STATUS_OK || outcome != UNEVEN)
         return status;
     *diag = why;

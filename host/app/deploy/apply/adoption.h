@@ -19,11 +19,12 @@ struct adoption {
 };
 
 /** Call it repeatedly for a consumer that this host may not run. If no host
- * can, the consumer is recorded as abandoned (owner_await). REFUSED while its
- * former scripts must bring its partitions to one position. */
+ * can, the consumer is recorded as abandoned (owner_await, with `reason`).
+ * REFUSED while its former scripts must bring its partitions to one position.
+ */
 enum status adoption_try(struct application *app,
                          const struct declaration *declaration,
-                         struct adoption *adoption,
+                         const char *reason, struct adoption *adoption,
                          struct diag *diag) MUST_CHECK;
 
 #endif

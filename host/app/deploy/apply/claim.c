@@ -5,11 +5,13 @@
 #include "app/deploy/apply/step_suspension.h"
 #include "app/deploy/apply/undelivered_rekey.h"
 #include "app/deploy/facts/added_sources.h"
+#include "app/deploy/facts/dropped_types.h"
 #include "app/deploy/facts/removed_steps.h"
 #include "app/deploy/facts/runners.h"
 #include "app/deploy/facts/type_change.h"
 #include "app/rebuild/side_by_side.h"
 #include "engine/rows/checkpoint.h"
+#include "engine/rows/reservation.h"
 
 static struct consumer_name name_of(const struct declaration *d)
 {
@@ -19,10 +21,9 @@ static struct consumer_name name_of(const struct declaration *d)
 /* Chooses the script version that owns the consumer. Older versions keep the
  * consumer while the declaration cannot run: during a side-by-side rebuild, or
  * while sagas need a step that the declaration lacks. The latter lets both
- * versions run, which two key functions must never do. */
-static enum status choose_version(const struct claims *all,
-                                  const struct claim *claim, struct owner *next,
-                                  struct diag *diag)
+ * versions run, which needs the same key function and no added type. */
+static enum status choose_version(const struct claims *all, struct claim *claim,
+                                  struct owner *next, struct diag *diag)
 {
     const struct declaration *d = claim->declaration;
     const struct predecessor *former = &claim->former;
@@ -38,7 +39,10 @@ static enum status choose_version(const struct claims *all,
         waits = status == STATUS_OK && side_by_side_defers(&shadow, d);
     } else if (!predecessor_has_other_key(former, d)) {
         status = saga_declared_inspect(&steps, diag);
-        waits = steps.missing.len > 0;
+        claim->lacks_step = steps.missing.len > 0;
+        waits = claim->lacks_step;
+        for (size_t i = 0; former->known && i < d->nstored; i++)
+            waits &= dropped_types_was_read(former, d->stored[i]);
     }
     *next = owner_deployed(former->owner.consumer_id, d->version);
     if (waits)
@@ -156,7 +160,8 @@ static enum status keep_read_models(struct claims *all,
     return registry_fingerprint_set(app->db, app->catalog, &row, text, diag);
 }
 
-/* Only hosts that still run have passed the latest events. */
+/* Only hosts that still run have passed the latest events, except reserved
+ * ones. */
 static enum status settle_types(struct claims *all, const struct claim *claim,
                                 struct diag *diag)
 {
@@ -167,7 +172,8 @@ static enum status settle_types(struct claims *all, const struct claim *claim,
 
     if (declaration_is_projection(claim->declaration))
         return claim->must_fit ? keep_read_models(all, claim, diag) : STATUS_OK;
-    if (type_change_applies(&change) || align_gains_aggregates(&change))
+    if (!claim->former.owner.is_reserved &&
+        (type_change_applies(&change) || align_gains_aggregates(&change)))
         status = runners_are_working(app, claim->declaration, &passes, diag);
     return status == STATUS_OK && passes ? align_for_types(&change, diag)
                                          : status;
@@ -254,12 +260,15 @@ static enum status record_claim(struct claims *all, const struct claim *claim,
     enum status status = STATUS_OK;
 
     if (claim->uneven ||
-        manifest_get(&all->manifest, d->name, CLAIM_UNEVEN) != NULL)
+        manifest_get(&all->manifest, d->name, MANIFEST_UNEVEN) != NULL)
         status = manifest_put(
             &all->state, &all->manifest,
-            &(struct state_row){d->name, CLAIM_UNEVEN,
+            &(struct state_row){d->name, MANIFEST_UNEVEN,
                                 claim->uneven ? "true" : "false"},
             diag);
+    if (status == STATUS_OK && all->whole &&
+        all->release.number != all->release.deployed)
+        status = reservation_clear(&all->state, &claim->former.owner, diag);
     if (status == STATUS_OK)
         status = archived_reads_note(&all->state, d, diag);
     if (status == STATUS_OK && !claim->uneven && d->nsteps > 0)

@@ -9,10 +9,6 @@
 #include "app/deploy/facts/moves.h"
 #include "app/deploy/facts/type_scan.h"
 
-/** In the manifest: "true" while a consumer's former scripts must bring its
- * partitions to one position. */
-#define CLAIM_UNEVEN "uneven"
-
 struct claim {
     const struct declaration *declaration;
     struct predecessor former;
@@ -20,7 +16,8 @@ struct claim {
     struct owner_awaited awaited; /* if the scripts become a stand-in */
     bool must_fit; /* CONFLICT unless a projection can continue with other types
                     */
-    bool uneven;   /* result: it stays with its former scripts */
+    bool lacks_step; /* result: it cannot run before some sagas have ended */
+    bool uneven;     /* result: it stays with its former scripts */
 };
 
 /** The caller sets the members before `arena`, and zeroes the rest. */

@@ -1,7 +1,7 @@
 #include "app/deploy/apply/contest.h"
 
 #include "app/deploy/apply/claim.h"
-#include "app/deploy/facts/runners.h"
+#include "app/deploy/facts/later_hosts.h"
 #include "app/deploy/facts/script_record.h"
 #include "app/deploy/plan/consumer_rename.h"
 #include "app/feature.h"
@@ -136,24 +136,6 @@ enum status contest_reload(struct application *app, bool force,
     return STATUS_OK;
 }
 
-/* Adds the instances that run a consumer for a later release. */
-static enum status add_later(struct claims *known, const struct declaration *d,
-                             struct runners *runners, bool *awaits,
-                             struct diag *diag)
-{
-    const struct consumer_name name = {declaration_consumer_type(d), d->name};
-    const char *uneven = manifest_get(&known->manifest, d->name, CLAIM_UNEVEN);
-    struct predecessor former;
-    enum status status = predecessor_read(&known->state, &known->manifest,
-                                          &name, &known->arena, &former, diag);
-
-    if (status == STATUS_OK && owner_allows(&former.owner, d->version))
-        *awaits |= uneven != NULL && strcmp(uneven, "true") == 0;
-    else if (status == STATUS_OK && former.release > known->release.number)
-        status = runners_add(known->deployment->app, &name, runners, diag);
-    return status;
-}
-
 /* Sets *found if a deployment has renamed the consumer, and ended before its
  * claim. These scripts must still start, because the others may be refused
  * until a consumer has caught up. */
@@ -183,24 +165,23 @@ enum status contest_start(struct application *app, bool levels,
 {
     const struct deployment deployment = {.app = app, .script = app->script};
     struct claims known = {.deployment = &deployment};
-    struct runners runners = {.any = false};
+    struct later_hosts later = {.heard_at = 0};
     size_t count;
     const struct declaration *list = script_declarations(app->script, &count);
-    bool followed = false, awaits = false;
+    bool followed;
     enum status status = claims_read(&known, diag);
-    const bool older = known.release.number > 0 &&
-                       known.release.number < known.release.newest;
+    const bool older = release_is_older(&known.release);
 
-    for (size_t i = 0; status == STATUS_OK && older && i < count; i++)
-        status = add_later(&known, &list[i], &runners, &awaits, diag);
-    if (status == STATUS_OK && older && !runners.any)
-        status = release_is_followed(app, &known.release, &followed, diag);
+    if (status == STATUS_OK && older)
+        status = later_hosts_read(app, &known.state, &known.manifest,
+                                  &known.release, &later, diag);
+    followed = later.heard_at != 0 && !later.runners.any;
     for (size_t i = 0; status == STATUS_OK && !older && i < count; i++)
         status = find_unclaimed_rename(&known, &list[i], &followed, diag);
-    contest->levels = levels && awaits;
+    contest->levels = levels && later.await_levelling;
     contest->verdict = followed || contest->levels
                            ? CONTEST_LEAVE
-                           : judge(app, &runners, contest);
+                           : judge(app, &later.runners, contest);
     contest->newest = known.release.newest;
     claims_free(&known);
     return status;

@@ -34,7 +34,7 @@ enum status contest_reload(struct application *app, bool force,
 
 /** The same for a start. With CONTEST_LEAVE, the host joins the running ones
  * and deploys nothing. A start that `levels` also does so while a consumer
- * waits for it (CLAIM_UNEVEN). */
+ * waits for it (MANIFEST_UNEVEN). */
 enum status contest_start(struct application *app, bool levels,
                           struct contest *contest,
                           struct diag *diag) MUST_CHECK;

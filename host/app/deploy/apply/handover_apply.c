@@ -189,8 +189,7 @@ enum status handover_apply(const struct claims *claims, const struct moves *m,
         takers[i] = (struct taker){.moves = m, .party = &m->parties[i]};
         status = handover_judge(&takers[i], diag);
         for (size_t c = 0; c < claims->count; c++)
-            if (claims->list[c].uneven ||
-                claims->list[c].next.role == OWNER_ANY)
+            if (claims->list[c].uneven || claims->list[c].lacks_step)
                 handover_object_to_waiting(&takers[i],
                                            claims->list[c].declaration->name);
     }

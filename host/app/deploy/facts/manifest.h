@@ -24,6 +24,8 @@
 /* A JSON array with the version, key_reach and key_core. The first two reveal
  * that 0.5.0, which does not update it, has deployed other scripts. */
 #define MANIFEST_KEY_CORE "key-core"
+/* "true" while its former scripts must bring its partitions to one position. */
+#define MANIFEST_UNEVEN "uneven"
 /* A JSON array with the name of a saga's step before each of its replies. */
 #define MANIFEST_REPLIES "replies"
 /* Under the name MESSAGE_FORGOTTEN: a JSON array with the tag, the event type

@@ -10,6 +10,24 @@
 #define KEY  "release" /* in the manifest */
 #define KEPT 200       /* older scripts count as new */
 
+/* A row's name is the number of a newest release. Its key is the version of
+ * scripts that are to replace it, or DEPLOYED for the number of those that
+ * have. */
+#define ROLLBACK_KIND "rollback"
+#define DEPLOYED      ""
+
+struct digits {
+    char text[24];
+};
+
+static struct digits digits_of(int64_t number)
+{
+    struct digits digits;
+
+    (void)snprintf(digits.text, sizeof(digits.text), "%" PRId64, number);
+    return digits;
+}
+
 static int64_t number_of(const char *text)
 {
     return text != NULL ? strtoll(text, NULL, 10) : 0;
@@ -59,6 +77,79 @@ bool release_goes_back(const struct release *release, int64_t number)
     return release->first > 0 && release->first < first_number(release, number);
 }
 
+static bool returns(const struct release *release)
+{
+    return release->number <= release->newest &&
+           release->first > first_number(release, release->deployed);
+}
+
+bool release_is_older(const struct release *release)
+{
+    return release->number > 0 && release->number < release->newest &&
+           !returns(release);
+}
+
+bool release_is_displaced(const struct release *release)
+{
+    return release->number == release->newest &&
+           release->deployed != release->number;
+}
+
+enum status release_request(const struct state_table *state,
+                            const struct script *script,
+                            const struct release *release, struct diag *diag)
+{
+    return state->writable ? state_table_put(state, ROLLBACK_KIND,
+                                             digits_of(release->newest).text,
+                                             script_version(script), "", diag)
+                           : STATUS_OK;
+}
+
+static enum status read_rollback(const struct state_table *state,
+                                 const struct script *script,
+                                 struct arena *arena, struct release *release,
+                                 struct diag *diag)
+{
+    struct state_row *rows = NULL;
+    size_t count = 0;
+    enum status status = STATUS_OK;
+
+    release->deployed = release->newest;
+    if (release->count > 1)
+        status = state_table_list(state, ROLLBACK_KIND,
+                                  digits_of(release->newest).text, arena, &rows,
+                                  &count, diag);
+    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
+        release->is_requested |= strcmp(rows[i].key, script_version(script)) ==
+                                 0;
+        if (strcmp(rows[i].key, DEPLOYED) == 0)
+            release->deployed = number_of(rows[i].value);
+    }
+    return status;
+}
+
+/* `newest` is the number from before this deployment. A restart of that release
+ * leaves the requests, because it may be the crash that prompted them. */
+static enum status write_rollback(const struct state_table *state,
+                                  const struct script *script,
+                                  const struct release *release, int64_t newest,
+                                  struct diag *diag)
+{
+    const struct digits name = digits_of(newest);
+    enum status status;
+
+    if (!state->writable || release->count <= 1 || release->number == newest)
+        return STATUS_OK;
+    if (release->number > newest)
+        return state_table_delete(state, ROLLBACK_KIND, name.text, NULL, diag);
+    status = state_table_put(state, ROLLBACK_KIND, name.text, DEPLOYED,
+                             digits_of(release->number).text, diag);
+    return status == STATUS_OK
+               ? state_table_delete(state, ROLLBACK_KIND, name.text,
+                                    script_version(script), diag)
+               : status;
+}
+
 enum status release_read(const struct state_table *state,
                          const struct manifest *manifest,
                          const struct script *script, struct arena *arena,
@@ -77,7 +168,9 @@ enum status release_read(const struct state_table *state,
     for (size_t i = 0; (name = name_at(script, i)) != NULL; i++)
         if (release_of_name(manifest, name) > release->newest)
             release->newest = release_of_name(manifest, name);
-    return status;
+    return status == STATUS_OK
+               ? read_rollback(state, script, arena, release, diag)
+               : status;
 }
 
 enum status release_number(const struct state_table *state,
@@ -87,7 +180,8 @@ enum status release_number(const struct state_table *state,
     char text[48];
     enum status status = STATUS_OK;
 
-    if (!state->writable || (release->number > 0 &&
+    if (!state->writable || (release->number > 0 && !returns(release) &&
+                             !release_is_displaced(release) &&
                              !(renumbers && release->number < release->newest)))
         return STATUS_OK;
     for (size_t i = 0; i < release->count; i++)
@@ -114,23 +208,24 @@ enum status release_write(const struct state_table *state,
                           struct release *release, struct diag *diag)
 {
     const char *name;
-    char newest[24];
+    const int64_t before = release->newest;
     enum status status = release_number(state, script, renumbers, release,
                                         diag);
+    const struct digits newest = digits_of(
+        release->newest > release->number ? release->newest : release->number);
 
-    (void)snprintf(newest, sizeof(newest), "%" PRId64,
-                   release->newest > release->number ? release->newest
-                                                     : release->number);
+    if (status == STATUS_OK)
+        status = write_rollback(state, script, release, before, diag);
     for (size_t i = 0;
          status == STATUS_OK && (name = name_at(script, i)) != NULL; i++)
-        status = manifest_put(state, manifest,
-                              &(struct state_row){name, KEY, newest}, diag);
+        status = manifest_put(
+            state, manifest, &(struct state_row){name, KEY, newest.text}, diag);
     return status;
 }
 
 struct search {
     const struct release *release;
-    bool *found;
+    int64_t *seen_at;
 };
 
 static enum status take_version(void *arg, struct db_rows *row,
@@ -143,19 +238,19 @@ static enum status take_version(void *arg, struct db_rows *row,
     for (size_t i = 0; i < release->count; i++) {
         const int64_t number = number_of(release->all[i].value);
 
-        *search->found |= number > release->number &&
-                          number <= release->newest &&
-                          text_equal(db_get_text(row, 0),
-                                     text_of(release->all[i].name));
+        if (db_get_timestamp(row, 1) > *search->seen_at &&
+            number > release->number && number <= release->newest &&
+            text_equal(db_get_text(row, 0), text_of(release->all[i].name)))
+            *search->seen_at = db_get_timestamp(row, 1);
     }
     return STATUS_OK;
 }
 
-enum status release_is_followed(struct application *app,
-                                const struct release *release, bool *runs,
-                                struct diag *diag)
+enum status release_last_follower(struct application *app,
+                                  const struct release *release,
+                                  int64_t *seen_at, struct diag *diag)
 {
-    *runs = false;
+    *seen_at = 0;
     return script_record_each_other(app, app->script, take_version,
-                                    &(struct search){release, runs}, diag);
+                                    &(struct search){release, seen_at}, diag);
 }

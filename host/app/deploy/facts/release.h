@@ -1,7 +1,8 @@
 /*
  * Release -- numbers each set of scripts when it is first deployed, so that a
  * restart of earlier scripts can tell that later ones exist. A reload renumbers
- * its scripts.
+ * its scripts, and so does their return after a rollback. A rollback by a start
+ * keeps the numbers.
  *
  * Hosts with unrelated scripts may share a database. A release therefore
  * follows another only if it declares one of the same names.
@@ -14,9 +15,11 @@
 
 /** All numbers are 0 without MOONTIDE_STATE. */
 struct release {
-    int64_t number; /* 0: the scripts were never deployed */
-    int64_t first;  /* their number before any renumbering */
-    int64_t newest; /* of the releases that declare one of its names */
+    int64_t number;    /* 0: the scripts were never deployed */
+    int64_t first;     /* their number before any renumbering */
+    int64_t newest;    /* of the releases that declare one of its names */
+    int64_t deployed;  /* `newest`, unless a start has rolled it back */
+    bool is_requested; /* see release_request */
     struct state_row *all;
     size_t count;
 };
@@ -30,11 +33,25 @@ enum status release_read(const struct state_table *state,
 /** Whether the scripts were first deployed before those of release `number`. */
 bool release_goes_back(const struct release *release, int64_t number);
 
+/** Whether later scripts were deployed, and these do not return after a
+ * rollback. */
+bool release_is_older(const struct release *release);
+
+/** Whether these are the newest scripts, and a start has rolled them back. */
+bool release_is_displaced(const struct release *release);
+
+/** Records that a host of these scripts has started after the newest release.
+ * The record ends when these or later scripts are deployed. */
+enum status release_request(const struct state_table *state,
+                            const struct script *script,
+                            const struct release *release,
+                            struct diag *diag) MUST_CHECK;
+
 /** The newest release that has declared the name, or 0. */
 int64_t release_of_name(const struct manifest *manifest, const char *name);
 
-/** In the caller's transaction: gives new scripts the next number, and with
- * `renumbers` known ones too. */
+/** In the caller's transaction: gives new and returning scripts the next
+ * number, and with `renumbers` known ones too. */
 enum status release_number(const struct state_table *state,
                            const struct script *script, bool renumbers,
                            struct release *release,
@@ -47,9 +64,11 @@ enum status release_write(const struct state_table *state,
                           struct release *release,
                           struct diag *diag) MUST_CHECK;
 
-/** Sets *runs if a supervised host runs a release that follows this one. */
-enum status release_is_followed(struct application *app,
-                                const struct release *release, bool *runs,
-                                struct diag *diag) MUST_CHECK;
+/** Sets *seen_at to the latest confirmation of a supervised host whose release
+ * follows this one, or to 0. */
+enum status release_last_follower(struct application *app,
+                                  const struct release *release,
+                                  int64_t *seen_at,
+                                  struct diag *diag) MUST_CHECK;
 
 #endif

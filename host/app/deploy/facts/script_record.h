@@ -37,7 +37,8 @@ enum status script_record_write(struct application *app,
 enum status script_record_seen(struct application *app, const struct uuid *host,
                                bool ended, struct diag *diag) MUST_CHECK;
 
-/** Calls `fn` with each other script version that a host runs, as column 0. */
+/** Calls `fn` with each other script version that a host runs, and its latest
+ * confirmation, as columns 0 and 1. */
 enum status script_record_each_other(struct application *app,
                                      const struct script *script, db_row_fn fn,
                                      void *arg, struct diag *diag) MUST_CHECK;

@@ -1,0 +1,186 @@
+#include "app/deploy/apply/reserving.h"
+
+#include "app/deploy/apply/claim.h"
+#include "app/deploy/facts/key_change.h"
+#include "app/deploy/facts/runners.h"
+#include "app/deploy/facts/type_change.h"
+#include "engine/partition/instance.h"
+#include "engine/rows/reservation.h"
+#include "sql_statements.h"
+
+struct survey {
+    struct claims known;
+    struct moves moves;
+    struct type_scan scan;
+    const char *instance;
+    bool obeyed;
+};
+
+/* A declaration whose consumer a later release owns. */
+struct subject {
+    struct consumer_name name;
+    struct predecessor former;
+    struct key_change change;
+    bool rekeys;
+};
+
+typedef enum status (*subject_fn)(struct survey *survey,
+                                  const struct subject *subject,
+                                  struct diag *diag);
+
+static enum status each_subject(struct survey *survey, subject_fn fn,
+                                struct diag *diag)
+{
+    struct claims *known = &survey->known;
+    struct application *app = known->deployment->app;
+    size_t count;
+    const struct declaration *list = script_declarations(app->script, &count);
+    enum status status = STATUS_OK;
+
+    for (const struct declaration *d = list;
+         status == STATUS_OK && known->state.writable && d < list + count;
+         d++) {
+        struct subject s = {.name = {declaration_consumer_type(d), d->name},
+                            .change = {app, app->script, d, &s.former, false}};
+        bool later;
+
+        status = db_begin_read(app->db, diag);
+        if (status == STATUS_OK)
+            status = predecessor_read(&known->state, &known->manifest, &s.name,
+                                      &known->arena, &s.former, diag);
+        later = s.former.release > known->release.number &&
+                s.former.owner.role == OWNER_DEPLOYED &&
+                !owner_allows(&s.former.owner, d->version);
+        if (status == STATUS_OK && later)
+            status = key_change_detect(&s.change, &s.rekeys, diag);
+        if (status == STATUS_OK && later)
+            status = fn(survey, &s, diag);
+        db_rollback(app->db);
+    }
+    return status;
+}
+
+/* A projection that the rollback rebuilds or halts gains nothing by waiting. */
+static enum status will_continue(struct survey *survey, const struct subject *s,
+                                 const struct type_change *change,
+                                 bool *continues, struct diag *diag)
+{
+    const struct declaration *d = change->declaration;
+    struct application *app = change->app;
+    enum type_scan_answer conflict;
+    struct fingerprint before;
+    struct consumer_row row;
+    enum status status;
+
+    *continues = !declaration_is_projection(d);
+    if (*continues || d->rebuild_on_change || d->side_by_side)
+        return STATUS_OK;
+    status = registry_read(app->db, app->catalog, &s->name, &row, diag);
+    if (status == STATUS_OK)
+        status = type_change_find_conflict(change, &row, &survey->scan, &before,
+                                           &conflict, diag);
+    *continues = status == STATUS_OK && conflict == TYPE_SCAN_ABSENT;
+    return status;
+}
+
+static enum status choose_types(struct survey *survey, const struct subject *s,
+                                struct owner_awaited *chosen, struct diag *diag)
+{
+    const struct type_change change = {s->change.app, s->change.declaration,
+                                       &s->former, &survey->known.arena};
+    struct owner_awaited added;
+    bool continues = false;
+    enum status status = type_change_added(&change, &added, diag);
+    struct text *types = arena_alloc(change.arena,
+                                     (added.count + 1) * sizeof(*types));
+
+    *chosen = (struct owner_awaited){.types = types, .after = added.after};
+    if (status == STATUS_OK && added.count > 0)
+        status = will_continue(survey, s, &change, &continues, diag);
+    for (size_t i = 0; continues && i < added.count; i++)
+        if (!moves_involve(&survey->moves, s->name.name, added.types[i]))
+            types[chosen->count++] = added.types[i];
+    return status;
+}
+
+static enum status store(struct survey *survey, const struct subject *s,
+                         struct diag *diag)
+{
+    struct application *app = s->change.app;
+    struct reservation reservation = {.single_owner = s->rekeys};
+    enum status status = choose_types(survey, s, &reservation.awaited, diag);
+
+    if (status != STATUS_OK || reservation_is_empty(&reservation))
+        return status;
+    db_rollback(app->db);
+    status = db_begin(app->db, diag);
+    if (status == STATUS_OK)
+        status = checkpoint_lock_all(app->db, app->catalog,
+                                     s->former.owner.consumer_id, diag);
+    /* A starting host has no row yet. */
+    if (status == STATUS_OK)
+        status = instance_write(app->db, app->catalog, survey->instance,
+                                app->settings->lease_duration_us, diag);
+    if (status == STATUS_OK)
+        status = reservation_write(&survey->known.state, &s->former.owner,
+                                   survey->instance, &reservation, diag);
+    if (status == STATUS_OK)
+        status = deployment_fence(survey->known.deployment, &s->name, true,
+                                  diag);
+    return status == STATUS_OK ? db_commit(app->db, NULL, diag) : status;
+}
+
+enum status reserving_store(struct application *app, const char *instance,
+                            struct diag *diag)
+{
+    const struct deployment deployment = {.app = app, .script = app->script};
+    struct survey survey = {
+        .known.deployment = &deployment,
+        .scan = {.app = app, .arena = &survey.known.arena, .limit = INT64_MAX},
+        .instance = instance};
+    enum status status = claims_read(&survey.known, diag);
+
+    if (status == STATUS_OK)
+        status = claims_find_moves(&survey.known, &survey.moves, diag);
+    if (status == STATUS_OK)
+        status = each_subject(&survey, store, diag);
+    claims_free(&survey.known);
+    return status;
+}
+
+static enum status check(struct survey *survey, const struct subject *s,
+                         struct diag *diag)
+{
+    struct application *app = s->change.app;
+    const struct db_value params[] = {db_string(s->name.type),
+                                      db_string(s->name.name)};
+    int64_t holders = 0;
+    bool works = false, found;
+    enum status status = STATUS_OK;
+
+    if (s->rekeys)
+        status = runners_are_working(app, s->change.declaration, &works, diag);
+    if (status != STATUS_OK || !works)
+        return status;
+    status = db_query_int64(app->db,
+                            catalog_sql(app->catalog, SQL_OWNERSHIP_HOLDERS),
+                            params, 2, &holders, &found, diag);
+    if (status == STATUS_OK)
+        status = key_change_check_level(&s->change, diag);
+    survey->obeyed &= holders <= 1 && status == STATUS_OK;
+    return status == STATUS_REFUSED ? STATUS_OK : status;
+}
+
+enum status reserving_is_obeyed(struct application *app, bool *obeyed,
+                                struct diag *diag)
+{
+    const struct deployment deployment = {.app = app, .script = app->script};
+    struct survey survey = {.known.deployment = &deployment, .obeyed = true};
+    enum status status = claims_read(&survey.known, diag);
+
+    if (status == STATUS_OK)
+        status = each_subject(&survey, check, diag);
+    *obeyed = survey.obeyed;
+    claims_free(&survey.known);
+    return status;
+}

@@ -1,0 +1,103 @@
+#include "app/deploy/apply/rollback.h"
+
+#include "app/deploy/apply/claim.h"
+#include "app/deploy/apply/reserving.h"
+#include "app/deploy/facts/later_hosts.h"
+#include "app/running_hosts.h"
+#include "engine/rows/reservation.h"
+
+#define POLLS_PER_LEASE 10
+
+int64_t rollback_interval(const struct application *app)
+{
+    return app->settings->lease_duration_us / POLLS_PER_LEASE;
+}
+
+static enum status end_request(const struct claims *known, struct rollback *r,
+                               struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    r->requested = 0;
+    r->reserves = false;
+    if (r->has_reserved)
+        status = reservation_withdraw(&known->state, r->instance, diag);
+    r->has_reserved = status != STATUS_OK;
+    return status;
+}
+
+/* Returns whether the later hosts have been silent for long enough. `elapsed`
+ * is the time since the last poll. */
+static bool count_silence(const struct application *app, struct rollback *r,
+                          const struct later_hosts *later, int64_t elapsed)
+{
+    const int64_t beat = running_hosts_interval(app);
+    /* A record that vanishes before it can expire belongs to a host that has
+     * just stopped, and that gets a whole lease to return. */
+    const bool stopped = later->heard_at < r->heard_at &&
+                         r->silent_us < 2 * beat;
+
+    /* The database may have been unreachable during a long pause. */
+    r->silent_us += elapsed < beat ? elapsed : beat;
+    if (r->polled_at == 0 || later->heard_at > r->heard_at || stopped)
+        r->silent_us = 0;
+    r->heard_at = later->heard_at;
+    return !later->runners.any &&
+           r->silent_us >= app->settings->lease_duration_us &&
+           (later->heard_at == 0 || r->silent_us >= 3 * beat);
+}
+
+static enum status pursue(struct claims *known, struct rollback *r, bool *due,
+                          struct diag *diag)
+{
+    struct application *app = known->deployment->app;
+    const int64_t elapsed = clock_monotonic() - r->polled_at;
+    /* The owners forget the reservations of an instance that seemed dead. */
+    const bool was_away = r->polled_at == 0 ||
+                          elapsed > app->settings->lease_duration_us / 2;
+    struct later_hosts later;
+    /* Heartbeats fail too while the database refuses this write. */
+    enum status status = release_request(&known->state, app->script,
+                                         &known->release, diag);
+
+    if (status == STATUS_OK)
+        status = later_hosts_read(app, &known->state, &known->manifest,
+                                  &known->release, &later, diag);
+    if (status != STATUS_OK)
+        return status;
+    *due = count_silence(app, r, &later, elapsed);
+    if (!r->reserves || (later.owners == r->owners && !was_away))
+        return STATUS_OK;
+    r->has_reserved = known->state.writable;
+    r->owners = later.owners;
+    return reserving_store(app, r->instance, diag);
+}
+
+enum status rollback_poll(struct application *app, struct rollback *r,
+                          bool *due, struct diag *diag)
+{
+    const struct deployment deployment = {.app = app, .script = app->script};
+    struct claims known = {.deployment = &deployment};
+    const struct release *release = &known.release;
+    enum status status = claims_read(&known, diag);
+    /* The stored request is missing at first, and after a failover. */
+    const bool remembered = r->requested == release->newest &&
+                            (r->newest == 0 ||
+                             release->deployed != release->number);
+
+    *due = false;
+    if (status == STATUS_OK && release_is_older(release) &&
+        (release->is_requested || remembered)) {
+        r->requested = release->newest;
+        status = pursue(&known, r, due, diag);
+    } else if (status == STATUS_OK) {
+        *due = release_is_displaced(release) && known.state.writable;
+        status = end_request(&known, r, diag);
+    }
+    if (status == STATUS_OK)
+        r->newest = release->newest;
+    r->polled_at = status == STATUS_OK && r->requested != 0 ? clock_monotonic()
+                                                            : 0;
+    claims_free(&known);
+    return status;
+}

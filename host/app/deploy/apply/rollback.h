@@ -1,0 +1,39 @@
+/*
+ * Rollback -- decides when a running host deploys its scripts by itself.
+ *
+ * Invariant: older scripts do so only if one of their hosts has started since
+ * the newest release was deployed, which is stored as a request, and the newer
+ * hosts have been silent for lease.duration while this host could write.
+ *
+ * For example, hosts A and B run release 1, and B is updated to release 2. If B
+ * then dies, A requests nothing, and only stands in. If C starts with release 1
+ * before B stops, release 1 is deployed one lease later. Should B only have
+ * been cut off, it finds that its release was displaced, and deploys it again.
+ */
+#ifndef HOST_APP_DEPLOY_APPLY_ROLLBACK_H
+#define HOST_APP_DEPLOY_APPLY_ROLLBACK_H
+
+#include "app/application.h"
+
+/** The caller sets the first three members, and zeroes the rest. */
+struct rollback {
+    const char *instance;
+    int64_t requested; /* the release that these scripts are to replace, or 0 */
+    bool reserves;     /* this process has started after that release */
+    int64_t newest;    /* as of the last poll; see struct release */
+    int64_t polled_at; /* monotonic; 0 begins the wait anew */
+    int64_t silent_us;
+    int64_t heard_at; /* the newer hosts' last sign of life, or 0 */
+    uint64_t owners;  /* identifies the owners that have its reservations */
+    bool has_reserved;
+};
+
+/** The time between two polls. */
+int64_t rollback_interval(const struct application *app);
+
+/** Stores or ends the request and the reservations. Sets *due if the scripts
+ * should be deployed now. Call it outside a transaction. */
+enum status rollback_poll(struct application *app, struct rollback *rollback,
+                          bool *due, struct diag *diag) MUST_CHECK;
+
+#endif
