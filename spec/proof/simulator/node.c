@@ -237,6 +237,8 @@ static void run_worker(void *arg)
         node->fallback = 0; /* another host has deployed the later scripts */
     } else if (!backoff_helps(status) && !refusal_explains(&diag))
         trace_fail("a host did not start: %s", diag.message);
+    if ((node->plan->parts & PLAN_ROLLOUTS) != 0)
+        node->fallback = 0; /* an orchestrator only tries again */
     trace_log("the start failed: %s", diag.message);
     task_sleep(CLOCK_SECOND); /* stands in for the backoff before a restart */
 }
@@ -293,6 +295,9 @@ static void manage(void *arg)
         const struct process *process;
 
         task_sleep(chance_below(500 * MILLISECOND));
+        if (node->off)
+            continue;
+        node->runs = true;
         node->stop = false;
         node->deployed = 0;
         process = start_process(node);
@@ -304,6 +309,7 @@ static void manage(void *arg)
                 task_kill_process(node->workers[i]->process);
             node->workers[i] = NULL;
         }
+        node->runs = false;
     }
 }
 

@@ -38,6 +38,8 @@ struct node {
     int deployed;          /* the release that the host accepted; 0: none yet */
     bool levels;           /* it starts as `run --until-idle` does */
     int fallback;          /* the release to start after a refusal; 0: none */
+    bool off;              /* the service manager does not start it */
+    bool runs;
     volatile sig_atomic_t stop; /* the host stops, and is then started again */
 };
 

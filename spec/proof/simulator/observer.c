@@ -107,6 +107,8 @@ void observer_open(const struct plan *plan)
         load(plan, "changes.sql");
         load(plan, "unrelated.sql");
     }
+    if ((plan->parts & PLAN_ROLLOUTS) != 0)
+        load(plan, "rollouts.sql");
     if ((plan->parts & PLAN_CRASHES) != 0)
         load(plan, "crashes.sql");
     if ((plan->parts & PLAN_ARCHIVES) != 0)

@@ -6,6 +6,7 @@
 #include "front/features.h"
 #include "observer.h"
 #include "refusal.h"
+#include "rollouts.h"
 #include "trace.h"
 
 #define COUNT(array) ((int)(sizeof(array) / sizeof(*(array))))
@@ -206,6 +207,11 @@ static void run(void *arg)
     /* Scripts that are first deployed later count as the newer ones. */
     if (edits)
         await_hosts(state);
+    if ((plan->parts & PLAN_ROLLOUTS) != 0) {
+        await_hosts(state);
+        rollouts_run(state->nodes);
+        repair(state);
+    }
     for (int step = 0; step < steps && !state->calm; step++) {
         struct node *node = &state->nodes[chance_below(plan->nodes)];
         int i = choose_action(plan);

@@ -44,6 +44,9 @@ enum aim { AIM_MARKS, AIM_LEASES, AIM_CLAIMS, AIM_REBUILDS, AIM_OUTAGES, AIMS };
 /* These seeds, and every nineteenth one after them, crash in a script. */
 #define CRASH_SEEDS_FIRST 95
 #define CRASH_SEEDS_LAST  106
+/* These seeds, and every seventh one after them, roll a release back. */
+#define ROLLOUT_SEEDS_FIRST 107
+#define ROLLOUT_SEEDS_LAST  114
 
 static void take_aim(struct plan *plan, enum aim aim)
 {
@@ -101,6 +104,17 @@ static void plan_changes(struct plan *plan)
     plan->duration_us *= 3;
     plan->faults.odds *= 4;
     plan->faults.kinds &= (1U << FAULT_FREEZE) - 1;
+}
+
+/* The orchestrator chooses the crashes, because a long one is a rollback. */
+static void plan_rollouts(struct plan *plan)
+{
+    plan_changes(plan);
+    plan->parts = PLAN_ROLLOUTS;
+    plan->deploys = false;
+    plan->duration_us = 25 * CLOCK_SECOND;
+    plan->requests = 80;
+    plan->faults.kinds &= (1U << FAULT_KILL_BEFORE) - 1;
 }
 
 /* Sagas and extras save their checkpoints too rarely to release a stream. */
@@ -193,6 +207,9 @@ void plan_draw(struct plan *plan, uint64_t seed)
     plan->faults.thaws = chance_one_in(2);
     if (seed >= DEADLINE_SEEDS_FIRST && seed <= DEADLINE_SEEDS_LAST)
         plan_deadlines(plan);
+    else if (seed >= ROLLOUT_SEEDS_FIRST &&
+             (seed <= ROLLOUT_SEEDS_LAST || seed % 7 == 0))
+        plan_rollouts(plan);
     else if (seed >= CRASH_SEEDS_FIRST &&
              (seed <= CRASH_SEEDS_LAST || seed % 19 == 0))
         plan_crashes(plan, seed);

@@ -22,7 +22,8 @@ enum plan_part {
     PLAN_ARCHIVES = 8,
     PLAN_PEOPLE = 16,
     PLAN_CHANGES = 32,
-    PLAN_CRASHES = 64
+    PLAN_CRASHES = 64,
+    PLAN_ROLLOUTS = 128
 };
 
 struct plan {

@@ -1,0 +1,98 @@
+#include "rollouts.h"
+
+#include "chance.h"
+#include "observer.h"
+#include "trace.h"
+
+#define POLL_US     (100 * MILLISECOND)
+#define PATIENCE_US (10 * PLAN_LEASE_US)
+#define END         "(SELECT ifnull(max(place), 0) FROM events)"
+
+static void stop(struct node *node, bool kills)
+{
+    trace_log("STOP of release %d", node->release);
+    node->off = true;
+    node->stop = true;
+    if (kills)
+        task_kill_process(node->nworkers > 0 ? node->supervisor
+                                             : node->workers[0]->process);
+    while (node->runs)
+        task_sleep(POLL_US);
+}
+
+static void restart(struct node *node, int release)
+{
+    stop(node, false);
+    trace_log("START of release %d", release);
+    node->release = release;
+    node->off = false;
+    while (!node_is_ready(node))
+        task_sleep(POLL_US);
+}
+
+static void await_rules(const char *prefix)
+{
+    const int64_t until = task_now() + PATIENCE_US;
+    struct buffer why = BUFFER_EMPTY;
+
+    observer_record("INSERT INTO rollout_ends SELECT " END);
+    while (!observer_check(prefix, &why) && task_now() < until)
+        task_sleep(5 * POLL_US);
+    buffer_free(&why);
+    observer_require(prefix);
+    observer_require("always: ");
+}
+
+/* Neither a restart of the old host nor the absence of the new one is a
+ * rollback by itself. */
+static void try_canary(struct node *old, struct node *canary)
+{
+    const bool leaves = chance_one_in(2);
+
+    trace_count(leaves ? "absent canary" : "restart beside a canary");
+    if (leaves)
+        stop(canary, chance_one_in(2));
+    else
+        restart(old, 1);
+    task_sleep(2 * PLAN_LEASE_US);
+    if (leaves)
+        restart(canary, 2);
+    await_rules("canary: ");
+}
+
+static void roll_back(struct node *first, struct node *second)
+{
+    restart(first, 1);
+    observer_record("INSERT INTO promises SELECT 'removed', " END ", NULL");
+    task_sleep(chance_below(PLAN_LEASE_US));
+    /* A host that is only cut off returns, and must be rolled back anew. */
+    if (second->nworkers == 0 && chance_one_in(2)) {
+        trace_count("newer host cut off");
+        observer_record("DELETE FROM promises WHERE consumer = 'removed'");
+        task_freeze_process(second->workers[0]->process, 2 * PLAN_LEASE_US);
+        task_sleep(4 * PLAN_LEASE_US);
+        await_rules("returned: ");
+        restart(first, 1);
+    }
+    stop(second, chance_one_in(2));
+    task_sleep(PLAN_LEASE_US);
+    observer_record("UPDATE promises SET upto = " END
+                    " WHERE consumer = 'removed'");
+    await_rules("deployed: ");
+    trace_count("rolling rollback");
+}
+
+void rollouts_run(struct node *nodes)
+{
+    const int first = chance_below(2);
+
+    task_sleep(chance_below(PLAN_LEASE_US));
+    restart(&nodes[1], 2);
+    observer_record("INSERT INTO promises SELECT 'added', " END ", NULL");
+    try_canary(&nodes[0], &nodes[1]);
+    restart(&nodes[0], 2);
+    roll_back(&nodes[first], &nodes[!first]);
+    restart(&nodes[!first], 2);
+    restart(&nodes[first], 2);
+    await_rules("returned: ");
+}
