@@ -1,0 +1,172 @@
+-- A rollback by restarts: older scripts deploy themselves when the newer hosts have gone.
+-- Tags: #wide
+local application = require "spec.support.application"
+local await = require "spec.support.await"
+local dialect = require "spec.support.dialect"
+local process = require "spec.support.process"
+
+local CONFIG = 'partitions = 4, reload = { watch = false }, poll = { max_interval = "20ms" }, '
+  .. 'lease = { duration = "3s", heartbeat = "200ms", rebalance = "200ms" }'
+
+local PRELUDE = [[local m = require "moontide"
+  local function note(e, ctx) ctx:execute("INSERT INTO seen VALUES (?, ?)", e.key, e.type) end
+]]
+
+local function listener(on, options)
+  return ('return m.listener "c" { start = "beginning", tables = "seen.sql", on = { %s },\n%s\n}')
+    :format(on, options or "")
+end
+
+local PAID, BOTH = listener "Paid = note", listener "Paid = note, Refunded = note"
+
+dialect.each(function(database)
+  describe("a rolling rollback", function()
+    local app, hosts
+
+    before_each(function() app, hosts = application.new { database = database, config = CONFIG }, {} end)
+    after_each(function() app:close() end)
+
+    local function wait(condition)
+      process.wait_until(condition, 60, function()
+        local logs = {}
+        for name, host in pairs(hosts) do logs[#logs + 1] = name .. ":\n" .. host:err() end
+        return table.concat(logs, "\n")
+      end)
+    end
+
+    local function await_log(name, text) wait(function() return hosts[name]:err():find(text, 1, true) end) end
+    local function seen(what) return app:count(("seen WHERE what = '%s'"):format(what)) end
+    local function await_seen(what, count) wait(function() return seen(what) == count end) end
+    local function on(name, ...) return "--config", name .. "/moontide.conf.lua", ... end
+
+    local function write(name, script)
+      app:write(name .. "/handlers/c.lua", PRELUDE .. script)
+      app:write(name .. "/seen.sql", "CREATE TABLE IF NOT EXISTS seen (who VARCHAR(20), what VARCHAR(20));")
+      app:write(name .. "/moontide.conf.lua", app:read "moontide.conf.lua")
+    end
+
+    local function start(name, script)
+      if script then write(name, script) end
+      hosts[name] = await.running(app, on(name, "run", "--workers", "1"))
+    end
+
+    local function stop(name, signal)
+      hosts[name]:signal(signal or "TERM")
+      hosts[name]:wait(30)
+    end
+
+    local function append(...)
+      local events = {}
+      for i = 1, 8 do
+        for _, name in ipairs { ... } do events[#events + 1] = { aggregate_id = "k" .. i, type = name } end
+      end
+      app:append(events)
+    end
+
+    local function roll_out(older, newer)
+      write("old", older)
+      app:ok(on("old", "run", "--until-idle"))
+      start("new", newer)
+      wait(function() return app:count "SCRIPT_VERSIONS WHERE outcome = 'LIVE'" == 1 end)
+    end
+
+    it("follows a killed host, although the old host's worker was replaced", function()
+      roll_out(PAID, BOTH)
+      start "old"
+      process.signal(hosts.old:worker(), "KILL")
+      stop("new", "KILL")
+      append("Refunded", "Paid")
+      await_seen("Paid", 8)
+      assert.matches("rolled back to this host's scripts", hosts.old:err())
+    end)
+
+    it("retries a listener that the newer scripts have halted #slow", function()
+      local HALTS = 'on_error = "halt", retry = { attempts = 1 }'
+      roll_out(listener("Paid = note", HALTS), listener("Paid = function() error 'bug' end", HALTS))
+      append "Paid"
+      wait(function() return app:count "CONSUMERS WHERE state = 'HALTED'" == 1 end)
+      start "old"
+      stop "new"
+      await_seen("Paid", 8)
+    end)
+
+    it("reports a refusal, and tries again", function()
+      roll_out(listener("Paid = note", 'key = function() return "a" end'),
+        listener("Paid = note", 'key = function() return "b" end'))
+      append "Paid"
+      await.position(hosts.new, app.db, 8)
+      start "old"
+      app:ok(on("new", "pause", "c"))
+      app.db:execute "UPDATE CONSUMER_CHECKPOINTS SET position = 0 WHERE partition_no = 0"
+      stop("new", "KILL")
+      wait(function() return app:moontide(on("old", "status")).out:find "cannot be deployed yet.*new key function" end)
+      app.db:execute "UPDATE CONSUMER_CHECKPOINTS SET position = 8"
+      await_log("old", "rolled back")
+      app:ok(on("old", "resume", "c"))
+      append "Paid"
+      await_seen("Paid", 16)
+    end)
+
+    it("makes scripts the newest again when they return after a reload has withdrawn them", function()
+      start("old", PAID)
+      start("new", BOTH)
+      stop "new"
+      app:ok(on("old", "reload"))
+      start "new"
+      append("Refunded", "Paid")
+      await_seen("Paid", 8)
+      assert.equal(8, seen "Refunded")
+      assert.not_matches("later scripts have been deployed", hosts.new:err())
+    end)
+
+    for _, case in ipairs {
+      { "until the rollback", 8, function() stop "new" end },
+      { "until reload --accept #slow", 8, function() app:ok(on("old", "reload", "--accept")) end },
+      { "only while the old host lives", 0, function() stop "old" end },
+      { "only until the old host is updated", 0, function()
+        write("old", PAID)
+        app:ok(on("old", "reload"))
+      end },
+    } do
+      it("keeps the events of a restored handler " .. case[1], function()
+        roll_out(BOTH, PAID)
+        start "old"
+        append("Refunded", "Paid")
+        await_log("new", "waits before position 1,")
+        case[3]()
+        await_seen("Paid", 8)
+        assert.equal(case[2], seen "Refunded")
+      end)
+    end
+
+    it("waits neither for an old host that has not restarted, nor for a run until idle", function()
+      start("old", BOTH)
+      start("new", PAID)
+      app:moontide(on("old", "run", "--until-idle"))
+      append("Refunded", "Paid")
+      await_seen("Paid", 8)
+      assert.equal(0, seen "Refunded")
+    end)
+
+    it("keeps a saga's added type while the newer scripts lack a needed step #slow", function()
+      local function saga(step, handlers)
+        return ([[return { m.publisher "out" { to = "stdout:" },
+          m.listener "tables" { start = "now", tables = "seen.sql", on = { Never = note } },
+          m.saga "c" { start = "beginning", starts = { "Paid" },
+            id = function(e) return e.key end,
+            steps = { { name = %q, to = "out", command = "Do", succeeds = "Done", timeout = "1h" } }, %s } }]])
+          :format(step, handlers)
+      end
+      local ADDED = "on = { Noted = function(_, e, ctx) note(e, ctx) end }"
+      start("old", saga("charge", ""))
+      append "Paid"
+      wait(function() return app:count "SAGA_INSTANCES" == 8 end)
+      start("new", saga("ship", ADDED))
+      append "Noted"
+      await_log("old", "has stopped")
+      write("new", saga("charge", ADDED))
+      app:ok(on("new", "reload"))
+      await_seen("Noted", 8)
+    end)
+  end)
+end)
