@@ -307,6 +307,7 @@ enum status application_load(const struct settings *settings, unsigned needs,
         .max_response = settings->http_max_response,
         .ca = settings->http_ca,
         .secrets = &settings->connectors,
+        .loopback_only = settings->isolated,
     });
     if ((needs & APPLICATION_SCRIPTS) != 0 ||
         ((needs & APPLICATION_EVENT_TYPES) != 0 && has_scripts(settings)))

@@ -58,7 +58,7 @@ struct application {
     bool has_failure_traces; /* their optional table is usable */
     struct job_routes_access job_routes;
     bool has_job_details; /* see struct typed_env */
-    /** Set by the testing kit: replaces every destination. */
+    /** Set by the testing kit and `dev`: replaces every destination. */
     const struct sender_function *stand_in;
     /** Set by the testing kit: these sources replace the declared sources with
      * the same names. */

@@ -3,6 +3,9 @@
 bool publisher_use_relays(const struct application *app,
                           const struct publisher *publisher)
 {
+    /* An isolated host prints every message in place of sending it. */
+    if (app->settings->isolated)
+        return true;
     return app->settings->outbox_relay && publisher->relay && !app->stages_only;
 }
 

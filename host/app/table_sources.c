@@ -30,6 +30,11 @@ static enum status locate(void *arg, const struct source_declaration *declared,
         .no_prepare = !settings->prepare,
         .renewal = config_change_renewal(settings),
     };
+    if (name != NULL && settings->isolated)
+        return diag_set(diag, STATUS_CONFIG,
+                        "databases.%s is off; use `moontide dev --connect` to "
+                        "read it",
+                        name);
     if (place->url == NULL)
         return diag_set(diag, STATUS_CONFIG,
                         "databases.%s is not set; add databases = { %s = env "

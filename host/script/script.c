@@ -606,7 +606,10 @@ enum status script_source_map(struct script *script, const char *source,
 
 struct handler script_handler(struct script *script)
 {
-    return (struct handler){.ops = &handler_call_ops, .code = script->code};
+    const struct handler_ops *wrapper = script->state_options.inputs.wrapper;
+
+    return (struct handler){wrapper != NULL ? wrapper : &handler_call_ops,
+                            script->code};
 }
 
 void script_watch(struct script *script, struct attempt_slot *slot)

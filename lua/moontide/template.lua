@@ -236,6 +236,14 @@ end)
     { path = "README.md", text = [[
 # A small Moontide application
 
+    moontide dev --seed events.ndjson --test
+
+This runs the shop with a web console, on a database of its own. Save a file:
+the change is applied, and the specs run. `--reset` starts empty.
+
+These commands use the configured database, unless you set the variable that
+`dev` prints:
+
     moontide test                           # run the specs in spec/
     moontide check                          # check configuration and scripts
     moontide append events.ndjson           # append seven events for three orders
@@ -249,8 +257,8 @@ Next steps:
 * `handlers/orders.lua` declares the projection. Change it, or put a second
   file beside it: each file returns a declaration, or a list of them.
 * `handlers/payment.lua` has the commands, and a saga with a deadline.
-* `moontide run --listen 127.0.0.1:7780` applies new events, reloads the scripts
-  when you save them, and serves the HTTP API and a web console.
+* `moontide run --listen 127.0.0.1:7780` runs it as in production, where a
+  change that could lose data is refused.
 * `moontide read orders --where paid=true --order cents:desc` filters and sorts.
 * `moontide console` is a Lua prompt with this application loaded.
 * `moontide.conf.lua` chooses the database.

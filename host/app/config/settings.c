@@ -45,6 +45,7 @@ struct load {
     /* base of relative paths; if NULL, they are not resolved */
     const char *folder;
     bool loose;
+    const char *const *ignored; /* see struct settings_source */
     char *prefix;
     char *names_where; /* source of the table names, for messages */
     struct table_names tables;
@@ -188,9 +189,13 @@ static enum status take_value(struct load *load, const struct settings_key *key,
                               const struct table_entry *entry,
                               struct diag *diag)
 {
-    enum status status = settings_value_set(key, entry, load->loose,
-                                            load->where, load->settings, diag);
+    enum status status;
 
+    for (size_t i = 0; load->ignored != NULL && load->ignored[i] != NULL; i++)
+        if (strcmp(load->ignored[i], key->name) == 0)
+            return STATUS_OK;
+    status = settings_value_set(key, entry, load->loose, load->where,
+                                load->settings, diag);
     if (status != STATUS_OK)
         return status;
     if (key->kind == SETTINGS_PREFIX) {
@@ -535,10 +540,12 @@ enum status settings_load(const struct settings_source *source,
     status = find_file(source, settings, diag);
     if (status == STATUS_OK)
         status = take_defaults(&load, diag);
+    load.ignored = source->ignored;
     if (status == STATUS_OK && settings->config_path != NULL)
         status = take_file(&load, diag);
     if (status == STATUS_OK && !source->in_memory)
         status = take_environment(&load, diag);
+    load.ignored = NULL;
     if (status == STATUS_OK && source->database != NULL)
         status = take_text(&load, settings_key_find("database"),
                            source->database, "--database", NULL, diag);

@@ -69,7 +69,8 @@ struct settings {
     int64_t tombstones_us;
     char *installation;
     bool schema_create;
-    bool copying; /* `moontide copy` sets it for its target */
+    bool copying;  /* `moontide copy` sets it for its target */
+    bool isolated; /* `moontide dev` sets it: reach no other machine */
     struct names names;
     struct connector_settings connectors; /* `brokers` and `secrets` */
     struct connector_pair *databases; /* names and URLs, in connectors.arena */
@@ -91,6 +92,8 @@ struct settings_source {
     struct text files;
     const char *database; /* --database; NULL: DATABASE_URL, then file */
     bool in_memory;       /* testing kit: no file, entries only */
+    /* Keys that the file and the environment cannot set; ends with NULL. */
+    const char *const *ignored;
 };
 
 /**

@@ -14,6 +14,9 @@
 /** The URL that is used when no database is configured. */
 #define DB_URL_DEFAULT "sqlite:moontide.db"
 
+/** A path follows this prefix in the URL of a database file. */
+#define DB_URL_FILE "sqlite:"
+
 /** For internal use: a nameless file that disappears with its connection. */
 #define DB_URL_TEMPORARY "sqlite::temporary:"
 /** For messages and help: the forms a URL may take. */

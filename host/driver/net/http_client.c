@@ -5,6 +5,7 @@
 #include "driver/net/connector_thread.h"
 #include "driver/net/curl_once.h"
 
+#include <arpa/inet.h>
 #include <curl/curl.h>
 #include <fnmatch.h>
 #include <pthread.h>
@@ -186,6 +187,15 @@ static bool is_allowed(const char *const *allow, const char *name)
     return false;
 }
 
+bool http_client_is_loopback(const char *host)
+{
+    struct in_addr address;
+
+    return strcasecmp(host, "localhost") == 0 || strcmp(host, "[::1]") == 0 ||
+           (inet_pton(AF_INET, host, &address) == 1 &&
+            ntohl(address.s_addr) >> 24 == IN_LOOPBACKNET);
+}
+
 /* libcurl gets the parsed URL, so it contacts the host that was checked. */
 static enum status check_url(struct http_transfer *t, const char *url,
                              struct diag *diag)
@@ -211,6 +221,12 @@ static enum status check_url(struct http_transfer *t, const char *url,
                 diag, STATUS_INVALID,
                 "%s is not allowed; add it to http.allow in moontide.conf.lua",
                 t->peer.data);
+        else if (t->client->options.loopback_only &&
+                 !http_client_is_loopback(host))
+            status = diag_set(diag, STATUS_INVALID,
+                              "%s is not a loopback address; use `moontide dev "
+                              "--connect` to reach it",
+                              t->peer.data);
     }
     curl_free(host);
     curl_free(port);
@@ -257,6 +273,8 @@ static void configure(struct http_transfer *t,
     }
     buffer_free(&line);
     curl_easy_setopt(curl, CURLOPT_CURLU, t->url);
+    if (t->client->options.loopback_only)
+        curl_easy_setopt(curl, CURLOPT_PROXY, "");
     curl_easy_setopt(curl, CURLOPT_PRIVATE, t);
     curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
     curl_easy_setopt(curl, CURLOPT_USERAGENT, "moontide/" MOONTIDE_VERSION);

@@ -39,6 +39,7 @@ struct http_options {
     int64_t timeout_us, max_response;
     const char *ca; /* NULL or "": the system's certificates */
     const struct connector_settings *secrets;
+    bool loopback_only;
     bool reads_keys; /* the table of call_store.h can be read */
     bool keeps_keys; /* it can also be written */
     /** Set by the testing kit: replaces the network. */
@@ -58,6 +59,9 @@ void http_client_set_wake(struct http_client *client, void (*wake)(void *),
 /** CONFIG: an entry of http.allow is malformed. */
 enum status http_client_check(const char *const *allow,
                               struct diag *diag) MUST_CHECK;
+
+/** Whether the host of a URL is this machine, without asking a name server. */
+bool http_client_is_loopback(const char *host);
 
 /** INVALID: the request is malformed, or its host is not allowed. */
 enum status http_client_start(struct http_client *client,

@@ -22,6 +22,8 @@ publishing_collection(const struct foreign_outbox *declared)
 bool publishing_skips(const struct application *app,
                       const struct foreign_outbox *declared)
 {
+    if (app->settings->isolated)
+        return true;
     return app->stand_in != NULL &&
            (declared->collection != NULL ||
             foreign_columns_table_missing(&app->outbox, declared));

@@ -114,9 +114,13 @@ static void add_foreign(struct application *app,
 {
     struct outbox_pending found = {.count = 0}, *entry;
     struct diag diag;
-    enum status status = declared->table != NULL
-                             ? count_table(app, declared, &found, &diag)
-                             : count_collection(app, declared, &found, &diag);
+    enum status status;
+
+    if (app->settings->isolated)
+        return;
+    status = declared->table != NULL
+                 ? count_table(app, declared, &found, &diag)
+                 : count_collection(app, declared, &found, &diag);
 
     if (status != STATUS_OK)
         status_word_say(own->report, true, "outbox '%s' cannot be read: %s",

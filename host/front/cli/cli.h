@@ -132,6 +132,7 @@ enum status cli_flush(struct cli *cli, struct diag *diag) MUST_CHECK;
 /* --- subcommands ---------------------------------------------------------- */
 
 enum status cli_new(struct cli *cli, struct diag *diag);
+enum status cli_dev(struct cli *cli, struct diag *diag);
 enum status cli_check(struct cli *cli, struct diag *diag);
 enum status cli_plan(struct cli *cli, struct diag *diag);
 enum status cli_openapi(struct cli *cli, struct diag *diag);

@@ -77,6 +77,20 @@ static const struct cli_option schema_options[] = {
     {.name = NULL},
 };
 
+static const struct cli_option dev_options[] = {
+    {.name = "reset", .doc = "start with an empty database"},
+    {.name = "seed",
+     .argument = "FILE",
+     .doc = "append these JSON events if the database has none"},
+    {.name = "test", .doc = "run the specs after each save"},
+    {.name = "connect",
+     .doc = "use the real brokers, source databases and HTTP services"},
+    {.name = "listen",
+     .argument = "ADDRESS",
+     .doc = "serve HTTP on HOST:PORT or unix:PATH (default: 127.0.0.1:7780)"},
+    {.name = NULL},
+};
+
 static const struct cli_option run_options[] = {
     {.name = "until-idle", .doc = "process the available messages, then exit"},
     {.name = "listen",
@@ -266,6 +280,16 @@ const struct cli_subcommand cli_subcommands[] = {
      .max_args = 1,
      .flags = CLI_PATHS,
      .run = cli_new},
+    {.name = "dev",
+     .arguments = "",
+     .doc = "run the application for development, and apply every save",
+     .details =
+         "Keeps the events, rebuilds changed projections, and discards "
+         "whatever the scripts no longer fit. It uses .moontide/dev.db, and "
+         "ignores the configured database. --database selects a database "
+         "without tables, or one that `dev` has used before.",
+     .options = dev_options,
+     .run = cli_dev},
     {.name = "check",
      .arguments = "",
      .doc = "check configuration and scripts, print the declarations",

@@ -32,7 +32,8 @@ static bool is_real(struct application *app,
     bool found;
 
     if (database != NULL)
-        return settings_databases_url(app->settings, database) != NULL;
+        return !app->settings->isolated &&
+               settings_databases_url(app->settings, database) != NULL;
     found = source_table_open(declared, &(struct source_place){.db = app->db},
                               &table, &ignored) == STATUS_OK ||
             table.found_any;

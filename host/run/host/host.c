@@ -274,6 +274,7 @@ enum status host_step(struct host *host, struct host_progress *progress,
     host->worked = status == STATUS_OK && worked;
     progress->idle = status == STATUS_OK && !worked && !host->marks_wait &&
                      !cleanup_has_more(&host->cleanup);
+    host->idle = progress->idle;
     return status;
 }
 

@@ -100,6 +100,7 @@ struct host {
     int64_t poll_at;   /* monotonic time of the next poll of the marks */
     struct pace pace;  /* the polling interval when idle */
     int64_t marked_at; /* monotonic time of the last poll of the marks */
+    bool idle;         /* the last round succeeded, and left no work */
     bool worked;       /* the last round applied something */
     bool marks_wait;   /* this round postponed the poll of a mark */
     struct cleanup cleanup;

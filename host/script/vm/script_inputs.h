@@ -20,6 +20,8 @@ struct script_inputs {
      * and is TEXT_NONE on failure. */
     struct text (*mock)(void *arg, struct text request);
     void *mock_arg;
+    /** Replaces handler_call_ops, for the trace of `moontide dev`. */
+    const struct handler_ops *wrapper;
     struct script_probe *probe; /* see script/vm/probe.h */
     const char *probe_folder;   /* chunk names are relative to this folder */
 };

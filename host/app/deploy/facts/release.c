@@ -202,6 +202,12 @@ enum status release_number(const struct state_table *state,
                : status;
 }
 
+enum status release_forget(const struct state_table *state,
+                           const struct script *script, struct diag *diag)
+{
+    return state_table_delete(state, KIND, script_version(script), NULL, diag);
+}
+
 enum status release_write(const struct state_table *state,
                           const struct manifest *manifest,
                           const struct script *script, bool renumbers,

@@ -71,4 +71,9 @@ enum status release_last_follower(struct application *app,
                                   int64_t *seen_at,
                                   struct diag *diag) MUST_CHECK;
 
+/** Makes the scripts count as new, even if they were deployed before. */
+enum status release_forget(const struct state_table *state,
+                           const struct script *script,
+                           struct diag *diag) MUST_CHECK;
+
 #endif

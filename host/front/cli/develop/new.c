@@ -165,10 +165,7 @@ static enum status make_plan(struct cli *cli, struct arena *arena,
         .files = template,
         .summary = "",
         .warnings = "",
-        .next = "  moontide test\n"
-                "  moontide append events.ndjson\n"
-                "  moontide run --until-idle\n"
-                "  moontide read orders\n",
+        .next = "  moontide dev --seed events.ndjson --test\n",
     };
     if (url == NULL)
         return table == NULL

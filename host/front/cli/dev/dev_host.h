@@ -1,0 +1,27 @@
+/*
+ * Dev host -- starts one version of the scripts in this process, and runs it
+ * until the next save.
+ */
+#ifndef HOST_FRONT_CLI_DEV_DEV_HOST_H
+#define HOST_FRONT_CLI_DEV_DEV_HOST_H
+
+#include "front/cli/dev/dev_http.h"
+#include "front/cli/dev/dev_trace.h"
+
+struct dev_host_options {
+    struct dev_trace *trace;
+    struct dev_http *http;
+    const volatile sig_atomic_t *stop;
+    /** Called between rounds; true ends the run. `ready` says whether the
+     * consumers have caught up. */
+    bool (*poll)(void *arg, bool ready);
+    void *arg;
+};
+
+/** Connects the loaded application, and disconnects it at the end. *started
+ * says whether the scripts were deployed. */
+enum status dev_host_run(struct application *app,
+                         const struct dev_host_options *options, bool *started,
+                         struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,26 @@
+/*
+ * Dev setup -- the steps of `moontide dev` before its first host starts.
+ */
+#ifndef HOST_FRONT_CLI_DEV_DEV_SETUP_H
+#define HOST_FRONT_CLI_DEV_DEV_SETUP_H
+
+#include "front/cli/dev/dev_http.h"
+#include "front/cli/dev/dev_trace.h"
+
+struct dev_setup {
+    struct buffer database; /* its URL */
+    int lock;
+};
+
+/** Loads cli->settings, binds the socket, claims or resets the database, and
+ * prints how to reach both. Call dev_setup_close even after a failure. */
+enum status dev_setup_open(struct dev_setup *setup, struct cli *cli,
+                           struct dev_http *http, struct diag *diag) MUST_CHECK;
+void dev_setup_close(struct dev_setup *setup);
+
+/** Makes the trace skip the stored events. If there are none, it appends those
+ * of --seed, which needs scripts that load. */
+enum status dev_setup_events(struct cli *cli, struct dev_trace *trace,
+                             struct diag *diag) MUST_CHECK;
+
+#endif

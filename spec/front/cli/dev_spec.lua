@@ -1,0 +1,227 @@
+-- `moontide dev`: its database, its isolation and its output. dev_edits_spec.lua has the structural edits.
+-- Tags: #wide #asan
+local application = require "spec.support.application"
+local dialect = require "spec.support.dialect"
+local source = require "spec.support.source"
+local start = require "spec.support.dev"
+local webhook_sink = require "spec.support.webhook_sink"
+
+local SCRIPT = "handlers/a.lua"
+local COUNTS = [[moontide.projection "counts" { on = { ["thing.Happened"] = function(state)
+  state.n = (state.n or 0) + 1
+end } }]]
+
+local app, dev
+
+local function declare(text)
+  app:write(SCRIPT, 'local moontide = require "moontide" local t = moontide.types return { ' .. text .. " }")
+end
+
+local function listener(body, options)
+  return ('moontide.listener "acts" { start = "now", %s on = { ["thing.Happened"] = function(event, ctx)\n%s\nend } },')
+    :format(options or "", body)
+end
+
+local function edit(old, new, awaited)
+  return dev:save(function() dev:replace(SCRIPT, old, new) end, awaited)
+end
+
+local function append(event) dev:ok("append", { stdin = application.ndjson { event or {} } }) end
+
+local function curl(path, ...) return app:exec("curl", "-s", "--noproxy", "*", dev.url .. path, ...).out end
+
+dialect.each(function(database)
+  describe("the database of moontide dev", function()
+    before_each(function()
+      app = application.new { database = database }
+      declare(COUNTS)
+    end)
+    after_each(function() app:close() end)
+
+    it("is never one that another program has filled", function()
+      app:append { {} }
+      assert.matches("did not create",
+        app:fails(3, "dev", "--reset", "--listen", "127.0.0.1:0", "--database", app.db.url))
+      app:configure "workers = 4, schema = { create = false }"
+      dev = start(app, "--reset", { env = { DATABASE_URL = app.db.url, MOONTIDE_DATABASE = "nonsense" } })
+      assert.equal("sqlite:.moontide/dev.db", dev.database)
+      assert.equal("*\n", app:read ".moontide/.gitignore")
+      assert.same({ 1, 0 }, { app:count(), app:count "CONSUMERS" })
+      assert.matches("already running", app:fails(75, "dev"))
+      dev:stop()
+    end)
+
+    it("is seeded only while empty, outlasts a kill, and is emptied by --reset", function()
+      app:write("seed", application.ndjson { {}, {} })
+      app:configure 'lease = { duration = "1h" }'
+      dev = start(app, "--database", app.db.url, "--seed", "seed")
+      dev:await "n = 2"
+      dev.host:stop()
+      dev = start(app, "--database", app.db.url, "--seed", "seed")
+      append()
+      dev:await "projection counts A-1: n = 3"
+      dev:stop()
+      assert.equal(3, app:count())
+      dev = start(app, "--database", app.db.url, "--seed", "seed", "--reset")
+      assert.matches("#2 thing.Happened", dev:await "n = 2")
+      assert.equal(2, app:count())
+      dev:stop()
+    end)
+  end)
+end)
+
+dialect.only("sqlite", function(database)
+  describe("moontide dev", function()
+    before_each(function() app = application.new() end)
+    after_each(function() app:close() end)
+
+    it("quotes the line of an error, and continues after its correction", function()
+      declare(listener 'ctx:emit("Done", event.payload.a.b)')
+      dev = start(app)
+      append()
+      dev:await '2 | ctx:emit("Done", event.payload.a.b)'
+      assert.matches("2 | ctx:emit", edit(".a.b", " = ", "keeping the previous scripts"))
+      assert.matches("acts", curl "/v1/status")
+      edit("payload = ", "payload", "event-capture #1 Done")
+      dev:stop()
+    end)
+
+    it("shows commands, their mistakes and their events, and serves the new code", function()
+      declare [[moontide.aggregate "thing" { apply = { Made = function() end }, commands = { make = {
+        args = { size = t.integer() },
+        run = function(_, args) return moontide.event("Made", { size = args.sise }) end } } }]]
+      dev = start(app)
+      curl("/v1/commands/thing/T/make", "--json", '{"size":4}')
+      assert.matches("command thing T make\n  accepted with Made", dev:await "#1 Made T")
+      dev:await "3 | run = function"
+      edit("sise", "size")
+      curl("/v1/commands/thing/T/make", "--json", '{"size":4}')
+      dev:await '#2 Made T {"size":4}'
+      dev:stop()
+    end)
+
+    it("recreates a listener's tables only if they change, and outlasts a wrong file", function()
+      app:write("a.sql", [[CREATE TABLE IF NOT EXISTS seen (a INTEGER);
+        CREATE VIEW IF NOT EXISTS total AS SELECT sum(a) AS n FROM seen;]])
+      declare(listener([[ctx:execute "INSERT INTO seen VALUES (1)"
+        print("total " .. ctx:query("SELECT n FROM total")[1].n)]], 'tables = "a.sql",'))
+      dev = start(app)
+      append()
+      dev:await "total 1"
+      edit("(1)", "(2)")
+      append()
+      dev:await "total 3"
+      assert.matches("discarded the rows of table seen",
+        dev:save(function() dev:replace("a.sql", "(a INTEGER)", "(b INTEGER,)") end, "waiting for the next save"))
+      dev:save(function() dev:replace("a.sql", "INTEGER,", "INTEGER", "sum(a)", "sum(b)") end)
+      append()
+      dev:await "total 2"
+      dev:stop()
+    end)
+
+    it("migrates typed events, and discards the jobs that cannot run", function()
+      declare [[moontide.event_type "Asked" { store = "typed", fields = { a = t.text() } },
+        moontide.listener "works" { delivery = "deferred", on = { Asked = function() end } }]]
+      dev = start(app)
+      dev:ok("jobs", "pause", "works")
+      dev:ok("emit", { stdin = '{"type":"Asked","payload":{"a":"x"}}' })
+      assert.matches("discarded 1 job of Asked", edit("a = t.text()", "a = t.integer()"))
+      dev:ok("emit", { stdin = '{"type":"Asked","payload":{"a":1}}' })
+      assert.matches("discarded 1 job of works", edit('"works"', '"toils"'))
+      dev:ok("emit", { stdin = '{"type":"Asked","payload":{"a":2}}' })
+      dev:await "  listener toils\n"
+      assert.same({}, dev:json("status").problems)
+      dev:stop()
+    end)
+
+    it("does not treat an undo as a rollback, and keeps the sagas that fit", function()
+      declare [[moontide.saga "waits" { id = function(e) return e.key end, start = "now", starts = { "thing.Happened" },
+        on = { ["thing.Happened"] = function() end, --more
+        } }]]
+      local handler = "Other = function() end,"
+      dev = start(app)
+      append()
+      dev:await "saga waits A-1"
+      edit("--more", handler)
+      edit(handler, "--more")
+      append { type = "Other" }
+      dev:await "#2 Other"
+      assert.not_matches("Other", edit("--more", handler))
+      assert.not_matches("production", dev.host:out())
+      assert.same({}, dev:json("status").problems)
+      assert.equal(1, dev:json("sagas").total)
+      dev:stop()
+    end)
+
+    it("accepts a renamed tag", function()
+      declare 'moontide.event_type "thing.Happened" { tags = { "a" } }'
+      dev = start(app)
+      append { payload = '{"a":"x"}' }
+      assert.matches("production would refuse", edit('"a"', '"b"'))
+      assert.equal(1, #dev:json("tags").rules)
+      dev:stop()
+    end)
+
+    it("publishes only with --connect, and calls loopback without a proxy", function()
+      local sink = webhook_sink(app)
+      app:configure 'outbox = { relay = true }, http = { allow = { "127.0.0.1" } }'
+      declare(listener(('ctx:http { url = %q, json = { n = "call" } } ctx:publish("out", "Told", { n = "message" })')
+        :format(sink.url)) .. ('moontide.publisher "out" { to = %q }'):format(sink.url))
+      local proxy = webhook_sink(app)
+      dev = start(app, { env = { http_proxy = proxy.url, no_proxy = "", NO_PROXY = "" } })
+      append()
+      dev:await 'published Told to out {"n":"message"}'
+      dev:stop()
+      assert.same({ 1, 0 }, { #sink:requests(), #proxy:requests() })
+      dev = start(app, "--connect")
+      append()
+      sink:wait(3)
+      dev:stop()
+      assert.equal(3, #sink:requests())
+    end)
+
+    it("needs no broker for inboxes and other outboxes", function()
+      declare [[moontide.inbox "in" { from = "kafka:in", aggregate = "thing" },
+        moontide.publisher "out" { to = "kafka:out" },
+        moontide.outbox "shop" { collection = "outbox", to = { order = "out" } }]]
+      dev = start(app)
+      assert.same({}, application.json.decode(curl "/v1/status").problems)
+      assert.not_matches("error", dev.host:out())
+      dev:stop()
+    end)
+
+    it("reads a source only with --connect", function()
+      app:close()
+      app = source.new(database)
+      app:add { { "A", 1 } }
+      for _, connects in ipairs { false, true, false, true } do
+        dev = start(app, connects and "--connect" or "--no-color")
+        assert.equal(connects and 1 or 0, #dev:json("read", "seen"), dev.host:out())
+        assert.not_matches("error", dev.host:out())
+        dev:stop()
+      end
+    end)
+
+    it("runs the specs after each save, without the environment's database", function()
+      declare(COUNTS)
+      app:write("spec/a_spec.lua", 'it("holds", function() assert.is_nil(os.getenv "DATABASE_URL") end)')
+      dev = start(app, "--test", { env = { DATABASE_URL = "sqlite:other.db" } })
+      dev:await "specs passed: 1 success"
+      assert.not_matches("rebuilding",
+        dev:save(function() dev:replace("spec/a_spec.lua", "is_nil", "is_true") end, "specs failed"))
+      dev:stop()
+    end)
+
+    it("applies the configuration, but keeps the tokens of --listen", function()
+      declare((COUNTS:gsub("%+ 1", "+ moontide.config.step")))
+      app:configure 'app = { step = 1 }, admin = { token = "0123456789abcdef0123456789abcdef" }'
+      dev = start(app)
+      append()
+      dev:await "n = 1"
+      dev:save(function() dev:replace("moontide.conf.lua", "step = 1", "step = 5") end)
+      assert.equal(5, dev:json("read", "counts")[1].state.n)
+      dev:save(function() app:configure "app = { step = 5 }" end, "was started with tokens")
+      dev:stop()
+    end)
+  end)
+end)
