@@ -4,7 +4,7 @@
 
 Each command must print the output that the tutorial shows,
 except for times and rates. CLIENT are the words of the
-database's own client, which takes the place of `sqlite3 moontide.db`. Ends
+database's own client, which takes the place of `sqlite3 .moontide/dev.db`. Ends
 with `N passed, N failed`.
 """
 
@@ -60,8 +60,7 @@ class Tour:
         self.env["PATH"] = f"{pathlib.Path(moontide).parent}:{self.env['PATH']}"
         self.env["MOONTIDE_LOG_FORMAT"] = "text"  # as on a terminal
         self.env.pop("DATABASE_URL", None)
-        if url:
-            self.env["DATABASE_URL"] = url
+        self.url = url
 
     def judge(self, good, title, detail=""):
         self.passed += good
@@ -79,24 +78,35 @@ class Tour:
         log = self.folder / "host.log"
         with log.open("w") as out:
             self.host = subprocess.Popen(
-                shlex.split(re.sub(ADDRESS, "127.0.0.1:0", text)), cwd=self.folder, env=self.env,
+                [*shlex.split(text), "--listen", "127.0.0.1:0",
+                 *(["--database", self.url] if self.url else [])], cwd=self.folder, env=self.env,
                 stdin=subprocess.DEVNULL, stdout=out, stderr=out)
+        self.address = self.printed(r"http://(\S+).*ready in")[1]
+
+    def printed(self, pattern):
+        log = self.folder / "host.log"
         limit = time.monotonic() + WAIT
-        while not (found := re.search(r"http://(\S+)", log.read_text())):
+        while not (found := re.search(pattern, log.read_text(), re.DOTALL)):
             if self.host.poll() is not None or time.monotonic() > limit:
                 raise RuntimeError(log.read_text())
             time.sleep(0.05)
-        self.address = found[1]
+        return found
 
     def script(self, text):
         """A block of commands without output."""
-        if "--listen" in text:
+        if text.startswith("export "):
+            name, value = text.split()[1].split("=")
+            self.env[name] = self.url or value
+            return
+        if text.startswith("moontide dev"):
             self.serve(text)
             return
         if text.startswith("mkdir -p library"):
             text = text.replace("library/handlers library/spec && cd library", "handlers spec")
         done = self.shell("set -e\n" + text)
         self.judge(done.returncode == 0, text.splitlines()[0], "\n" + done.stdout)
+        if saved := re.match(r"cat > (handlers/\S+)", text):
+            self.printed(f"saved {saved[1]}.*ready in")
 
     def session(self, text):
         """Commands behind `$ `, each with what it prints."""
@@ -133,8 +143,8 @@ class Tour:
                 if words in prose:
                     told += 1
                     self.edit(name, changes)
-            for query in re.findall(r"`sqlite3 moontide.db '(.*?)'`", prose):
-                client = shlex.join(self.client or ["sqlite3", "moontide.db"])
+            for query in re.findall(r"`sqlite3 .moontide/dev.db '(.*?)'`", prose):
+                client = shlex.join(self.client or ["sqlite3", ".moontide/dev.db"])
                 found = self.shell(f"echo '{query};' | {client}").stdout
                 self.judge("Ada" in found, query, f"\n{found}")
         self.judge(told == len(EDITS), "every change was told")
