@@ -5,6 +5,7 @@
 #include "feature/jobs/job_view.h"
 #include "front/cli/dev/dev_database.h"
 #include "model/saga/saga_declared.h"
+#include "model/saga/saga_delete.h"
 #include "model/saga/saga_list.h"
 #include "model/typed/typed_schema.h"
 
@@ -28,6 +29,36 @@ static void add(struct ids *ids, struct text id)
     ids->items[ids->count++] = arena_string(arena, id);
 }
 
+/* `sagas delete` would commit once for each saga. */
+static enum status delete_page(struct ids *ids, struct diag *diag)
+{
+    struct application *app = ids->change->app;
+    const struct names *names = &app->settings->names;
+    struct arena *arena = &ids->change->arena;
+    struct saga_instance *sagas = arena_alloc_zero(arena,
+                                                   ids->count * sizeof(*sagas));
+    struct saga_deleted *rows = arena_alloc(arena, ids->count * sizeof(*rows));
+    struct saga_instances instances;
+    size_t count = 0;
+    enum status status;
+
+    for (size_t i = 0; i < ids->count; i++)
+        sagas[i].saga_id = text_of(ids->items[i]);
+    saga_instances_init(&instances, ids->type, names, app->catalog);
+    status = saga_instances_load(&instances, app->db, sagas, ids->count, arena,
+                                 diag);
+    for (size_t i = 0; status == STATUS_OK && i < ids->count; i++)
+        if (sagas[i].stored)
+            rows[count++] = (struct saga_deleted){
+                sagas[i].id, ids->type, sagas[i].saga_id, sagas[i].version};
+    ids->count = count;
+    ids->deleted += (int64_t)count;
+    return count > 0 ? saga_delete_rows(app->db, app->catalog, names,
+                                        names_saga_table(names, ids->type),
+                                        rows, count, arena, diag)
+                     : status;
+}
+
 /* Deletes the sagas that `find` gives, until it gives none. */
 static enum status delete_sagas(struct ids *ids,
                                 enum status (*find)(struct ids *, const void *,
@@ -40,13 +71,12 @@ static enum status delete_sagas(struct ids *ids,
         ids->items = NULL;
         ids->count = 0;
         status = find(ids, arg, diag);
-        for (size_t i = 0; status == STATUS_OK && i < ids->count; i++) {
-            status = dev_change_run(ids->change, "sagas.delete",
-                                    DEV_ARGS("type", ids->type, "id",
-                                             ids->items[i], "force", "true"),
-                                    NULL, diag);
-            ids->deleted += status == STATUS_OK;
-        }
+        if (status != STATUS_OK || ids->count == 0)
+            return status;
+        status = db_begin(ids->change->app->db, diag);
+        if (status == STATUS_OK)
+            status = dev_change_commit(ids->change, delete_page(ids, diag),
+                                       diag);
     } while (status == STATUS_OK && ids->count > 0);
     return status;
 }
