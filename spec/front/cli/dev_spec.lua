@@ -2,6 +2,7 @@
 -- Tags: #wide #asan
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
+local process = require "spec.support.process"
 local source = require "spec.support.source"
 local start = require "spec.support.dev"
 local webhook_sink = require "spec.support.webhook_sink"
@@ -40,8 +41,10 @@ dialect.each(function(database)
 
     it("is never one that another program has filled", function()
       app:append { {} }
-      assert.matches("did not create",
-        app:fails(3, "dev", "--reset", "--listen", "127.0.0.1:0", "--database", app.db.url))
+      local refused = app:start("dev", "--reset", "--listen", "127.0.0.1:0", "--database", app.db.url)
+      process.wait_until(function() return refused:code() or refused:out() ~= "" end, 30, "the refusal")
+      assert.equal(3, refused:code())
+      assert.matches("did not create", refused:err())
       app:configure "workers = 4, schema = { create = false }"
       dev = start(app, "--reset", { env = { DATABASE_URL = app.db.url, MOONTIDE_DATABASE = "nonsense" } })
       assert.equal("sqlite:.moontide/dev.db", dev.database)
@@ -170,8 +173,9 @@ dialect.only("sqlite", function(database)
       local proxy = webhook_sink(app)
       dev = start(app, { env = { http_proxy = proxy.url, no_proxy = "", NO_PROXY = "" } })
       append()
-      dev:await 'published Told to out {"n":"message"}'
+      process.wait_until(function() return dev.host:out():find "published" or #sink:requests() > 1 end, 30, "the send")
       dev:stop()
+      assert.matches('published Told to out {"n":"message"}', dev.host:out())
       assert.same({ 1, 0 }, { #sink:requests(), #proxy:requests() })
       dev = start(app, "--connect")
       append()
