@@ -51,16 +51,16 @@ struct missed_ranges {
 };
 
 /** Adds either the closed ranges or the others to the list. */
-enum status missed_ranges_read(struct missed_ranges *ranges, bool closed,
+enum status missed_ranges_read(struct missed_ranges *all, bool closed,
                                struct diag *diag) MUST_CHECK;
-enum status missed_ranges_read_all(struct missed_ranges *ranges,
+enum status missed_ranges_read_all(struct missed_ranges *all,
                                    struct diag *diag) MUST_CHECK;
 
 /** Stores a range, or deletes it if it is empty. The list is not changed. */
-enum status missed_range_put(const struct missed_ranges *ranges,
+enum status missed_range_put(const struct missed_ranges *all,
                              const struct missed_range *range,
                              struct diag *diag) MUST_CHECK;
-enum status missed_range_delete(const struct missed_ranges *ranges,
+enum status missed_range_delete(const struct missed_ranges *all,
                                 const struct missed_range *range,
                                 struct diag *diag) MUST_CHECK;
 
@@ -69,10 +69,10 @@ bool missed_range_covers(const struct missed_range *range, struct text type);
 
 /** For a seek that raises the epoch: the consumer reads the events after the
  * position again. */
-enum status missed_ranges_seek(struct missed_ranges *ranges, int64_t position,
+enum status missed_ranges_seek(struct missed_ranges *all, int64_t position,
                                struct diag *diag) MUST_CHECK;
 
-enum status missed_ranges_clear(struct missed_ranges *ranges,
+enum status missed_ranges_clear(struct missed_ranges *all,
                                 struct diag *diag) MUST_CHECK;
 
 #endif

@@ -13,12 +13,11 @@
 #include "app/deploy/apply/claim.h"
 
 /** Call it before claims_take, which may move checkpoints. */
-enum status missed_record_open(struct claims *claims, const struct moves *moves,
+enum status missed_record_open(struct claims *all, const struct moves *moves,
                                struct diag *diag) MUST_CHECK;
 
 /** Call it when the checkpoints are final. An adoption has no `moves`. */
-enum status missed_record_close(struct claims *claims,
-                                const struct moves *moves,
+enum status missed_record_close(struct claims *all, const struct moves *moves,
                                 struct diag *diag) MUST_CHECK;
 
 #endif

@@ -21,6 +21,6 @@ bool dropped_types_was_read(const struct predecessor *former, struct text type);
 
 /** The `key` of a struct missed_edge. The predecessor must be known. */
 int64_t dropped_types_key(const struct declaration *declaration);
-int64_t dropped_types_former_key(const struct predecessor *former);
+int64_t dropped_types_former_key(const struct predecessor *predecessor);
 
 #endif
