@@ -125,6 +125,15 @@ static bool is_exclusive(const struct delivery_rule *rule)
     return rule->ordered || rule->concurrency > 0 || rule->key_concurrency > 0;
 }
 
+/* The former name's next start time is an expiry plus these thousand years,
+ * which distinguish it from a real start time. */
+#define JOB_SUPERSEDED_US (INT64_C(365000) * 86400 * CLOCK_SECOND)
+
+bool job_claim_is_superseded(int64_t rate_at, int64_t now)
+{
+    return rate_at > now + JOB_SUPERSEDED_US;
+}
+
 enum status job_claim_supersede(const struct typed_env *env,
                                 const struct declaration *listener,
                                 int64_t until, struct diag *diag)
@@ -170,7 +179,7 @@ static enum status apply_limits(const struct typed_env *env,
                                 diag);
     if (status == STATUS_OK)
         status = job_store_now(env, now, diag);
-    if (claim->rate_at > *now + JOB_SUPERSEDED_US) {
+    if (job_claim_is_superseded(claim->rate_at, *now)) {
         claim->rate_at -= JOB_SUPERSEDED_US;
         claim->limit = 0;
         claim->superseded = true;

@@ -7,10 +7,9 @@
 
 #include "model/typed/job_store.h"
 
-/* A renamed listener prevents hosts that use its former name from claiming
- * jobs. It stores an expiry time plus this offset as the former name's next
- * start time. The offset distinguishes an expiry from a real start time. */
-#define JOB_SUPERSEDED_US (INT64_C(365000) * 86400 * CLOCK_SECOND)
+/** Whether a listener's stored next start time says that a later deployment has
+ * renamed it. Its hosts then claim no jobs. */
+bool job_claim_is_superseded(int64_t rate_at, int64_t now);
 
 struct job_claim {
     const struct declaration *listener;

@@ -58,7 +58,7 @@ int64_t job_throttle_wait(const struct declaration *listener, int64_t rate_at,
 {
     return listener != NULL && listener->delivery.throttles &&
                    rate_at > now + listener->delivery.interval_us &&
-                   rate_at <= now + JOB_SUPERSEDED_US
+                   !job_claim_is_superseded(rate_at, now)
                ? rate_at
                : 0;
 }

@@ -154,7 +154,8 @@ dialect.each(function(database)
           m.listener "tables" { start = "now", tables = "seen.sql", on = { Never = note } },
           m.saga "c" { start = "beginning", starts = { "Paid" },
             id = function(e) return e.key end,
-            steps = { { name = %q, to = "out", command = "Do", succeeds = "Done", timeout = "1h" } }, %s } }]])
+            steps = { { name = %q, to = "out", command = "Do", succeeds = "Done", timeout = "1h",
+              compensate = false } }, %s } }]])
           :format(step, handlers)
       end
       local ADDED = "on = { Noted = function(_, e, ctx) note(e, ctx) end }"
