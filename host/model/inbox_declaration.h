@@ -25,6 +25,7 @@ struct inbox_declaration {
     const char *id_header; /* NULL: the usual headers */
     const char *signature; /* HTTP: the scheme; NULL: Standard Webhooks */
     bool declares_group;   /* otherwise it derives from `stored_as` */
+    bool denies_rename;    /* renamed_from = false */
     bool maps;
     int map; /* script reference to the map function */
 };

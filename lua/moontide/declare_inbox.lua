@@ -47,6 +47,10 @@ return function(d, spec)
     fail(d, "%s applies only to an HTTP inbox", d.secret and "secret" or "signature")
   end
   d.from, d.map = spec.from, take.a_function(d, spec, "map")
-  d.renamed_from = take.renamed_from(d, spec)
+  if spec.renamed_from == false then
+    d.denies_rename = true
+  else
+    d.renamed_from = take.renamed_from(d, spec)
+  end
   d.publishes = { d.reply_to and { to = d.reply_to, what = "reply_to" } }
 end

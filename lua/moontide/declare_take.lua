@@ -226,7 +226,7 @@ end
 function take.renamed_from(d, spec)
   local former = spec.renamed_from
   if former == false then
-    fail(d, "renamed_from is false, which only sagas, routes and listeners without `delivery` allow; omit it")
+    fail(d, "renamed_from is false, which only sagas, routes, inboxes and listeners without `delivery` allow; omit it")
   end
   return take.list(d, "renamed_from", type(former) == "string" and { former } or former)
 end

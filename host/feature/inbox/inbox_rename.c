@@ -49,7 +49,8 @@ static enum status find_former(struct application *app, struct search *s,
     if (status == STATUS_OK && s->former != NULL && !s->has_read)
         status = inbox_source_read(&env, s->inbox->stored_as, &source, diag);
     s->held = source.paused_at != 0;
-    if (status != STATUS_OK || s->has_read || (source.stored && !s->held))
+    if (status != STATUS_OK || s->has_read || (source.stored && !s->held) ||
+        (s->inbox->denies_rename && !s->same_group && !s->held))
         s->former = NULL;
     return status;
 }
@@ -75,7 +76,8 @@ static void inspect_webhook(struct plan *plan,
                      "%s:%d: inbox '%s' has the secret of '%s', which is no "
                      "longer declared; if it continues that work, set "
                      "renamed_from = \"%s\", or the former path answers 404 "
-                     "and repeated messages are stored again",
+                     "and repeated messages are stored again; if the two are "
+                     "unrelated, set renamed_from = false",
                      inbox->file, inbox->line, inbox->name, e->name, e->name);
     }
 }
@@ -90,13 +92,13 @@ enum status inbox_rename_inspect(struct plan *plan, struct diag *diag)
         struct search s = {.all = all, .inbox = inbox, .arena = &plan->arena};
 
         status = find_former(plan->app, &s, diag);
-        if (inbox->secret != NULL)
+        if (inbox->secret != NULL && !inbox->denies_rename)
             inspect_webhook(plan, inbox);
         else if (s.former != NULL && s.same_group)
             plan_add(plan, CHANGE_LIKELY_RENAME, inbox->name,
                      "%s:%d: inbox '%s' receives nothing, because '%s' has "
                      "read %s with the same group; set renamed_from = \"%s\", "
-                     "or use another group",
+                     "or use another group with renamed_from = false",
                      inbox->file, inbox->line, inbox->name, s.former,
                      inbox->from, s.former);
         else if (s.former != NULL)
@@ -104,7 +106,8 @@ enum status inbox_rename_inspect(struct plan *plan, struct diag *diag)
                      "%s:%d: inbox '%s' would store the messages again that "
                      "'%s' has read from %s, so a start pauses it; if it "
                      "continues that work, set renamed_from = \"%s\"; to read "
-                     "the source again, run `moontide inbox resume %s`",
+                     "the source again, run `moontide inbox resume %s`, or set "
+                     "renamed_from = false before its first start",
                      inbox->file, inbox->line, inbox->name, s.former,
                      inbox->from, s.former, inbox->name);
     }

@@ -589,6 +589,7 @@ static void take_inboxes(struct declare_build *b, int list)
             .reply_to = declare_text(b, "reply_to").data,
             .id_header = declare_text(b, "id_header").data,
             .signature = declare_text(b, "signature").data,
+            .denies_rename = declare_boolean(b, b->at, "denies_rename"),
             .map = declare_function(b, "map"),
         };
         items[i].maps = items[i].map != LUA_NOREF;

@@ -508,7 +508,7 @@ function moontide.publisher(name) end
 ---@field tombstone? true a Kafka record without a value
 
 ---@class moontide.InboxSpec
----@field renamed_from? string | string[] former names whose work it continues
+---@field renamed_from? string | string[] | false former names whose work it continues; `false` marks it as new
 ---@field from string "kafka:TOPIC", "amqp:QUEUE", "nats:SUBJECT", "redis:STREAM" or "http:"
 ---@field aggregate? string without it, events are captured
 ---@field map? fun(message: moontide.InboxMessage): moontide.InboxEvent? converts or filters messages

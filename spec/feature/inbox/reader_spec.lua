@@ -269,6 +269,18 @@ dialect.each(function(database)
       end)
     end
 
+    it("reads its source again under a new name with renamed_from = false", function()
+      server:send(topic, { message "1" })
+      app:ok("run", "--until-idle")
+      for _, options in ipairs { "", 'renamed_from = false, group = "moontide-in"' } do
+        rename("b", options)
+        assert.matches("likely%-rename.*renamed_from = false", app:expect(3, "plan").out)
+      end
+      rename("b", "renamed_from = false")
+      app:ok("run", "--until-idle")
+      assert.same({ 2, {} }, { app:count "EVENT_CAPTURE_RECORDS", status().problems })
+    end)
+
     it("has its dead letters reported after its declaration is removed #slow", function()
       server:send(topic, { message() })
       app:ok("run", "--until-idle")
