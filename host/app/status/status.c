@@ -268,6 +268,8 @@ enum status status_read(struct application *app,
         status_saga_problems(report);
         status_note_find(report);
     }
+    if (status == STATUS_OK && request->consumer == NULL)
+        status = status_plan_failing(app, request, report, diag);
     if (status == STATUS_OK && request->consumer == NULL) {
         check_engine(app->db, report);
         check_vacuum(app, report);

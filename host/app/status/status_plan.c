@@ -1,6 +1,7 @@
 #include "app/status/status_plan.h"
 
 #include "app/deploy/plan/plan.h"
+#include "app/deploy/plan/plan_aggregates.h"
 #include "app/status/status_word.h"
 
 static bool awaits_verdict(const struct status_consumer *consumer)
@@ -48,6 +49,34 @@ enum status status_plan_forecast(const struct status_reading *reading,
     return status;
 }
 
+enum status status_plan_failing(struct application *app,
+                                const struct status_request *request,
+                                struct status_report *report, struct diag *diag)
+{
+    struct plan plan = {.app = app,
+                        .script = request->script != NULL ? request->script
+                                                          : app->script,
+                        .occasion = PLAN_PREVIEW,
+                        .for_status = true};
+    size_t count = 0;
+    enum status status;
+
+    if (plan.script != NULL)
+        (void)script_aggregates(plan.script, &count);
+    if (count == 0)
+        return STATUS_OK;
+    status = state_table_open(&plan.state, app->db, app->catalog,
+                              &app->settings->names, diag);
+    if (status == STATUS_OK)
+        status = plan_take(&plan, CHANGE_ENVIRONMENT, NULL,
+                           plan_aggregates(&plan, diag), diag);
+    for (size_t i = 0; i < plan.count; i++)
+        if (plan.findings[i].change == CHANGE_FAILING)
+            status_word_say(report, true, "%s", plan.findings[i].message);
+    plan_free(&plan);
+    return status;
+}
+
 static bool is_reported(const struct finding *f,
                         const struct status_report *report)
 {
@@ -56,6 +85,7 @@ static bool is_reported(const struct finding *f,
     case CHANGE_TOTALS:
     case CHANGE_STOPPED:
     case CHANGE_STEP:
+    case CHANGE_FAILING:
     case CHANGE_REMOVED:
     case CHANGE_NOT_CHECKED:
         return true;
@@ -114,12 +144,10 @@ void status_plan_add(struct application *app, struct status_report *report)
         if (start == VERDICT_ALLOW || start == VERDICT_REBUILD ||
             is_reported(f, report))
             continue;
-        if (f->change == CHANGE_FAILING)
-            status_word_say(report, true, "%s", f->message);
         /* Nothing else explains the pause of such an inbox. */
-        else if (f->change == CHANGE_LIKELY_RENAME &&
-                 inbox_declaration_find(script_inboxes(app->script), f->name) !=
-                     NULL)
+        if (f->change == CHANGE_LIKELY_RENAME &&
+            inbox_declaration_find(script_inboxes(app->script), f->name) !=
+                NULL)
             status_word_say(report, true, "%s", f->message);
         else
             status_word_say(report, false, "the next start %s: %s",

@@ -10,6 +10,13 @@
 enum status status_plan_forecast(const struct status_reading *reading,
                                  struct diag *diag) MUST_CHECK;
 
+/** Adds a problem for each lost `apply` function that makes commands fail. No
+ * transaction may be open. */
+enum status status_plan_failing(struct application *app,
+                                const struct status_request *request,
+                                struct status_report *report,
+                                struct diag *diag) MUST_CHECK;
+
 /** Adds the warnings and refusals that the report does not cover yet. This
  * reads the database's catalog, so reports that are polled omit it. */
 void status_plan_add(struct application *app, struct status_report *report);

@@ -26,5 +26,17 @@ dialect.each(function(database)
       assert.same({ 503, 500, 200 }, { ship "newer", ship "unknown", ship "other" })
       api:stop()
     end)
+
+    it("lists a problem in its status while a lost apply function makes commands fail", function()
+      app = application.new { database = database, handlers = { ["a.lua"] = PARCEL:format "Wrapped = function() end" } }
+      app:ok("run", "--until-idle")
+      app:write("handlers/a.lua", PARCEL:format "")
+      app:append { { aggregate_type = "parcel", aggregate_id = "newer", type = "Wrapped" } }
+      local api = http.serve(app)
+      local problems = application.json.decode(api:get("/v1/status").body).problems
+      assert.matches("lost its apply function for 'Wrapped'", problems[1])
+      assert.same(problems, app:json "status".problems)
+      api:stop()
+    end)
   end)
 end)
