@@ -199,6 +199,13 @@ dialect.each(function(database)
         reload(by "e.payload.only_in_new_events")
       end)
 
+      it("has no new id function if only an upcast step changes", function()
+        start(saga(PAY))
+        tell("O-1", "Placed")
+        assert.matches("depends on changed code", plan(0, "saga-ids", saga(PAY) .. revised "Placed"))
+        assert.matches("a new id function", plan(0, "saga-ids", by "e.key"))
+      end)
+
       it("is sent under another member after a new id function", function()
         start(saga(PAY))
         assert.matches("'order' to 'saga_id' in the payload of 'pay'", plan(0, "step-payload", by "e.key"))

@@ -124,7 +124,7 @@ static enum status open_source(struct reader *r, const struct moves *m,
                  is_outdated(m, p, range))
             status = end_as_warning(r, range, diag);
     }
-    if (!changes || !dropped_types_by_rollback(m, p))
+    if (!changes || !dropped_types_by_rollback(&m->release, &p->former))
         return status;
     for (size_t i = 0; status == STATUS_OK && i < p->former.ntypes; i++)
         if (dropped_types_include(m, p, p->former.types[i]))

@@ -4,10 +4,11 @@
 #include "base/hash.h"
 #include "engine/rows/missed_range.h"
 
-bool dropped_types_by_rollback(const struct moves *m, const struct party *p)
+bool dropped_types_by_rollback(const struct release *release,
+                               const struct predecessor *former)
 {
-    return p->former.ntypes > p->former.nread ||
-           release_goes_back(&m->release, p->former.release);
+    return former->ntypes > former->nread ||
+           release_goes_back(release, former->release);
 }
 
 bool dropped_types_include(const struct moves *m, const struct party *p,

@@ -8,8 +8,8 @@
 #include "app/deploy/facts/moves.h"
 
 /** Whether the deployment is a rollback for this consumer. */
-bool dropped_types_by_rollback(const struct moves *moves,
-                               const struct party *party);
+bool dropped_types_by_rollback(const struct release *release,
+                               const struct predecessor *former);
 
 /** Whether a declared consumer loses one of its predecessor's types, and no
  * other consumer takes all its events. */

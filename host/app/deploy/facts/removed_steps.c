@@ -1,5 +1,6 @@
 #include "app/deploy/facts/removed_steps.h"
 
+#include "app/deploy/facts/dropped_types.h"
 #include "app/deploy/facts/progress.h"
 
 bool removed_steps_are_suspended(const struct release *release,
@@ -9,8 +10,7 @@ bool removed_steps_are_suspended(const struct release *release,
     for (size_t i = 0; i < d->nsources; i++)
         if (!progress_can_search(d->sources[i]))
             return false;
-    return former->known && (former->ntypes > former->nread ||
-                             release_goes_back(release, former->release));
+    return former->known && dropped_types_by_rollback(release, former);
 }
 
 struct saga_declared removed_steps_of(const struct application *app,

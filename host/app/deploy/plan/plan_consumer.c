@@ -62,10 +62,14 @@ static enum status warn_of_sagas(const struct subject *s, struct diag *diag)
 
     if (active > 0)
         plan_add(s->plan, CHANGE_SAGA_IDS, s->d->name,
-                 "%s has a new id function, and %lld in progress; an event "
+                 "%s has %s, and %lld in progress; an event "
                  "that now gives another id misses its saga, so keep their ids "
                  "(`moontide sagas list %s` shows them)",
-                 s->title, (long long)active, s->d->name);
+                 s->title,
+                 predecessor_keeps_key_text(&s->former, s->d)
+                     ? "an id function that depends on changed code or values"
+                     : "a new id function",
+                 (long long)active, s->d->name);
     return status;
 }
 

@@ -109,7 +109,7 @@ static enum status report_active(const struct comparison *c, struct diag *diag)
         if (!c->lost[i].stored || c->lost[i].completed)
             continue;
         plan_add(c->plan, CHANGE_STRANDED, d->name,
-                 "%s:%d: the new id function of saga '%s' gives another id to "
+                 "%s:%d: the id function of saga '%s' now gives another id to "
                  "an event of an active saga, at position %lld of %s, so later "
                  "events would miss that saga; keep the ids of active sagas, "
                  "or abandon them with `moontide reload --accept`",

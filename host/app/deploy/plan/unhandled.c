@@ -140,14 +140,15 @@ enum status unhandled_inspect(struct plan *plan, const struct declaration *d,
                  "%s reads other sources or aggregates, so it no longer "
                  "handles the messages that only the former ones have",
                  title);
-    else if (dropped > 0 && (waiting || dropped_types_by_rollback(m, p)))
+    else if (dropped > 0 &&
+             (waiting || dropped_types_by_rollback(&m->release, &p->former)))
         plan_add(plan, CHANGE_UNHANDLED, d->name,
                  "%s no longer handles '" TEXT_FORMAT
                  "'%s, so it passes such events%s; %s",
                  title, TEXT_ARGS(named),
                  dropped > 1 ? " and further types" : "",
                  waiting ? ", of which some are waiting" : "",
-                 dropped_types_by_rollback(m, p)
+                 dropped_types_by_rollback(&m->release, &p->former)
                      ? "they become dead letters when the handler returns"
                      : "deploying the handler again will not apply them");
     return status;
