@@ -1,4 +1,5 @@
 -- Which edits count as a changed key, while the partitions are at different positions.
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 

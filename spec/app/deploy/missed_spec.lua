@@ -1,5 +1,5 @@
 -- The events that a consumer passes during a rollback: each is handled once, or is one dead letter.
--- Tags: #full-mysql
+-- Tags: #wide #full-mysql
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
@@ -138,7 +138,7 @@ dialect.each(function(database)
       assert_recovered(4)
     end)
 
-    it("survive reload --accept #wide", function()
+    it("survive reload --accept", function()
       app:configure "partitions = 4, reload = { watch = false }"
       roll_back(OLD, NEW)
       local host = await.running(app, "run", "--workers", database.one_writer and "1" or "2")
@@ -157,7 +157,7 @@ dialect.each(function(database)
     for _, policy in ipairs { "halt", "skip", "dead_letter_key" } do
       local form = 'listener("%s", { on_error = "' .. policy .. '" })'
 
-      it("block nothing with on_error = " .. policy, function()
+      it("block nothing with on_error = " .. policy .. " #slow", function()
         roll_back(form:format "A", form:format "AB")
         run(form:format "AB")
         append "AB"
@@ -180,7 +180,7 @@ dialect.each(function(database)
       assert.equal(0, app:count(LETTERS))
     end)
 
-    it("are searched in a long range by plan, but not by status", function()
+    it("are searched in a long range by plan, but not by status #slow", function()
       run(OLD, NEW, OLD)
       app:configure "partitions = 4"
       append("C", 1100)
@@ -197,7 +197,7 @@ dialect.each(function(database)
       assert.equal(0, app:count(LETTERS))
     end)
 
-    it("add up over several rollbacks, also while the consumer is paused", function()
+    it("add up over several rollbacks, also while the consumer is paused #slow", function()
       roll_back(OLD, NEW)
       app:ok("pause", "x")
       run(NEW, OLD)
@@ -209,7 +209,7 @@ dialect.each(function(database)
       assert_recovered(24)
     end)
 
-    it('return type by type after the loss of "*"', function()
+    it('return type by type after the loss of "*" #slow', function()
       roll_back(OLD, 'listener "*"')
       append "CD"
       run(OLD, 'listener "AC"')
@@ -226,7 +226,7 @@ dialect.each(function(database)
       { "another listener", 'listener "A", listener("BC", {}, "y")', "y" },
       { "a new listener", 'listener "A", listener("C", {}, "y"), listener("B", {}, "z")', "z" },
     } do
-      it("follow the handler to " .. case[1], function()
+      it("follow the handler to " .. case[1] .. " #slow", function()
         roll_back(OLD .. ', listener("C", {}, "y")', NEW .. ', listener("C", {}, "y")')
         run(case[2])
         append "B"
@@ -235,14 +235,14 @@ dialect.each(function(database)
       end)
     end
 
-    it("stay a warning if another listener takes only some aggregates", function()
+    it("stay a warning if another listener takes only some aggregates #slow", function()
       roll_back(OLD, NEW)
       run 'listener "A", listener("B", { aggregates = { "other" } }, "y")'
       assert.equal(0, app:count(LETTERS))
       assert.matches("listener 'x' has passed events of type 'B'", app:ok "status")
     end)
 
-    it("reach their sagas through an association", function()
+    it("reach their sagas through an association #slow", function()
       local form = [[m.saga "x" { id = function(e) return "s" .. e.key end, start = "now", starts = { "A" },
         associations = { stream = { value = function(e) return e.key end, events = { "C", %s } } },
         on = each(%q, function(s, e, ctx) s:associate("stream", e.key) note(e, ctx) end) }]]
@@ -255,7 +255,7 @@ dialect.each(function(database)
       assert_recovered(8)
     end)
 
-    it("include one that had halted the consumer", function()
+    it("include one that had halted the consumer #slow", function()
       local broken = 'm.listener "x" { start = "now", on_error = "halt", on = { A = note, B = error } }'
       run(OLD, broken)
       append "BA"
@@ -264,7 +264,7 @@ dialect.each(function(database)
       assert_recovered(8)
     end)
 
-    it("have letters that state the doubt if another key function chose the partitions", function()
+    it("have letters that state the doubt if another key function chose the partitions #slow", function()
       local form = 'listener("%s", { key = %s })'
       run(form:format("A", "by_position"), form:format("AB", "by_position"))
       append "B"
@@ -276,7 +276,7 @@ dialect.each(function(database)
         .. " WHERE failure_reason LIKE '%may have been passed%'"))
     end)
 
-    it("are letters even if the key function fails", function()
+    it("are letters even if the key function fails #slow", function()
       roll_back(OLD, NEW)
       run 'listener("AB", { key = function(e) return assert(e.payload.absent) end })'
       run 'listener("AB", { key = by_other })'
@@ -294,7 +294,7 @@ dialect.each(function(database)
       assert_recovered(4)
     end)
 
-    it("include those that a seek repeats without the handler", function()
+    it("include those that a seek repeats without the handler #slow", function()
       roll_back(OLD, NEW)
       app.db:execute "DELETE FROM seen WHERE place > 4"
       seek "4"
@@ -302,7 +302,7 @@ dialect.each(function(database)
       assert_recovered(12)
     end)
 
-    it("are kept for each source", function()
+    it("are kept for each source #slow", function()
       local form = 'listener("%s", { source = { "event-store", "event-capture" } })'
       roll_back(form:format "A", form:format "AB")
       app:ok("emit", { stdin = '{"type":"B","payload":{}}\n' })
@@ -313,7 +313,7 @@ dialect.each(function(database)
       assert.equal(1, app:count(LETTERS .. " WHERE source_name = 'event-capture'"))
     end)
 
-    it("are forwarded by a route after a retry", function()
+    it("are forwarded by a route after a retry #slow", function()
       local form = 'm.publisher "out" { to = "stdout:" }, m.route "x" { to = "out", start = "now", types = { %s } }'
       roll_back(form:format '"A"', form:format '"A", "B"')
       run(form:format '"A", "B"')
@@ -347,7 +347,7 @@ dialect.each(function(database)
       assert.not_matches("passed events", app:ok "status")
     end)
 
-    it("are forgotten with their consumer", function()
+    it("are forgotten with their consumer #slow", function()
       roll_back(OLD, NEW)
       run 'listener("C", {}, "y")'
       app:ok("unsubscribe", "x")

@@ -1,4 +1,5 @@
 -- The search for passed events of the types that projections gain.
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local proxy = require "spec.support.proxy"
@@ -45,7 +46,7 @@ dialect.each(function(database)
     end)
 
     if database.name == "postgres" then
-      it("share one scan, which a start does not repeat #wide", function()
+      it("share one scan, which a start does not repeat", function()
         deploy(1)
         local function pages_of_a_start()
           local proxied, pages = proxy.start(app, {}), 0
