@@ -7,14 +7,32 @@ local SCRIPT = [[
 local m = require "moontide"
 local function by_place(e) return "p" .. e.position end
 local function by_type(e) return e.type .. e.position end
+local function by_three(e) return { "a" .. e.position, "b" .. e.position, "c" .. e.position } end
+local function note(name, e, ctx)
+  ctx:execute("INSERT INTO seen SELECT ?, ?, ?, count(*) FROM seen", name, ctx.key, e.position)
+end
+local function saga(name, types, spec)
+  spec = spec or {}
+  spec.id, spec.start, spec.starts, spec.on = spec.id or by_place, spec.start or "now", {}, {}
+  for event_type in types:gmatch "%%S+" do
+    if not (spec.associations and event_type == spec.associations.stream.events[1]) then
+      table.insert(spec.starts, event_type)
+    end
+    spec.on[event_type] = function(s, e, ctx)
+      note(name, e, ctx)
+      if spec.associations then s:associate("stream", e.key) else s:complete() end
+    end
+  end
+  return m.saga(name)(spec)
+end
 local function on(name, types, spec)
   spec = spec or {}
   local fails = spec.fails
   spec.start, spec.on, spec.fails = spec.start or "now", {}, nil
   for event_type in types:gmatch "%%S+" do
     spec.on[event_type] = function(e, ctx)
-      if e.type == fails then error(m.permanent "down") end
-      ctx:execute("INSERT INTO seen SELECT ?, ?, ?, count(*) FROM seen", name, e.key, e.position)
+      if e.type == fails or ctx.key:sub(1, 1) == fails then error(m.permanent "down") end
+      note(name, e, ctx)
     end
   end
   return m.listener(name)(spec)
@@ -32,7 +50,7 @@ moves.__index = moves
 ---@return spec.Moves
 function moves.new(database)
   local app = application.new { database = database, config = "partitions = 4, reload = { watch = false }" }
-  app.db:execute "CREATE TABLE seen (who VARCHAR(20), stream VARCHAR(20), place BIGINT, turn BIGINT)"
+  app.db:execute "CREATE TABLE seen (who VARCHAR(20), stream VARCHAR(40), place BIGINT, turn BIGINT)"
   return setmetatable({ app = app }, moves)
 end
 

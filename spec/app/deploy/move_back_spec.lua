@@ -1,26 +1,35 @@
 -- A rollback hands a moved handler back although the newer scripts can no longer remove any lag.
+-- Tags: #wide
+local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local moves = require "spec.support.moves"
+local source = require "spec.support.source"
 
+local SLOW = " #slow"
 local BEFORE, AFTER = 'on("x", "A B"), on("y", "C")', 'on("x", "A"), on("y", "B C")'
 
 dialect.each(function(database)
-  -- The servers share the code of these cases with the others.
-  local SLOW = database.name == "sqlite" and "" or " #slow"
-
   describe("the rollback of a move", function()
     local t
 
     before_each(function() t = moves.new(database) end)
     after_each(function() t.app:close() end)
 
-    -- Runs the scripts as if the worker of some partitions of one listener had died before the events.
+    local function shift(app, name, partitions, amount)
+      app.db:execute(([[UPDATE CONSUMER_CHECKPOINTS SET position = coalesce(position, 0) + %d
+        WHERE partition_no IN (%s) AND consumer_id = (SELECT id FROM CONSUMERS WHERE consumer_name = '%s')]])
+        :format(amount, partitions, name))
+    end
+
+    -- Runs the scripts as if the worker of some partitions of one consumer had died before the last `count` events.
+    local function run_without(app, name, partitions, count)
+      shift(app, name, partitions, count)
+      local out = app:ok("run", "--until-idle")
+      shift(app, name, partitions, -count)
+      return out
+    end
+
     local function apply_without(name, partitions, declarations, words)
-      local function shift(amount)
-        t.app.db:execute(([[UPDATE CONSUMER_CHECKPOINTS SET position = coalesce(position, 0) + %d
-          WHERE partition_no IN (%s) AND consumer_id = (SELECT id FROM CONSUMERS WHERE consumer_name = '%s')]])
-          :format(amount, partitions, name))
-      end
       local count = 8 * select(2, words:gsub("%u", ""))
       t:run(declarations)
       t:append(words)
@@ -29,9 +38,7 @@ dialect.each(function(database)
         t:run(declarations)
         t.app:ok("resume", name)
       end
-      shift(count)
-      t:run(declarations)
-      shift(-count)
+      run_without(t.app, name, partitions, count)
       assert.is_true(t.app:count "seen" < t.app:count "EVENT_STORE")
     end
 
@@ -41,6 +48,7 @@ dialect.each(function(database)
       ["a moved handler"] = { BEFORE, AFTER },
       ["a key function" .. SLOW] = { 'on("x", "A B C", { key = by_place })',
         'on("x", "A", { key = by_place }), on("y", "B C", { key = by_place })' },
+      ["the keys of sagas" .. SLOW] = { 'saga("x", "A B"), saga("y", "C")', 'saga("x", "A"), saga("y", "B C")' },
       ["a split" .. SLOW] = { 'on("x", "A B C")', 'on("x", "A"), on("y", "B C")' },
       ["all types" .. SLOW] = { 'on("x", "*")', 'on("x", "A"), on("y", "B C")' },
     } do
@@ -62,6 +70,95 @@ dialect.each(function(database)
             AND a.place < b.place AND a.turn > b.turn]])
         end)
       end
+    end
+
+    for _, slow in ipairs { "x", "y" } do
+      it("applies each of several keys once, although one has failed, with lag in " .. slow, function()
+        local before = 'on("x", "A B", { key = by_three })'
+        t:run(before)
+        t:run [[on("x", "A", { key = by_three }),
+          on("y", "B", { key = by_three, fails = "b", on_error = "dead_letter" })]]
+        t:append "A B A"
+        run_without(t.app, slow, "0, 1", 24)
+        local failed = letters()
+        t:run(before)
+        assert.is_true(failed > 0)
+        assert.equal(failed, letters())
+        t.app:ok("dead-letters", "retry", "--consumer", "x")
+        t:run(before)
+        assert.same({ 72, 72 }, { t.app:count "seen", t.app:count "(SELECT DISTINCT stream FROM seen) s" })
+      end)
+
+      it("reaches sagas through an association, with lag in " .. slow .. SLOW, function()
+        local form = [[saga(%q, %q, { id = function(e) return "s" .. e.key end,
+          associations = { stream = { value = function(e) return e.key end, events = { %q } } } }),]]
+        local before = form:format("x", "A B", "B")
+        local after = form:format("x", "A D", "D") .. form:format("y", "C B", "B")
+        t:apply(before, "A")
+        t:apply(after, "C")
+        apply_without(slow, "0, 1, 2, 3", after, "A B A")
+        t:run(before)
+        t:assert_once()
+      end)
+
+      it("lets a route forward each event once, with lag in " .. slow .. SLOW, function()
+        local routes = [[m.publisher "out" { to = "stdout:" },
+          m.route "x" { to = "out", start = "now", types = { "A", %s } },
+          m.route "y" { to = "out", start = "now", types = { "C", %s } }]]
+        t:run(routes:format('"B"', ""))
+        t:run(routes:format("", '"B"'))
+        t:append "A B C A B"
+        local first = application.lines(run_without(t.app, slow, "0, 1", 40))
+        t:write(routes:format('"B"', ""))
+        local rest, ids = application.lines(t.app:ok("run", "--until-idle")), {}
+        assert.is_true(#rest > 0)
+        assert.equal(40, #first + #rest)
+        for i = 1, 40 do
+          local id = (first[i] or rest[i - #first]).id
+          assert.is_nil(ids[id])
+          ids[id] = true
+        end
+      end)
+
+      if database.name == "postgres" then
+        it("applies each row of a table source once, including flawed ones, with lag in " .. slow .. SLOW, function()
+          local form = [[moontide.listener %q { source = "table:shop", start = "now", on = { %s = type,
+            %s = function(e, ctx) ctx:execute("INSERT INTO seen VALUES (?)", e.position) end } },]]
+          local before = form:format("x", "A", "B") .. form:format("y", "C", "D")
+          local app = source.new(database, { host = database, others = before, config = "partitions = 4" })
+          finally(function() app:close() end)
+          app.db:execute "CREATE TABLE seen (place BIGINT)"
+          app:drain()
+          app:declare(app.fields, form:format("x", "A", "E") .. form:format("y", "C", "B"))
+          app:drain()
+          for i = 1, 16 do app:add { { "k" .. i, i, type = "'B'" } } end
+          app.shop:execute "UPDATE events SET stream = NULL WHERE seq > 8"
+          app:ok("pause", slow)
+          app:drain()
+          app:ok("resume", slow)
+          run_without(app, slow, "0, 1", 16)
+          app:declare(app.fields, before)
+          app:drain()
+          assert.equal(8, app:count "seen")
+          app.shop:execute "UPDATE events SET stream = 'k' || seq"
+          app:ok("dead-letters", "retry", "--consumer", "x")
+          app:drain()
+          assert.equal(app.shop:value "SELECT seq FROM events ORDER BY 1",
+            app.db:value "SELECT place FROM seen ORDER BY 1")
+        end)
+      end
+
+      it("hands 20,000 events of lag over, in " .. slow .. SLOW, function()
+        local function both(x, y)
+          local form = [[m.listener %q { start = "now", on = { %s } }]]
+          local note = '%0 = function(e, ctx) ctx:execute("INSERT INTO seen (place) VALUES (?)", e.position) end,'
+          return form:format("x", x:gsub(".", note)) .. ", " .. form:format("y", y:gsub(".", note))
+        end
+        t:run(both("AB", "C"))
+        apply_without(slow, "0, 1, 2, 3", both("A", "BC"), "A " .. ("B "):rep(2500) .. "A")
+        t:run(both("AB", "C"))
+        t:assert_once()
+      end)
     end
 
     it("repeats nothing if the handler moves again before the taker has caught up" .. SLOW, function()

@@ -1,5 +1,5 @@
 -- Consumers that only share an event type are left alone.
--- Tags: #full-postgres #full-mysql
+-- Tags: #wide #full-postgres #full-mysql
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
 local moves = require "spec.support.moves"
@@ -19,7 +19,7 @@ dialect.each(function(database)
       t:assert_once()
     end)
 
-    it("needs a source that the giver still read", function()
+    it("needs a source that the giver still read #slow", function()
       t:apply('on("x", "B")', "B")
       t:run 'on("x", "B", { source = "event-capture" })'
       assert.not_matches("takes", t:run(REPLAYS))
@@ -36,13 +36,13 @@ dialect.each(function(database)
       end)
     end
 
-    it("still holds a new name that would repeat the work of a paused listener", function()
+    it("still holds a new name that would repeat the work of a paused listener #slow", function()
       t:apply('on("x", "B")', "B")
       t.app:ok("pause", "x")
       assert.matches("would act again", t:run(REPLAYS, 1))
     end)
 
-    it("is no handler of all types that was removed earlier", function()
+    it("is no handler of all types that was removed earlier #slow", function()
       t:apply('on("x", "*")', "B")
       t:write(REPLAYS)
       assert.matches("likely%-rename", t.app:expect(3, "plan").out)
@@ -63,7 +63,7 @@ dialect.each(function(database)
       end)
     end
 
-    it("stays denied in a rollback to scripts without the option", function()
+    it("stays denied in a rollback to scripts without the option #slow", function()
       local before = 'on("x", "A B"), on("y", "C")'
       t:run(before)
       t:write 'on("x", "A"), on("y", "B C")'
@@ -89,7 +89,7 @@ dialect.each(function(database)
       ["a later start"] = { 'on("x", "A"), on("y", "B")', x = 16, y = 8 },
       ["a rollback"] = { 'on("x", "A B")', x = 24, y = 0 },
     } do
-      it("holds only the new consumer, until " .. remedy, function()
+      it("holds only the new consumer, until " .. remedy .. " #slow", function()
         t:apply('on("x", "A B")', "B")
         t:append "B A"
         local log = t:run('on("x", "A"), ' .. REPLAYS, 1)
@@ -102,17 +102,73 @@ dialect.each(function(database)
       end)
     end
 
+    for remedy, case in pairs {
+      ["resume --accept"] = { 'saga("x", "B", { start = "beginning" })', 24 },
+      ["its denial"] = { 'saga("x", "B", { start = "beginning", renamed_from = false })', 24 },
+      ["a later start"] = { 'saga("x", "B")', 16 },
+      ["a rollback"] = { 'on("x", "B")', 16 },
+    } do
+      it("holds only a new saga with the listener's name, until " .. remedy .. " #slow", function()
+        t:apply('on("x", "B"), on("w", "A")', "B")
+        t:append "B A"
+        for _ = 1, 2 do t:run('saga("x", "B", { start = "beginning" }), on("w", "A")', 1) end
+        assert.same({ 8, 8 }, { t:seen_by "x", t:seen_by "w" })
+        if remedy == "resume --accept" then t.app:ok("resume", "x", "--accept") end
+        t:run(case[1] .. ', on("w", "A")')
+        assert.equal(case[2], t:seen_by "x")
+      end)
+    end
+
+    describe("that took two deployments", function()
+      local FIRST, SECOND = 'on("x", "B"), on("y", "C")', 'on("y", "C")'
+
+      for name, case in pairs {
+        ["a new listener"] = { SECOND, 'on("y", "C"), on("z", "B")' },
+        ["an existing listener"] = { SECOND, 'on("y", "B C")' },
+        ["a listener that stays"] = { 'on("x", "A"), on("y", "C")', 'on("x", "A"), on("y", "B C")' },
+      } do
+        for steps, tag in ipairs { "", " #slow" } do
+          it(("prevents repeats after %d rollbacks, with %s"):format(steps, name) .. tag, function()
+            t:apply(FIRST, "B")
+            t:apply(case[1], "C")
+            t:apply(case[2], "B")
+            if steps == 2 then t:run(case[1]) end
+            t:apply(FIRST, "B")
+            t:assert_once()
+          end)
+        end
+      end
+
+      it("is missing after a gap, so the plan offers a seek", function()
+        t:apply(FIRST, "B")
+        t:apply(SECOND, "B")
+        t:apply('on("y", "B C")', "B")
+        for _, unrelated in ipairs { 'on("x", "B"), on("y", "B C")', 'on("x", "B", { renamed_from = false })' } do
+          t:write(unrelated)
+          assert.not_matches("may repeat", t.app:ok "plan")
+        end
+        t:write(FIRST)
+        assert.matches("past%-events.*`moontide seek x 24`.*renamed_from = false", t.app:ok "plan")
+        t.app:ok("pause", "x")
+        t.app:ok("seek", "x", "24")
+        t.app:ok("resume", "x")
+        t:append "B"
+        assert.not_matches("may repeat", t:run(FIRST))
+        assert.same({ 16, 8 }, { t:seen_by "x", t:seen_by "y" })
+      end)
+    end)
+
     describe("lets a returning listener catch up", function()
       before_each(function() t:apply('on("x", "B"), on("w", "B")', "B") end)
 
       it("if the other one began after a gap", function()
         t:apply("", "B")
         t:apply('on("y", "B")', "B")
-        t:run 'on("x", "B")'
+        assert.matches("from position 9, so it may repeat effects of listener 'y'", t:run 'on("x", "B")')
         assert.equal(24, t:seen_by "x")
       end)
 
-      it("if the other one has replayed", function()
+      it("if the other one has replayed #slow", function()
         t:run(REPLAYS, 1)
         t.app:ok("resume", "y", "--accept")
         t:apply(REPLAYS, "B")
@@ -126,14 +182,14 @@ dialect.each(function(database)
         assert.equal(16, t:seen_by "x")
       end)
 
-      it("with the aggregates that it did not hand over", function()
+      it("with the aggregates that it did not hand over #slow", function()
         t:apply('on("y", "B", { aggregates = { "order" } }), on("w", "B")', "B:invoice B B:invoice")
         t:run 'on("x", "B"), on("w", "B")'
         assert.same({ 24, 8 }, { t:seen_by "x", t:seen_by "y" })
       end)
     end)
 
-    it("gives a gained aggregate no event that a running host has passed #wide", function()
+    it("gives a gained aggregate no event that a running host has passed", function()
       local before = 'on("x", "B", { aggregates = { "order" } }), on("y", "B")'
       t:run(before)
       local host = await.running(t.app, "run", "--workers", "1")

@@ -160,8 +160,7 @@ dialect.each(function(database)
       it("waits if a new " .. name .. " would repeat it", function()
         apply('now("x", AB)', "B")
         append "B"
-        assert.matches('act again on the past events.*start = %p+now',
-          run(later:format "beginning", name == "kind" and 3 or 1))
+        assert.matches('act again on the past events.*start = %p+now', run(later:format "beginning", 1))
         run(later:format "now")
         assert_once()
       end)

@@ -115,6 +115,33 @@ static enum status describe_giver(const struct moves *m, const struct party *p,
     return status;
 }
 
+/* Whether a removed giver has read all events of the type, so that a later
+ * taker begins exactly where it stopped. */
+static enum status check_no_gap(const struct moves *m, const struct move *move,
+                                bool *no_gap, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    *no_gap = move->from->d == NULL;
+    for (size_t i = 0;
+         status == STATUS_OK && *no_gap && i < move->to->d->nsources; i++) {
+        const struct declaration *d = declaration_source(move->to->d, i);
+        const struct aggregate_set moved = moves_aggregates(m, move, d->source);
+        struct progress s = {.app = m->app,
+                             .d = d,
+                             .own_key = move->from->former.own_key,
+                             .aggregates = &moved};
+        int64_t next;
+
+        status = progress_read(&s, move->from->row.id, m->arena, diag);
+        if (status != STATUS_OK || !s.subscribed)
+            continue;
+        status = progress_find_unread(&s, move->type, s.mark.end, &next, diag);
+        *no_gap = progress_can_search(d->source) && next > s.mark.end;
+    }
+    return status;
+}
+
 static enum status record_type(const struct moves *m,
                                const struct taker *takers,
                                const struct party *giver, struct text type,
@@ -132,16 +159,19 @@ static enum status record_type(const struct moves *m,
     } else {
         status = describe_giver(m, giver, &left, diag);
     }
-    for (size_t i = 0; i < m->count; i++) {
+    for (size_t i = 0; status == STATUS_OK && i < m->count; i++) {
         const struct move *move = &m->list[i];
+        bool no_gap = true;
 
         if (move->from != giver || move->doubtful ||
             !text_equal(move->type, type))
             continue;
         left.taker = move->to->d->name;
+        if (earlier != NULL && strcmp(earlier->taker, left.taker) != 0)
+            status = check_no_gap(m, move, &no_gap, diag);
         /* A taker that replays, or begins after a gap, continues no work. */
         if (takers[move->to - m->parties].obstacle != OBSTACLE_REPEATS &&
-            (earlier == NULL || strcmp(earlier->taker, left.taker) == 0))
+            no_gap)
             left_type_add(&left.heirs, text_of(left.taker), m->arena);
     }
     return status == STATUS_OK ? left_type_put(m->state, &left, diag) : status;

@@ -5,6 +5,7 @@
 #include "engine/rows/skipped.h"
 #include "engine/rows/undelivered.h"
 #include "model/handler_unit.h"
+#include "store/topic/previous_messages.h"
 
 struct transfer {
     struct application *app;
@@ -15,6 +16,7 @@ struct transfer {
     struct checkpoints to;
     struct skips skipped; /* by the giver */
     struct map settled;   /* the positions that have an undelivered row */
+    struct map copied;    /* the same for single keys; see name_of */
     struct event_page page;
     struct arena arena;
     struct arena batch; /* has the following members until they are written */
@@ -68,10 +70,16 @@ static struct units units_of(struct transfer *x, bool own_key,
         .arena = &x->batch, .message = m, .checkpoints = checkpoints};
     struct failure failure;
 
-    if (!own_key) {
-        add_unit(&u, m->key, m->partition);
-    } else if (d == NULL || handler_unit_keys(&handler, d, m, 1, add_key, &u,
-                                              &failure) != STATUS_OK) {
+    if (!own_key && !message_is_unplaced(m)) {
+        char id[UUID_TEXT_LEN + 1];
+
+        uuid_format(&m->id, id);
+        add_unit(
+            &u, m->key.data != NULL ? m->key : arena_copy(u.arena, text_of(id)),
+            m->partition);
+    } else if (!own_key || d == NULL ||
+               handler_unit_keys(&handler, d, m, 1, add_key, &u, &failure) !=
+                   STATUS_OK) {
         u = (struct units){
             .arena = &x->batch, .message = m, .checkpoints = checkpoints};
         for (int p = 0; p < checkpoints->partitions; p++)
@@ -88,29 +96,62 @@ static struct units units_of_taker(struct transfer *x, const struct message *m)
 }
 
 /* The giver's key function is known only if the taker has the same one. */
+static bool has_same_key(const struct transfer *x)
+{
+    const struct handover *h = x->handover;
+
+    return h->from.own_key && h->from.d->own_key &&
+           predecessor_has_same_key(&h->move->from->former, h->from.d,
+                                    script_is_strict(x->script));
+}
+
 static struct units units_of_giver(struct transfer *x, const struct message *m)
 {
     const struct progress *from = &x->handover->from;
-    const bool same = from->d->own_key &&
-                      predecessor_has_same_key(&x->handover->move->from->former,
-                                               from->d,
-                                               script_is_strict(x->script));
 
-    return units_of(x, from->own_key, same ? from->d : NULL, &from->checkpoints,
-                    m);
+    return units_of(x, from->own_key, has_same_key(x) ? from->d : NULL,
+                    &from->checkpoints, m);
 }
 
-static enum status link_first(struct transfer *x, struct message *m,
-                              struct diag *diag)
+static bool has_several_keys(const struct units *u)
 {
+    return u->count > 1 && !u->list->unresolved;
+}
+
+static struct units unit_at(struct units u, size_t index)
+{
+    u.list += index;
+    u.count = 1;
+    u.passed = is_passed(&u, u.list->partition);
+    return u;
+}
+
+/* Identifies a unit by its position and key. */
+static struct text name_of(const struct units *u)
+{
+    const struct text key = u->list->key;
+    char *name = arena_alloc(u->arena, sizeof(int64_t) + key.len);
+
+    memcpy(name, &u->message->position, sizeof(int64_t));
+    memcpy(name + sizeof(int64_t), key.data, key.len);
+    return (struct text){name, sizeof(int64_t) + key.len};
+}
+
+/* Finds the earlier messages that the key function reads. */
+static enum status link_earlier(struct transfer *x, struct message *m,
+                                struct diag *diag)
+{
+    struct topic *topic = topics_find(&x->app->topics, x->source);
     size_t linked;
 
+    if (topic != NULL && declaration_filter(x->handover->from.d).previous)
+        return previous_messages_link_page(topic, x->app->db, m, 1, &x->batch,
+                                           diag);
     if (x->handover->from.d->first_field == NULL ||
         strcmp(x->source, TOPIC_EVENT_STORE) != 0)
         return STATUS_OK;
-    return first_events_link(&x->page.firsts,
-                             topics_find(&x->app->topics, x->source),
-                             x->app->db, m, 1, &linked, diag);
+    return first_events_link(&x->page.firsts, topic, x->app->db, m, 1, &linked,
+                             diag);
 }
 
 /* A waiting message needs no row where the taker will still read it. */
@@ -179,15 +220,52 @@ static bool gives_rows(const struct taker *t, const struct handover *h)
 }
 
 /* Dead letters keep waiting for an operator. Other rows get new attempts. */
+static void deliver_row(struct transfer *x, const struct units *u,
+                        const struct undelivered_recorded *row)
+{
+    struct failure *failure = NULL;
+
+    if (row->status != UNDELIVERED_DEAD_LETTER &&
+        row->status != UNDELIVERED_DEAD_LETTER_KEY) {
+        deliver(x, u, UNDELIVERED_WAITING, NULL, 0);
+        return;
+    }
+    if (row->reason.data != NULL) {
+        failure = arena_alloc(&x->batch, sizeof(*failure));
+        failure_recorded(failure, row->reason);
+    }
+    deliver(x, u, row->status, failure, row->failure_count);
+}
+
+/* Copies a row that stands for only some of the keys. A row without a key
+ * stands for those of its partition. */
+static bool copy_keys(struct transfer *x, const struct units *all,
+                      const struct undelivered_recorded *row)
+{
+    const bool by_partition = row->unresolved && has_same_key(x);
+    bool found = by_partition, added;
+
+    for (size_t i = 0; i < all->count; i++) {
+        const struct units one = unit_at(*all, i);
+
+        if (by_partition
+                ? one.list->partition != row->partition
+                : row->unresolved || !text_equal(one.list->key, row->key))
+            continue;
+        found = true;
+        (void)map_put(&x->copied, name_of(&one), 0, &added);
+        if (added)
+            deliver_row(x, &one, row);
+    }
+    return found;
+}
+
 static enum status copy_row(struct transfer *x,
                             const struct undelivered_recorded *row,
                             struct diag *diag)
 {
-    const bool dead = row->status == UNDELIVERED_DEAD_LETTER ||
-                      row->status == UNDELIVERED_DEAD_LETTER_KEY;
     const struct message *stored = NULL;
     struct message message;
-    struct failure failure;
     struct units units;
     bool added = false;
     enum status status = undelivered_message(
@@ -199,27 +277,15 @@ static enum status copy_row(struct transfer *x,
     if (stored == NULL || !is_moved(x->taker, x->handover, stored))
         return flush(x, diag);
     message = *stored;
-    status = link_first(x, &message, diag);
+    status = link_earlier(x, &message, diag);
     if (status != STATUS_OK)
         return status;
     units = units_of_taker(x, &message);
-    (void)map_put(&x->settled, key_of(&row->position), 0, &added);
-    /* The giver has applied the message's other keys, or has rows for them. */
-    for (size_t i = 0; units.count > 1 && !row->unresolved && i < units.count;
-         i++)
-        if (!units.list[i].unresolved &&
-            text_equal(units.list[i].key, row->key)) {
-            units.list += i;
-            units.count = 1;
-            added = true;
-        }
-    if (row->reason.data != NULL)
-        failure_recorded(&failure, row->reason);
-    if (added && dead)
-        deliver(x, &units, row->status,
-                row->reason.data != NULL ? &failure : NULL, row->failure_count);
-    else if (added)
-        deliver(x, &units, UNDELIVERED_WAITING, NULL, 0);
+    if (!x->handover->from.own_key || !has_several_keys(&units) ||
+        !copy_keys(x, &units, row))
+        (void)map_put(&x->settled, key_of(&row->position), 0, &added);
+    if (added)
+        deliver_row(x, &units, row);
     return flush(x, diag);
 }
 
@@ -242,26 +308,35 @@ static enum status copy_rows(struct transfer *x, struct diag *diag)
                                   x->handover->move->from->row.id, x->source, 0,
                                   INT64_MAX, &x->arena, &rows, &count, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
-        if (map_get(&x->settled, key_of(&rows[i].position)) != 1)
+        if (map_get(&x->settled, key_of(&rows[i].position)) == MAP_ABSENT)
             status = copy_row(x, &rows[i], diag);
     return status;
 }
 
-static void transfer_event(struct transfer *x, const struct message *m)
+/* Hands over the units `to`: one key, or with TEXT_NONE the whole message. */
+static void transfer_units(struct transfer *x, struct units from,
+                           struct units to, struct text key)
 {
     const struct party *giver = x->handover->move->from;
-    const struct units from = units_of_giver(x, m), to = units_of_taker(x, m);
+    const struct message *m = to.message;
+    /* The giver's skip of one key says nothing about its other keys. */
+    const bool some_skipped = key.data != NULL && has_same_key(x)
+                                  ? skips_hold(&x->skipped, m->position, key)
+                                  : skips_hold_any(&x->skipped, m->position);
+    const bool unread = from.passed == 0 && !some_skipped;
     struct failure *failure;
 
-    if (from.passed == from.count || skips_hold_any(&x->skipped, m->position)) {
+    if (from.passed == from.count || (some_skipped && from.count == 1) ||
+        skips_hold(&x->skipped, m->position, TEXT_NONE)) {
         if (to.passed == to.count)
             return;
         x->skips = arena_grow(&x->batch, x->skips, x->nskips,
                               sizeof(*x->skips));
-        x->skips[x->nskips++] = (struct skip){.partition = m->partition,
+        x->skips[x->nskips++] = (struct skip){.partition = to.list->partition,
                                               .position = m->position,
-                                              .every_key = true};
-    } else if (from.passed == 0 && giver->row.state != CONSUMER_PAUSED) {
+                                              .key = key,
+                                              .every_key = key.data == NULL};
+    } else if (unread && giver->row.state != CONSUMER_PAUSED) {
         deliver(x, &to, UNDELIVERED_WAITING, NULL, 0);
     } else {
         failure = arena_alloc(&x->batch, sizeof(*failure));
@@ -269,12 +344,29 @@ static void transfer_event(struct transfer *x, const struct message *m)
             failure, true, "unknown",
             "the handler has moved from %s '%s', which %s", giver->name.type,
             giver->name.name,
-            from.passed == 0
-                ? "was paused before this event; retry or delete the event"
-                : "may have applied this event; check its effect before a "
-                  "retry");
+            unread ? "was paused before this event; retry or delete the event"
+                   : "may have applied this event; check its effect before a "
+                     "retry");
         deliver(x, &to, UNDELIVERED_DEAD_LETTER, failure, 0);
         x->dead_letters += to.count > 0;
+    }
+}
+
+static void transfer_event(struct transfer *x, const struct message *m)
+{
+    const struct units from = units_of_giver(x, m), to = units_of_taker(x, m);
+    const bool paired = has_same_key(x) && from.count == to.count;
+
+    if (!x->handover->from.own_key || !has_several_keys(&to)) {
+        transfer_units(x, from, to, TEXT_NONE);
+        return;
+    }
+    for (size_t i = 0; i < to.count; i++) {
+        const struct units one = unit_at(to, i);
+
+        if (map_get(&x->copied, name_of(&one)) == MAP_ABSENT)
+            transfer_units(x, paired ? unit_at(from, i) : from, one,
+                           one.list->key);
     }
 }
 
@@ -318,7 +410,7 @@ static enum status scan(struct transfer *x, struct diag *diag)
             if (!is_moved(x->taker, h, m) ||
                 map_get(&x->settled, key_of(&m->position)) != MAP_ABSENT)
                 continue;
-            status = link_first(x, m, diag);
+            status = link_earlier(x, m, diag);
             if (status == STATUS_OK)
                 transfer_event(x, m);
         }
@@ -359,6 +451,7 @@ enum status transfer_events(struct script *script, const struct taker *t,
                   "dead-letters` shows the reasons",
                   h->move->from->name.name, (long long)x.dead_letters);
     event_page_free(&x.page);
+    map_free(&x.copied);
     map_free(&x.settled);
     skips_free(&x.skipped);
     arena_free(&x.batch);

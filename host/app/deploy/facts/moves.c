@@ -195,6 +195,26 @@ static bool leads_to(const struct moves *m, const struct left_type *row,
     return false;
 }
 
+const struct party *moves_interim(const struct moves *m, const struct party *p,
+                                  const struct left_type **row)
+{
+    const struct text type = (*row)->type;
+    const struct party *last = NULL;
+
+    if (strcmp((*row)->consumer_id, p->row.id) != 0 ||
+        !moves_keeps(m, p, type) || denies(m, p))
+        return NULL;
+    for (size_t steps = 0; *row != NULL && steps < m->nparties; steps++) {
+        const struct party *next = find_taker(m, *row, (*row)->taker);
+
+        if (next == NULL || next == p || is_held(next))
+            break;
+        last = next;
+        *row = row_of(m, last, type);
+    }
+    return last == NULL || handles(last, type) || denies(m, last) ? NULL : last;
+}
+
 static bool has_evidence(const struct moves *m, const struct move *move)
 {
     const struct party *from = move->from, *to = move->to;
@@ -254,9 +274,13 @@ static enum status offer(struct moves *m, struct move move, struct text type,
         if (to->d == NULL || to->d->applies_all ||
             (!to->is_new && (move.doubtful || is_held(to))))
             continue;
-        /* A giver that kept running has passed the events of its held taker. */
+        /* A giver that kept running has passed the events of its held taker. A
+         * namesake of another kind cannot get them with renamed_from. */
         move.owed = row == NULL ||
-                    (*row->taker != '\0' && row->positions.count > 0 &&
+                    (*row->taker != '\0' &&
+                     (row->positions.count > 0 ||
+                      (to != move.from &&
+                       strcmp(to->name.name, move.from->name.name) == 0)) &&
                      (is_held(to) || to == move.from));
         if (!move.owed && !is_held(to) &&
             text_equal(type, DECLARATION_ANY_TYPE) &&

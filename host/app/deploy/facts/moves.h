@@ -70,6 +70,13 @@ bool moves_keeps(const struct moves *moves, const struct party *party,
 bool moves_leaves(const struct moves *moves, const struct party *party,
                   struct text type);
 
+/** Returns the last consumer that had the type of *row while `party` was
+ * removed, if that one has lost it and hands nothing back. *row becomes that
+ * consumer's row, or NULL. */
+const struct party *moves_interim(const struct moves *moves,
+                                  const struct party *party,
+                                  const struct left_type **row);
+
 /** The aggregates whose events move in one of the taker's sources. */
 struct aggregate_set moves_aggregates(const struct moves *moves,
                                       const struct move *move,

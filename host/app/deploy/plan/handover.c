@@ -228,9 +228,11 @@ static enum status read_giver(const struct moves *m, struct handover *h,
     enum status status = STATUS_OK;
 
     *aggregates = moves_aggregates(m, move, d->source);
+    /* A namesake replaces the facts of the giver in the manifest. */
     h->from = (struct progress){.app = m->app,
                                 .d = d,
-                                .own_key = move->from->former.own_key,
+                                .own_key = move->from->former.own_key ||
+                                           !move->from->former.known,
                                 .aggregates = aggregates};
     if (!aggregate_set_is_empty(*aggregates))
         status = progress_read(&h->from, move->from->row.id, m->arena, diag);
@@ -352,16 +354,9 @@ enum status handover_judge(struct taker *t, struct diag *diag)
     enum status status = STATUS_OK;
 
     t->may_halt = t->party->is_new;
-    for (size_t i = 0; i < m->count; i++) {
-        const struct move *move = &m->list[i];
-
-        if (move->to != t->party)
-            continue;
-        t->move = move;
-        /* The manifest describes only one consumer of a name. */
-        t->may_halt &= move->earlier != NULL ||
-                       strcmp(move->from->name.name, d->name) != 0;
-    }
+    for (size_t i = 0; i < m->count; i++)
+        if (m->list[i].to == t->party)
+            t->move = &m->list[i];
     if (t->move == NULL)
         return STATUS_OK;
     t->targets = arena_alloc_zero(m->arena, d->nsources * sizeof(*t->targets));

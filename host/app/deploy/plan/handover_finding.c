@@ -112,12 +112,54 @@ static void add_finding(struct plan *plan, const struct taker *t)
         plan->findings[plan->count - 1].status = STATUS_CONFLICT;
 }
 
+/* No stored fact shows whether the other consumer did the same work. */
+static enum status warn_of_repeats(struct plan *plan, const struct party *p,
+                                   const struct left_type *row,
+                                   struct diag *diag)
+{
+    const struct text type = row->type;
+    const struct party *other = moves_interim(&plan->moves, p, &row);
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0;
+         status == STATUS_OK && other != NULL && i < p->d->nsources; i++) {
+        const struct declaration *d = declaration_source(p->d, i);
+        struct progress own = {.app = plan->app, .d = d, .own_key = d->own_key},
+                        theirs = own;
+        int64_t upto, next;
+
+        status = progress_read(&own, p->row.id, &plan->arena, diag);
+        if (status == STATUS_OK)
+            status = progress_read(&theirs, other->row.id, &plan->arena, diag);
+        if (status != STATUS_OK || !theirs.subscribed)
+            continue;
+        if (row != NULL)
+            left_type_checkpoints(row, d->source, &theirs.checkpoints);
+        upto = checkpoints_highest(&theirs.checkpoints);
+        status = progress_find_unread(&own, type, upto, &next, diag);
+        if (status == STATUS_OK && next <= upto)
+            plan_add(
+                plan, CHANGE_PAST_EVENTS, d->name,
+                "%s:%d: %s '%s' returns and catches up on '%s' from position "
+                "%lld, so it may repeat effects of %s '%s', which had that "
+                "type up to %lld; to skip all events up to there, pause it and "
+                "run `moontide seek %s %lld%s%s` before the deployment; if the "
+                "two are unrelated, set renamed_from = false in '%s'",
+                d->file, d->line, p->name.type, d->name, type.data,
+                (long long)next, other->name.type, other->name.name,
+                (long long)upto, d->name, (long long)upto,
+                p->d->nsources > 1 ? " --source " : "",
+                p->d->nsources > 1 ? d->source : "", d->name);
+    }
+    return status;
+}
+
 enum status handover_inspect(struct plan *plan, struct diag *diag)
 {
     const struct moves *m = &plan->moves;
     enum status status;
 
-    if (m->count == 0 || plan_has(plan, CHANGE_NO_RENAME, NULL))
+    if (m->count + m->nleft == 0 || plan_has(plan, CHANGE_NO_RENAME, NULL))
         return STATUS_OK;
     status = db_begin_read(m->app->db, diag);
     for (size_t i = 0; status == STATUS_OK && i < m->nparties; i++) {
@@ -131,6 +173,8 @@ enum status handover_inspect(struct plan *plan, struct diag *diag)
         if (status == STATUS_OK && t.move != NULL &&
             (t.obstacle != OBSTACLE_NONE || !t.move->doubtful))
             add_finding(plan, &t);
+        for (size_t r = 0; status == STATUS_OK && r < m->nleft; r++)
+            status = warn_of_repeats(plan, t.party, &m->left[r], diag);
     }
     db_rollback(m->app->db);
     return status;
