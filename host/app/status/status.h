@@ -109,6 +109,7 @@ struct status_consumer {
     const char *renamed_to; /* its name after a pending rename, or NULL */
     bool table_in_use;      /* another session delays a change of its table */
     bool abandoned;         /* see owner_each_abandoned */
+    const char *reserved;   /* why it may wait for an older host, or NULL */
     const char *table_problem; /* a sentence, or NULL */
     int64_t sagas;             /* active sagas of an undeclared consumer */
     int64_t epoch;

@@ -1,7 +1,7 @@
 #include "app/status/status_owner.h"
 
 #include "app/status/status_word.h"
-#include "engine/rows/owner.h"
+#include "engine/rows/reservation.h"
 
 /* A host that is restarting gets this long to claim its partitions. */
 #define GRACE_US (10 * CLOCK_SECOND)
@@ -82,6 +82,37 @@ static enum status take_abandoned(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
+static enum status read_reservation(struct status_reading *reading,
+                                    struct status_consumer *consumer,
+                                    struct diag *diag)
+{
+    const struct application *app = reading->app;
+    const struct consumer_name name = {consumer->type, consumer->name};
+    struct arena *arena = &reading->report->arena;
+    struct buffer cause = BUFFER_EMPTY;
+    struct reservation all;
+    struct state_table state;
+    struct owner owner;
+    enum status status = owner_read(app->db, app->catalog, &name, &owner, diag);
+
+    if (status != STATUS_OK || !owner.is_reserved)
+        return status;
+    status = state_table_open(&state, app->db, app->catalog,
+                              &app->settings->names, diag);
+    if (status == STATUS_OK)
+        status = reservation_read(&state, &owner, owner.version, arena, &all,
+                                  diag);
+    if (status != STATUS_OK || all.awaited.count == 0)
+        return status;
+    buffer_printf(&cause,
+                  "it waits before events such as '" TEXT_FORMAT
+                  "', " RESERVATION_REMEDY,
+                  TEXT_ARGS(all.awaited.types[0]));
+    consumer->reserved = arena_string(arena, buffer_text(&cause));
+    buffer_free(&cause);
+    return STATUS_OK;
+}
+
 enum status status_owners_read(struct status_reading *reading,
                                struct diag *diag)
 {
@@ -89,6 +120,11 @@ enum status status_owners_read(struct status_reading *reading,
     enum status status = owner_each_abandoned(
         app->db, app->catalog, take_abandoned, reading->report, diag);
 
+    for (size_t i = 0; status == STATUS_OK && i < reading->report->nconsumers;
+         i++)
+        if (reading->report->consumers[i].lag > 0)
+            status = read_reservation(reading, &reading->report->consumers[i],
+                                      diag);
     if (status != STATUS_OK)
         return status;
     return db_rows_each(app->db, catalog_sql(app->catalog, SQL_STATUS_OWNERS),

@@ -349,6 +349,8 @@ static const char *stall_cause(const struct status_report *report,
 {
     if (consumer->table_in_use)
         return "another session delays the change of its table; see the notes";
+    if (consumer->reserved != NULL && !status_owner_missing(consumer))
+        return consumer->reserved;
     if (consumer->abandoned)
         return "start a host with the scripts that were deployed last";
     if (consumer->nowners > 0)

@@ -132,7 +132,9 @@ enum status declared_owns(struct consumer *c, struct diag *diag)
 
 void declared_log_halted(const struct consumer *c)
 {
-    if (!is_halted_by_change(c))
+    /* With on_change, the halt is the first step of the other host's rebuild.
+     */
+    if (!is_halted_by_change(c) || c->declaration.rebuild_on_change)
         return;
     log_write(c->env->log, LOG_WARN,
               &(struct log_about){.consumer = c->name.name, .topic = c->source},

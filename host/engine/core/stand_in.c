@@ -25,9 +25,7 @@ enum status stand_in_wait(struct consumer *c, struct diag *diag)
         log_write(
             c->env->log, LOG_WARN,
             &(struct log_about){.consumer = c->name.name, .topic = c->source},
-            "waits before position %lld, which only the older scripts of a "
-            "restarted host handle; stop or update that host, or "
-            "stop the newer hosts to roll back",
+            "waits before position %lld, " RESERVATION_REMEDY,
             (long long)s->clear_through + 1);
     s->wait_logged = true;
     return STATUS_OK;

@@ -121,8 +121,8 @@ enum status owner_await(struct db *db, const struct catalog *catalog,
 /** Why a consumer of owner_each_abandoned has stopped, and the remedy. */
 #define OWNER_ABANDONED                                                        \
     "no running host has the scripts that were deployed last; deploy them "    \
-    "again, or run `moontide reload` on a running host to go back to its "     \
-    "scripts, which skips the events that they do not handle"
+    "again, or run `moontide reload` on a running host or restart it "         \
+    "to go back to its scripts"
 
 /** Calls `fn` with the type, the name and the reason, as columns 0 to 2, of
  * each consumer that has a current record of owner_await and that no host runs.

@@ -14,6 +14,10 @@
 
 #include "engine/rows/owner.h"
 
+#define RESERVATION_REMEDY                                                     \
+    "which only the older scripts of a restarted host handle; stop or update " \
+    "that host, or stop the newer hosts to roll back"
+
 struct reservation {
     struct owner_awaited awaited;
     /* One worker must run all partitions. They then stay at one position

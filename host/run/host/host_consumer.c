@@ -247,6 +247,8 @@ static enum status start_in_order(struct host *host,
     if (status != STATUS_OK || hosted->started)
         return status;
     status = start_hosted(host, hosted, diag);
+    /* Otherwise the host would briefly take partitions from the owner. */
+    hosted->stalled = hosted->declared.consumer.declaration.superseded;
     /* A superseded consumer or a locked table does not fail the start. The
      * first round stalls the consumer, and the others run. */
     return hosted->declared.consumer.declaration.superseded ||

@@ -50,14 +50,20 @@ enum status host_rollback_open(struct host *host, struct diag *diag)
                                                       : status;
 }
 
-/* A host that runs the deployed scripts sends no statement for this. */
+/* A host whose consumers all run sends no statement for this. */
 static bool must_poll(const struct host *host)
 {
     const struct rollback *state = &host->rollback.state;
 
-    for (size_t i = 0; i < host->nconsumers; i++)
-        if (host->consumers[i].declared.consumer.declaration.superseded)
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        const struct consumer_row *row = &host->consumers[i]
+                                              .declared.consumer.row;
+
+        /* An interrupted rollback may have begun a rebuild. */
+        if (host->consumers[i].stalled || row->state == CONSUMER_REBUILDING ||
+            row->halt_reason == HALT_DECLARATION_CHANGED)
             return true;
+    }
     return state->requested != 0 || state->reserves || state->has_reserved;
 }
 

@@ -169,7 +169,8 @@ enum status host_redeploy(struct host *host, int64_t newest, struct diag *diag)
     /* The consumers have started as if they were the owners. */
     host_tasks_close(host, HOST_RELOADS);
     take_over(host, app->script, &(struct reload_terms){.checked = true});
-    (void)!host_shadow_arrange(host, &ignored);
+    if (host_shadow_arrange(host, &ignored) == STATUS_OK)
+        host_start_consumers(host);
     return status;
 }
 

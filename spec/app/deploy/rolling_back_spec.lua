@@ -139,6 +139,13 @@ dialect.each(function(database)
       end)
     end
 
+    it("is named by status as the cause of such a wait #slow", function()
+      roll_out(BOTH, PAID)
+      start "old"
+      append("Refunded", "Paid")
+      wait(function() return app:moontide(on("new", "status")).out:find "such as 'Refunded'.*restarted host" end)
+    end)
+
     it("waits neither for an old host that has not restarted, nor for a run until idle", function()
       start("old", BOTH)
       start("new", PAID)

@@ -66,10 +66,12 @@ static void roll_back(struct node *first, struct node *second)
     observer_record("INSERT INTO promises SELECT 'removed', " END ", NULL");
     task_sleep(chance_below(PLAN_LEASE_US));
     /* A host that is only cut off returns, and must be rolled back anew. */
-    if (second->nworkers == 0 && chance_one_in(2)) {
+    if (second->nworkers == 0) {
         trace_count("newer host cut off");
         observer_record("DELETE FROM promises WHERE consumer = 'removed'");
-        task_freeze_process(second->workers[0]->process, 2 * PLAN_LEASE_US);
+        task_freeze_process(second->workers[0]->process,
+                            2 * PLAN_LEASE_US +
+                                chance_below(2 * PLAN_LEASE_US));
         task_sleep(4 * PLAN_LEASE_US);
         await_rules("returned: ");
         restart(first, 1);

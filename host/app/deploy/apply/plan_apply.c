@@ -166,6 +166,8 @@ static enum status apply(struct plan *plan, const struct deployment *deployment,
                                    false};
     enum status status = give_up(plan, try_rebuilds(plan, diag), diag);
 
+    if (status == STATUS_OK && plan->occasion == PLAN_START)
+        status = release_begin_rollback(&plan->state, &plan->release, diag);
     if (status == STATUS_OK)
         status = rekeying_hold(deployment, plan->rekeyed, plan->nrekeyed, diag);
     if (status == STATUS_OK)

@@ -11,10 +11,11 @@
 #define KEPT 200       /* older scripts count as new */
 
 /* A row's name is the number of a newest release. Its key is the version of
- * scripts that are to replace it, or DEPLOYED for the number of those that
- * have. */
+ * scripts that are to replace it, BEGUN, or DEPLOYED for the number of those
+ * that have. */
 #define ROLLBACK_KIND "rollback"
 #define DEPLOYED      ""
+#define BEGUN         "begun"
 
 struct digits {
     char text[24];
@@ -92,7 +93,17 @@ bool release_is_older(const struct release *release)
 bool release_is_displaced(const struct release *release)
 {
     return release->number == release->newest &&
-           release->deployed != release->number;
+           (release->is_disturbed || release->deployed != release->number);
+}
+
+enum status release_begin_rollback(const struct state_table *state,
+                                   const struct release *release,
+                                   struct diag *diag)
+{
+    if (!state->writable || !release_is_older(release) || release->is_disturbed)
+        return STATUS_OK;
+    return state_table_put(state, ROLLBACK_KIND,
+                           digits_of(release->newest).text, BEGUN, "", diag);
 }
 
 enum status release_request(const struct state_table *state,
@@ -122,6 +133,7 @@ static enum status read_rollback(const struct state_table *state,
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         release->is_requested |= strcmp(rows[i].key, script_version(script)) ==
                                  0;
+        release->is_disturbed |= strcmp(rows[i].key, BEGUN) == 0;
         if (strcmp(rows[i].key, DEPLOYED) == 0)
             release->deployed = number_of(rows[i].value);
     }

@@ -20,6 +20,7 @@ struct release {
     int64_t newest;    /* of the releases that declare one of its names */
     int64_t deployed;  /* `newest`, unless a start has rolled it back */
     bool is_requested; /* see release_request */
+    bool is_disturbed; /* see release_begin_rollback */
     struct state_row *all;
     size_t count;
 };
@@ -37,8 +38,15 @@ bool release_goes_back(const struct release *release, int64_t number);
  * rollback. */
 bool release_is_older(const struct release *release);
 
-/** Whether these are the newest scripts, and a start has rolled them back. */
+/** Whether these are the newest scripts, and a start has begun to roll them
+ * back. */
 bool release_is_displaced(const struct release *release);
+
+/** Call it before a start changes anything. If older scripts are then
+ * interrupted, the newest ones know that they must be deployed again. */
+enum status release_begin_rollback(const struct state_table *state,
+                                   const struct release *release,
+                                   struct diag *diag) MUST_CHECK;
 
 /** Records that a host of these scripts has started after the newest release.
  * The record ends when these or later scripts are deployed. */

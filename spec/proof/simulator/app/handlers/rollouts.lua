@@ -24,7 +24,8 @@ local function by_three(event) return "g" .. event.payload.n % 3 end
 local function by_five(event) return "g" .. event.payload.n % 5 end
 
 return {
-  listener("extended", { renamed_from = false, on = { Credited = note "kept", Added = NEWER and note "added" or nil } }),
+  listener("extended", { renamed_from = false,
+    on = { Credited = note "kept", Added = NEWER and note "added" or nil } }),
   listener("reduced", { renamed_from = false, on = { Never = nothing, Added = not NEWER and note "removed" or nil } }),
   listener("regrouped", { key = NEWER and by_five or by_three, on = { Added = note "regrouped" } }),
   listener("giver", { on = { Never = nothing, Added = not NEWER and note "moved" or nil } }),
