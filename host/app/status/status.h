@@ -243,7 +243,7 @@ struct status_report {
 
 struct status_request {
     /* if NULL, the application's scripts are used */
-    const struct script *script;
+    struct script *script;
     /* The declarations; NULL if the scripts could not be loaded. */
     const struct declaration *declarations;
     size_t ndeclarations;
