@@ -84,6 +84,7 @@ static bool is_reported(const struct finding *f,
     case CHANGE_DECLARATION: /* the consumers' own problems and notes */
     case CHANGE_TOTALS:
     case CHANGE_STOPPED:
+    case CHANGE_KEPT_TABLE:
     case CHANGE_STEP:
     case CHANGE_FAILING:
     case CHANGE_REMOVED:
@@ -149,6 +150,8 @@ void status_plan_add(struct application *app, struct status_report *report)
             inbox_declaration_find(script_inboxes(app->script), f->name) !=
                 NULL)
             status_word_say(report, true, "%s", f->message);
+        else if (f->is_in_effect)
+            status_word_say(report, false, "%s", f->message);
         else
             status_word_say(report, false, "the next start %s: %s",
                             start == VERDICT_REFUSE ? "will be refused"

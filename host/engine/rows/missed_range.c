@@ -7,7 +7,7 @@
 
 /* A row's name has the consumer's id, its epoch and the source. Its value is
  * "AFTER UPTO", then each edge as "KEY COUNT POSITION...", then the type and
- * its exceptions as "LENGTH:TEXT".
+ * its exceptions as "LENGTH:TEXT", and optionally "!ATTEMPTS SUSPECT_THROUGH".
  *
  * Moontide 0.5.0 shares the first kind, and knows only "AFTER UPTO". If it
  * deploys the handler, it drops the edges, and the range becomes inexact. */
@@ -63,6 +63,10 @@ static struct missed_range parse(const struct state_row *row, bool closed,
         types = arena_grow(arena, types, count, sizeof(*types));
         types[count++] = text_of(
             arena_string(arena, (struct text){rest + 1, len}));
+    }
+    if (*rest == '!') {
+        r.attempts = strtoll(rest + 1, &rest, 10);
+        r.suspect_through = strtoll(rest, &rest, 10);
     }
     r.phase = closed ? MISSED_CLOSED : count > 0 ? MISSED_OPEN : MISSED_INEXACT;
     if (count > 0) {
@@ -124,6 +128,9 @@ enum status missed_range_put(const struct missed_ranges *all,
             buffer_append_text(&value, type);
         }
     }
+    if (closed && r->suspect_through > r->after)
+        buffer_printf(&value, "!%" PRId64 " %" PRId64, r->attempts,
+                      r->suspect_through);
     status = state_table_put(all->state, closed ? KIND_CLOSED : KIND,
                              name_of(all), closed ? r->id : r->type.data,
                              value.data, diag);

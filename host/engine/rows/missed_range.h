@@ -37,6 +37,9 @@ struct missed_range {
     size_t nexcept;
     int64_t after, upto; /* bound the events that have no dead letter yet */
     struct missed_edge left, returned;
+    /* Batches that began at `after` and did not commit, and the last position
+     * that such a batch has read. */
+    int64_t attempts, suspect_through;
 };
 
 /** The ranges of one consumer and source. The caller sets the first four

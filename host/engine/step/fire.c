@@ -93,6 +93,10 @@ static enum key_hold unit_fails(struct consumer *c, void *arg, size_t unit,
         waits(c, batch, u->origin, failure->reason);
     else
         fails(c, batch, u->origin, u->attempt, failure);
+    /* take_rows would put a deadline of class `held` before the others of its
+     * saga, which must not wait for a removed handler. */
+    if (strncmp(failure->reason, "rollback:", strlen("rollback:")) == 0)
+        batch->failed[u->origin].failure = entries_keep_failure(c, failure);
     /* A failed deadline blocks neither messages nor other deadlines. */
     return KEY_FREE;
 }

@@ -12,6 +12,9 @@
 
 #define CLASS "rollback"
 
+/* After this many unfinished attempts, an event gets letters without a key. */
+#define KEY_ATTEMPTS 2
+
 struct letters {
     struct consumer *consumer;
     int64_t key;
@@ -21,6 +24,7 @@ struct letters {
     struct missed_range *range;
     struct event_filter filter;
     struct event_page page;
+    bool one_by_one; /* an earlier batch with this event did not commit */
     const struct message *message;
     struct undelivered_recorded *recorded;
     size_t nrecorded;
@@ -120,7 +124,10 @@ static enum status add_message(struct letters *l, struct message *m,
                                              &l->arena, diag);
     if (status != STATUS_OK)
         return status;
-    status = c->applier.ops->keys(c->applier.self, m, 1, take_key, l, &failure);
+    status = l->range->attempts > KEY_ATTEMPTS
+                 ? STATUS_FAILED
+                 : c->applier.ops->keys(c->applier.self, m, 1, take_key, l,
+                                        &failure);
     for (int p = 0; status == STATUS_FAILED && p < c->env->partitions; p++)
         add_letter(l, TEXT_NONE, p);
     return status == STATUS_OK || status == STATUS_FAILED
@@ -150,6 +157,9 @@ static enum status write_page(struct letters *l, struct diag *diag)
             break;
         }
     }
+    l->range->attempts = 0;
+    if (!l->one_by_one)
+        l->range->suspect_through = 0;
     if (status == STATUS_OK)
         status = missed_range_put(&l->ranges, l->range, diag);
     if (status == STATUS_OK && l->range->after >= l->range->upto)
@@ -182,7 +192,8 @@ static enum status read_page(struct letters *l, struct diag *diag)
 {
     const struct consumer *c = l->consumer;
     const struct event_range range = {l->range->after, l->range->upto,
-                                      c->env->batch, c->env->batch_bytes};
+                                      l->one_by_one ? 1 : c->env->batch,
+                                      c->env->batch_bytes};
 
     l->filter = (struct event_filter){
         .types = &l->range->type,
@@ -225,17 +236,27 @@ static enum status report(struct letters *l, struct diag *diag)
     return status;
 }
 
-static enum status write_batch(struct letters *l, struct diag *diag)
+/* A key function can kill its process, so the attempt is counted in advance. */
+static enum status count_attempt(struct letters *l, struct diag *diag)
+{
+    l->range->attempts++;
+    if (!l->one_by_one)
+        l->range->suspect_through = l->page.through;
+    return missed_range_put(&l->ranges, l->range, diag);
+}
+
+/* Runs `work` in a transaction. Clears *run if the consumer has stopped. */
+static enum status change_range(struct letters *l,
+                                enum status (*work)(struct letters *,
+                                                    struct diag *),
+                                bool *run, struct diag *diag)
 {
     struct consumer *c = l->consumer;
     const struct missed_range seen = *l->range;
     struct checkpoint_lock lock = {.epoch = 0};
-    bool run = false;
-    enum status status = read_page(l, diag);
+    enum status status = transaction_begin(c, run, &lock, diag);
 
-    if (status == STATUS_OK)
-        status = transaction_begin(c, &run, &lock, diag);
-    if (status != STATUS_OK || !run)
+    if (status != STATUS_OK || !*run)
         return status;
     /* The commit of a lost connection may have ended during the lock wait. */
     status = find_range(l, diag);
@@ -244,14 +265,29 @@ static enum status write_batch(struct letters *l, struct diag *diag)
          l->range->after != seen.after))
         status = diag_set(diag, STATUS_FENCED,
                           "another process has written the dead letters");
-    c->batch.nentries = 0;
     if (status == STATUS_OK)
-        status = write_page(l, diag);
+        status = work(l, diag);
     if (status == STATUS_OK)
         status = transaction_commit(c, true, diag);
     db_rollback(c->env->db);
+    return status;
+}
+
+static enum status write_batch(struct letters *l, struct diag *diag)
+{
+    struct consumer *c = l->consumer;
+    bool run = true;
+    enum status status;
+
+    c->batch.nentries = 0;
+    l->one_by_one = l->range->suspect_through > l->range->after;
+    status = read_page(l, diag);
+    if (status == STATUS_OK && c->options.own_key && l->page.count > 0)
+        status = change_range(l, count_attempt, &run, diag);
+    if (status == STATUS_OK && run)
+        status = change_range(l, write_page, &run, diag);
     c->retries.any |= c->batch.nentries > 0;
-    if (status == STATUS_OK)
+    if (status == STATUS_OK && run)
         status = report(l, diag);
     c->batch.nentries = 0;
     return status;

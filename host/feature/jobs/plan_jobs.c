@@ -5,6 +5,7 @@
 #include "feature/jobs/job_upkeep.h"
 #include "feature/jobs/schedules.h"
 #include "feature/jobs/status_jobs.h"
+#include "model/typed/job_routes.h"
 
 static void add_listener(struct plan *plan, const struct declaration *d,
                          const struct job_heads *heads)
@@ -28,6 +29,26 @@ static bool has_listener(const struct event_types *types, const char *name)
             job_belongs_to(name, &types->listeners[i]))
             return true;
     return false;
+}
+
+static enum status warn_of_rollback(struct plan *plan,
+                                    const struct typed_env *env,
+                                    struct diag *diag)
+{
+    struct job_routes lost = {.count = 0};
+    enum status status = job_routes_list(env, &plan->state, &lost, diag);
+
+    for (size_t i = 0; i < lost.count; i++)
+        if (release_goes_back(
+                &plan->release,
+                release_of_name(&plan->previous, lost.items[i].listener.name)))
+            plan_add(
+                plan, CHANGE_UNHANDLED, lost.items[i].listener.name,
+                "deferred listener '%s' gets no jobs for events of type '%s' "
+                "after this rollback, and its return will not create them; "
+                "keep the listener in the scripts if it must miss none",
+                lost.items[i].listener.name, lost.items[i].type);
+    return status;
 }
 
 enum status plan_jobs_listeners(struct plan *plan, struct diag *diag)
@@ -64,7 +85,7 @@ enum status plan_jobs_listeners(struct plan *plan, struct diag *diag)
                 "otherwise see `moontide jobs --listener %s`",
                 name, name);
     }
-    return status;
+    return status == STATUS_OK ? warn_of_rollback(plan, &env, diag) : status;
 }
 
 static void add_removed_schedules(struct plan *plan,

@@ -3,6 +3,7 @@
 #include "base/memory.h"
 #include "engine/rows/deadline.h"
 #include "model/handler_unit.h"
+#include "model/manifest_kind.h"
 #include "model/saga/saga_association_store.h"
 #include "model/saga/saga_declared.h"
 #include "model/saga/saga_flow.h"
@@ -53,6 +54,35 @@ static enum status saga_fits(void *self, struct db *db, struct diag *diag)
     return status == STATUS_OK ? check_steps(&s->batch, db, diag) : status;
 }
 
+static bool lacks_handler(const struct declaration *d,
+                          const struct deadline *deadline)
+{
+    return deadline != NULL &&
+           !text_equal(deadline->name, TEXT_LITERAL(SAGA_FLOW_DEADLINE)) &&
+           !saga_declared_has_deadline(d, saga_request_handler(deadline));
+}
+
+static enum status load_suspended(struct saga_batch *b,
+                                  const struct unit *units, size_t count,
+                                  struct diag *diag)
+{
+    const struct declaration *d = b->options.declaration;
+    size_t i = 0;
+    enum status status;
+
+    b->suspended_deadlines = NULL;
+    while (i < count && !lacks_handler(d, units[i].deadline))
+        i++;
+    if (i == count)
+        return STATUS_OK;
+    status = saga_batch_open_state(b, diag);
+    if (status != STATUS_OK)
+        return status;
+    return state_table_get(&b->state, MANIFEST_KIND, d->name,
+                           SAGA_DECLARED_DEADLINES, &b->arena,
+                           &b->suspended_deadlines, diag);
+}
+
 static enum status saga_begin(void *self, struct db *db,
                               const struct unit *units, size_t count,
                               int64_t replay_epoch, struct diag *diag)
@@ -69,6 +99,8 @@ static enum status saga_begin(void *self, struct db *db,
     status = saga_association_load(&s->batch, db, units, count, diag);
     if (status == STATUS_OK)
         status = saga_batch_load(&s->batch, db, diag);
+    if (status == STATUS_OK)
+        status = load_suspended(&s->batch, units, count, diag);
     if (status != STATUS_OK)
         return status;
     return saga_request_load(&s->batch, db, units, count, diag);
@@ -243,6 +275,14 @@ static enum status work_deadline(void *arg, struct saga_batch *batch,
         saga.deadline++;
     if (saga.deadline < d->ndeadlines)
         return saga_batch_call(batch, slot, &call, &saga, failure, diag);
+    if (saga_declared_suspends(batch->suspended_deadlines,
+                               saga_request_handler(deadline))) {
+        failure_set(
+            failure, false, "rollback",
+            "only later scripts handle this deadline; deploy them again");
+        failure->waits = true;
+        return STATUS_FAILED;
+    }
     failure_set(failure, false, "error",
                 "%s:%d: the saga has no handler for its deadline '%.*s'; it "
                 "was set by an earlier version of the script",

@@ -60,6 +60,18 @@ static struct text state_of(void *arg, const struct unit *unit)
                                                         : TEXT_NONE;
 }
 
+enum status saga_batch_open_state(struct saga_batch *b, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    if (b->state.db == NULL)
+        status = state_table_open(&b->state, b->options.db, b->options.catalog,
+                                  b->options.names, diag);
+    if (status != STATUS_OK)
+        b->state.db = NULL;
+    return status;
+}
+
 void saga_batch_begin(struct saga_batch *b, const struct unit *units,
                       size_t count)
 {

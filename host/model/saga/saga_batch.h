@@ -62,7 +62,7 @@ struct saga_batch {
     struct effects *effects;
     struct saga_deadlines *deadlines;
     struct handler_sql *sql;
-    struct state_table state; /* opened by model/saga/saga_restart.c */
+    struct state_table state; /* see saga_batch_open_state */
     bool has_suspended;       /* some sagas await a suspended step */
     bool revised;             /* states may have a revision above 0 */
 
@@ -72,6 +72,7 @@ struct saga_batch {
     struct saga_slot *slots;
     size_t nslots, slots_capacity;
     struct buffer json;
+    const char *suspended_deadlines; /* SAGA_DECLARED_DEADLINES, or NULL */
     struct saga_associations associations;
     struct map request_ids;        /* command id -> place in `requests` */
     struct saga_request *requests; /* model/saga/saga_request.c */
@@ -81,6 +82,10 @@ struct saga_batch {
 void saga_batch_init(struct saga_batch *batch,
                      const struct saga_batch_options *options);
 void saga_batch_free(struct saga_batch *batch);
+
+/** Opens batch->state, unless it is open. */
+enum status saga_batch_open_state(struct saga_batch *batch,
+                                  struct diag *diag) MUST_CHECK;
 
 /** The units are borrowed until the batch ends. */
 void saga_batch_begin(struct saga_batch *batch, const struct unit *units,

@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/digest.h"
+#include "base/json.h"
 #include "model/manifest_kind.h"
 #include "sql_statements.h"
 #include "store/schema/state_table.h"
@@ -168,7 +169,28 @@ void saga_declared_free(struct saga_declared *s)
     buffer_free(&s->suspended);
 }
 
-static bool has_deadline(const struct declaration *d, struct text name)
+bool saga_declared_suspends(const char *json, struct text handler)
+{
+    struct buffer name = BUFFER_EMPTY;
+    struct json_members items;
+    struct json_value item;
+    bool found = false;
+
+    if (json == NULL || *json != '[' ||
+        json_check(text_of(json), NULL, NULL) != STATUS_OK)
+        return false;
+    items = json_members_of(json_first(text_of(json)));
+    while (!found && json_items_next(&items, &item) &&
+           item.kind == JSON_STRING) {
+        buffer_clear(&name);
+        json_decode_string(item, &name);
+        found = text_equal(buffer_text(&name), handler);
+    }
+    buffer_free(&name);
+    return found;
+}
+
+bool saga_declared_has_deadline(const struct declaration *d, struct text name)
 {
     for (size_t i = 0; i < d->ndeadlines; i++)
         if (text_equal(d->deadlines[i], name))
@@ -180,14 +202,15 @@ enum status saga_declared_deadline(struct db *db, const struct catalog *catalog,
                                    const struct declaration *d,
                                    struct text name, struct diag *diag)
 {
-    const struct db_value params[] = {db_string(d->name), db_text_value(name)};
+    const struct db_value params[] = {db_string(d->name), db_text_value(name),
+                                      db_null()};
     int64_t count = 0;
     bool found;
     enum status status = STATUS_OK;
 
-    if (!has_deadline(d, name))
+    if (!saga_declared_has_deadline(d, name))
         status = db_query_int64(db, catalog_sql(catalog, SQL_DEADLINE_NAMED),
-                                params, 2, &count, &found, diag);
+                                params, 3, &count, &found, diag);
     if (status != STATUS_OK || count == 0)
         return status;
     return diag_set(

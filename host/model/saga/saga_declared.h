@@ -65,6 +65,16 @@ bool saga_declared_lacks(const struct saga_steps *steps,
 void saga_declared_describe(struct text saga_id, struct text step,
                             struct text state, struct buffer *out);
 
+/* The manifest's key for a JSON array of the deadline handlers that a rollback
+ * has removed. */
+#define SAGA_DECLARED_DEADLINES "suspended-deadlines"
+
+/** Whether such an array, which may be NULL, has the handler. */
+bool saga_declared_suspends(const char *json, struct text handler);
+
+bool saga_declared_has_deadline(const struct declaration *declaration,
+                                struct text name);
+
 /** REFUSED if deadlines with this name are waiting, and the declaration has no
  * handler for them. Runs in the caller's transaction. */
 enum status saga_declared_deadline(struct db *db, const struct catalog *catalog,

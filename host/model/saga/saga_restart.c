@@ -98,13 +98,8 @@ static enum status count_partition(struct saga_batch *b, int partition,
 {
     const char *type = b->options.declaration->name, *stored;
     char key[16], value[48];
-    enum status status = STATUS_OK;
+    enum status status = saga_batch_open_state(b, diag);
 
-    if (b->state.db == NULL)
-        status = state_table_open(&b->state, b->options.db, b->options.catalog,
-                                  b->options.names, diag);
-    if (status != STATUS_OK)
-        b->state.db = NULL;
     if (status != STATUS_OK || !b->state.writable)
         return status;
     snprintf(key, sizeof(key), "%d", partition);

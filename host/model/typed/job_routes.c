@@ -65,12 +65,25 @@ static void take_setting(struct reading *r, struct text key, struct text value)
                                     10);
 }
 
+static void add_undeclared(const struct typed_env *env,
+                           const struct state_row *row,
+                           struct job_routes *routes)
+{
+    struct job_route route = {.type = row->name, .listener.name = row->key};
+
+    read_former(env->arena, row->value, &route.listener.delivery);
+    if (is_declared(env->types, &route))
+        return;
+    routes->items = arena_grow(env->arena, routes->items, routes->count,
+                               sizeof(route));
+    routes->items[routes->count++] = route;
+}
+
 static enum status take_route(void *arg, struct db_rows *row, struct diag *diag)
 {
     struct reading *r = arg;
     struct arena *arena = r->env->arena;
     struct job_routes *routes = r->routes;
-    struct job_route route = {.type = NULL};
 
     (void)diag;
     r->now = db_get_timestamp(row, 0);
@@ -83,15 +96,12 @@ static enum status take_route(void *arg, struct db_rows *row, struct diag *diag)
     if (!is_signed(db_get_text(row, 3)))
         routes->by_older |= db_is_null(row, 4) ||
                             is_signed(db_get_text(row, 4));
-    route.type = arena_string(arena, db_get_text(row, 1));
-    route.listener.name = arena_string(arena, db_get_text(row, 2));
-    read_former(arena, arena_string(arena, db_get_text(row, 3)),
-                &route.listener.delivery);
-    if (is_declared(r->env->types, &route))
-        return STATUS_OK;
-    routes->items = arena_grow(arena, routes->items, routes->count,
-                               sizeof(route));
-    routes->items[routes->count++] = route;
+    add_undeclared(
+        r->env,
+        &(struct state_row){arena_string(arena, db_get_text(row, 1)),
+                            arena_string(arena, db_get_text(row, 2)),
+                            arena_string(arena, db_get_text(row, 3))},
+        routes);
     return STATUS_OK;
 }
 
@@ -152,6 +162,22 @@ enum status job_routes_read(const struct typed_env *env,
     /* In SQL, an embedded database's clock has only milliseconds. */
     if (status == STATUS_OK && (db_abilities(env->db) & DB_CAN_MANY_HOSTS) == 0)
         status = db_now(env->db, now, diag);
+    return status;
+}
+
+enum status job_routes_list(const struct typed_env *env,
+                            const struct state_table *state,
+                            struct job_routes *routes, struct diag *diag)
+{
+    struct state_row *rows;
+    size_t count;
+    enum status status = state_table_list(state, KIND, NULL, env->arena, &rows,
+                                          &count, diag);
+
+    *routes = (struct job_routes){.count = 0};
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        if (typed_find(env->types, text_of(rows[i].name)) != NULL)
+            add_undeclared(env, &rows[i], routes);
     return status;
 }
 

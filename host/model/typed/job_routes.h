@@ -37,6 +37,12 @@ enum status job_routes_read(const struct typed_env *env,
                             struct job_routes *routes, int64_t *now,
                             struct diag *diag) MUST_CHECK;
 
+/** Reads only the items of job_routes_read, and needs no right to write. */
+enum status job_routes_list(const struct typed_env *env,
+                            const struct state_table *state,
+                            struct job_routes *routes,
+                            struct diag *diag) MUST_CHECK;
+
 /** Replaces the routes of the scripts' event types, in the caller's
  * transaction. */
 enum status job_routes_deploy(const struct typed_env *env,

@@ -3,6 +3,7 @@
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
+local process = require "spec.support.process"
 local source = require "spec.support.source"
 
 local PRELUDE = [[
@@ -152,6 +153,28 @@ dialect.each(function(database)
       assert_once(0)
     end)
 
+    it("are letters even if the key function kills its process", function()
+      local form = [[listener("%s", { key = function(e)
+        if e.position == 11 and io.open "fatal" then os.exit(9) end
+        return e.key
+      end })]]
+      app:configure [[partitions = 4, batch = 5, workers = 0, grants = { "os", "io" },
+        lease = { duration = "500ms", heartbeat = "100ms", rebalance = "100ms" }]]
+      roll_back(form:format "A", form:format "AB")
+      app:write("fatal", "")
+      write(form:format "AB")
+      local deaths = 0
+      process.wait_until(function()
+        if app:moontide("run", "--until-idle").code == 9 then deaths = deaths + 1 end
+        return deaths > 3 or app:count(LETTERS .. " WHERE message_position = 16") > 0
+      end, 120, "the last letter")
+      assert.equal(3, deaths)
+      assert.equal(7, app:count(LETTERS .. " WHERE message_position <> 11"))
+      run 'listener("AB", { key = function(e) return e.key end })'
+      retry()
+      assert_once(0)
+    end)
+
     if database.name ~= "sqlite" then return end
 
     for _, policy in ipairs { "halt", "skip", "dead_letter_key" } do
@@ -177,6 +200,7 @@ dialect.each(function(database)
     it("are listed by status until the handler returns", function()
       roll_back(OLD, NEW)
       assert.matches("has passed events of type 'B'.*9 and 24.*become dead letters", app:ok "status")
+      assert.not_matches("the next start", app:ok "status")
       assert.equal(0, app:count(LETTERS))
     end)
 
@@ -195,6 +219,41 @@ dialect.each(function(database)
       append "B"
       run(OLD, 'listener "ABC"')
       assert.equal(0, app:count(LETTERS))
+    end)
+
+    it("do not hide the types that a new release drops", function()
+      roll_back('listener "ACD"', 'listener "ABCD"')
+      write(OLD)
+      assert.matches("code %(allow%)[^\n]*which no longer handles 'C', 'D'\n", app:ok "plan")
+      write 'listener "ACDE"'
+      assert.matches("use the new code\n", app:ok "plan")
+    end)
+
+    for _, purged in ipairs { 0, 4, 8 } do
+      it("cause a warning only if some were purged: " .. purged .. " of 8 #slow", function()
+        local form = 'listener("%s", { source = "event-capture" })'
+        run(form:format "A", form:format "AB")
+        app:ok("emit", { stdin = ('{"type":"B","payload":{}}\n'):rep(8) })
+        run(form:format "A")
+        app.db:execute("DELETE FROM EVENT_CAPTURE_RECORDS WHERE global_position <= " .. purged)
+        app.db:execute(
+          "UPDATE HIGH_WATER_MARK_STORE SET topic_start = " .. purged .. " WHERE topic_name = 'event-capture'")
+        write(form:format "AB")
+        local log = app:expect(0, "run", "--until-idle").err
+        assert.equal(purged > 0, log:find "1 and 8; events that were archived or purged" ~= nil, log)
+        assert.equal(8 - purged, app:count(LETTERS))
+      end)
+    end
+
+    it("cause a warning if they were archived", function()
+      local closing = ', m.aggregate "spec.thing" { closes = true, apply = { ["*"] = function() end } }'
+      roll_back(OLD .. closing, NEW .. closing)
+      app:append { { aggregate_id = "k1", type = "stream.Closed" }, { aggregate_id = "k2", type = "A" } }
+      run(OLD .. closing)
+      app:ok("archive", "--closed-before", "1ms", "--to", "a")
+      write(NEW .. closing)
+      assert.matches("events that were archived or purged", app:expect(0, "run", "--until-idle").err)
+      assert.equal(7, app:count(LETTERS))
     end)
 
     it("add up over several rollbacks, also while the consumer is paused #slow", function()

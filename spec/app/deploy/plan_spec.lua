@@ -260,6 +260,7 @@ describe("the manual's table of changes", function()
     covered["added-source"] = true -- spec/run/tenants_spec.lua has the databases for it
     covered.arguments = true -- spec/model/decision_parameter_spec.lua has a database of 0.4.0
     covered["failing-commands"], covered["past-events"], covered["step-payload"] = true, true, true -- stranded_spec.lua
+    covered["kept-table"] = true -- rollback_work_spec.lua deploys three times
     covered.inputs = true -- inputs_spec.lua changes a setting and another file
     covered["shared-table"] = true -- prefixes_spec.lua has two applications
     for _, case in ipairs(CASES) do

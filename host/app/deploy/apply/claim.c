@@ -6,6 +6,7 @@
 #include "app/deploy/apply/undelivered_rekey.h"
 #include "app/deploy/facts/added_sources.h"
 #include "app/deploy/facts/dropped_types.h"
+#include "app/deploy/facts/removed_deadlines.h"
 #include "app/deploy/facts/removed_steps.h"
 #include "app/deploy/facts/runners.h"
 #include "app/deploy/facts/type_change.h"
@@ -251,6 +252,27 @@ static enum status take(struct claims *all, struct claim *claim,
                : status;
 }
 
+/* A stand-in records them too, because it replaces MANIFEST_DEADLINES. */
+static enum status suspend_deadlines(struct claims *all,
+                                     const struct claim *claim,
+                                     struct diag *diag)
+{
+    const struct declaration *d = claim->declaration;
+    const struct removed_deadlines removed = removed_deadlines_of(
+        &all->manifest, d,
+        dropped_types_by_rollback(&all->release, &claim->former), &all->arena);
+    struct state_row entry = {.name = d->name, .key = SAGA_DECLARED_DEADLINES};
+    struct buffer json = BUFFER_EMPTY;
+
+    if (removed.count == 0 &&
+        manifest_get(&all->manifest, entry.name, entry.key) == NULL)
+        return STATUS_OK;
+    manifest_list_write(removed.names, removed.count, &json);
+    entry.value = arena_string(&all->arena, buffer_text(&json));
+    buffer_free(&json);
+    return manifest_put(&all->state, &all->manifest, &entry, diag);
+}
+
 static enum status record_claim(struct claims *all, const struct claim *claim,
                                 struct diag *diag)
 {
@@ -273,6 +295,8 @@ static enum status record_claim(struct claims *all, const struct claim *claim,
         status = archived_reads_note(&all->state, d, diag);
     if (status == STATUS_OK && !claim->uneven && d->nsteps > 0)
         status = step_suspension_apply(all, claim, diag);
+    if (status == STATUS_OK && !claim->uneven && d->kind == DECLARATION_SAGA)
+        status = suspend_deadlines(all, claim, diag);
     if (status != STATUS_OK || claim->uneven)
         return status;
     return manifest_put(

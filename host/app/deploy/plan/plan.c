@@ -152,7 +152,8 @@ void plan_add(struct plan *plan, enum change change, const char *name,
                                 sizeof(*plan->findings));
     plan->findings[plan->count++] = (struct finding){
         change, name != NULL ? arena_string(&plan->arena, text_of(name)) : NULL,
-        arena_string(&plan->arena, buffer_text(&message)), STATUS_REFUSED};
+        arena_string(&plan->arena, buffer_text(&message)), STATUS_REFUSED,
+        false};
     buffer_free(&message);
 }
 

@@ -26,6 +26,7 @@ struct finding {
     const char *name;    /* of the declaration, or NULL */
     const char *message; /* what was found, and the remedy */
     enum status status;  /* returned if the finding refuses the deployment */
+    bool is_in_effect;   /* an earlier deployment has caused it */
 };
 
 /** A consumer that gets other keys; see app/deploy/apply/rekeying.h. */

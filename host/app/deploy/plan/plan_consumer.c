@@ -170,6 +170,23 @@ static void warn_of_inputs(const struct subject *s)
                  s->title, s->d->name);
 }
 
+static void note_code(const struct subject *s)
+{
+    const char *dropped = unhandled_types(s->plan, s->d);
+
+    plan_add(s->plan, CHANGE_CODE, s->d->name,
+             "%s has changed; later messages use the new code%s%s", s->title,
+             *dropped != '\0' ? ", which no longer handles " : "", dropped);
+}
+
+static bool has_change_since(const struct plan *plan, size_t first)
+{
+    for (size_t i = first; i < plan->count; i++)
+        if (!plan->findings[i].is_in_effect)
+            return true;
+    return false;
+}
+
 static enum status inspect(struct subject *s, struct diag *diag)
 {
     struct plan *plan = s->plan;
@@ -202,14 +219,13 @@ static enum status inspect(struct subject *s, struct diag *diag)
     db_rollback(app->db);
     if (status == STATUS_OK && declaration_is_projection(d))
         status = plan_projection_tables(&projection, diag);
-    if (status != STATUS_OK || plan->count > before)
+    if (status != STATUS_OK || has_change_since(plan, before))
         return status;
     if (s->former.owner.consumer_id[0] == '\0')
         plan_add(plan, CHANGE_ADDED, d->name, "%s is new, and starts at the %s",
                  s->title, d->starts_now ? "latest message" : "first message");
     else if (!predecessor_has_same_code(&s->former, d))
-        plan_add(plan, CHANGE_CODE, d->name,
-                 "%s has changed; later messages use the new code", s->title);
+        note_code(s);
     else if (declaration_is_projection(d))
         warn_of_inputs(s);
     return STATUS_OK;

@@ -40,6 +40,23 @@ static bool waits(const struct consumer_row *row)
            row->halt_reason == HALT_MISSING_HISTORY;
 }
 
+/* Only an operator switches back, so that an outdated host cannot. */
+static void note_switch(const struct plan_projection *s,
+                        const struct shadow *shadow)
+{
+    if (side_by_side_is_previous(shadow, &s->stored))
+        plan_add(s->plan, CHANGE_KEPT_TABLE, s->d->name,
+                 "%s matches the table that a side-by-side rebuild has kept, "
+                 "so these scripts cannot update the live table; run `moontide "
+                 "rebuild %s --rollback` with them to switch back",
+                 s->title, s->d->name);
+    else if (s->starts_rebuild || !shadow->rollback)
+        plan_add(s->plan, CHANGE_ONE_WAY, s->d->name,
+                 "%s switches tables; after that, the previous scripts run it "
+                 "only after `moontide rebuild %s --rollback`",
+                 s->title, s->d->name);
+}
+
 static enum status judge_projection(struct plan_projection *s,
                                     const struct shadow *shadow,
                                     const struct declaration *stored,
@@ -64,6 +81,8 @@ static enum status judge_projection(struct plan_projection *s,
             plan_add(plan, CHANGE_SIDE_BY_SIDE, d->name,
                      "%s is rebuilt side by side: %s changed", s->title,
                      what.data);
+        if (change.verdict == FINGERPRINT_CHANGED)
+            note_switch(s, shadow);
     } else if (action == DECLARED_REBUILDING) {
         s->starts_rebuild = true;
         plan_add(plan, CHANGE_REBUILD, d->name,

@@ -1,6 +1,8 @@
 #include "app/deploy/plan/saga_names.h"
 
+#include "app/deploy/facts/dropped_types.h"
 #include "app/deploy/facts/formats.h"
+#include "app/deploy/facts/removed_deadlines.h"
 #include "app/deploy/facts/removed_steps.h"
 #include "app/deploy/plan/undeclared.h"
 #include "model/saga/saga_association_store.h"
@@ -116,6 +118,60 @@ static enum status check_replies(const struct saga_names *s, struct diag *diag)
     return status;
 }
 
+/* The timeout of a request is called HANDLER#COMMAND_ID. */
+static enum status count_deadlines(const struct saga_names *s,
+                                   struct text handler, int64_t *count,
+                                   struct diag *diag)
+{
+    struct application *app = s->plan->app;
+    struct buffer pattern = BUFFER_EMPTY;
+    bool found;
+    enum status status;
+
+    for (size_t i = 0; i < handler.len; i++) {
+        if (strchr("!%_", handler.data[i]) != NULL)
+            buffer_append_char(&pattern, '!');
+        buffer_append_char(&pattern, handler.data[i]);
+    }
+    buffer_append_string(&pattern, "#________-____-____-____-____________");
+    status = db_query_int64(
+        app->db, catalog_sql(app->catalog, SQL_DEADLINE_NAMED),
+        (struct db_value[]){db_string(s->stored->name), db_text_value(handler),
+                            db_string(pattern.data)},
+        3, count, &found, diag);
+    buffer_free(&pattern);
+    return status;
+}
+
+/* Only the rollback itself needs --accept, and not each later reload. */
+static enum status check_suspended(const struct saga_names *s, bool is_rollback,
+                                   struct diag *diag)
+{
+    struct plan *plan = s->plan;
+    const struct removed_deadlines removed = removed_deadlines_of(
+        &plan->previous, s->stored, is_rollback, &plan->arena);
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < removed.count; i++) {
+        const bool earlier = i < removed.nearlier;
+        int64_t count = 0;
+
+        status = count_deadlines(s, removed.names[i], &count, diag);
+        if (count == 0)
+            continue;
+        plan_add(
+            plan, earlier ? CHANGE_UNHANDLED : CHANGE_DEADLINE, s->name,
+            "%s has %" PRId64 " waiting deadline%s called '" TEXT_FORMAT
+            "', which only later scripts handle; such deadlines wait until the "
+            "handler returns%s",
+            s->title, count, count == 1 ? "" : "s", TEXT_ARGS(removed.names[i]),
+            earlier ? ""
+                    : "; go back with a restart or `moontide reload --accept`");
+        plan->findings[plan->count - 1].is_in_effect = earlier;
+    }
+    return status;
+}
+
 static enum status check_deadlines(const struct saga_names *s,
                                    struct diag *diag)
 {
@@ -123,9 +179,11 @@ static enum status check_deadlines(const struct saga_names *s,
     size_t count;
     const struct text *names = manifest_list_read(s->deadlines, &s->plan->arena,
                                                   &count);
-    enum status status = STATUS_OK;
+    const bool is_rollback = dropped_types_by_rollback(&s->plan->release,
+                                                       s->former);
+    enum status status = check_suspended(s, is_rollback, diag);
 
-    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+    for (size_t i = 0; status == STATUS_OK && !is_rollback && i < count; i++)
         status = plan_take(s->plan, CHANGE_DEADLINE, s->name,
                            saga_declared_deadline(app->db, app->catalog,
                                                   s->stored, names[i], diag),

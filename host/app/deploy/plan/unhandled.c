@@ -78,6 +78,7 @@ static enum status report_range(struct plan *plan, const struct progress *s,
              r->type.data, (long long)first, (long long)upto, s->d->source,
              first > searched ? " (`moontide plan` searches for them)" : "",
              remedy.data);
+    plan->findings[plan->count - 1].is_in_effect = true;
     buffer_free(&remedy);
     return STATUS_OK;
 }
@@ -116,38 +117,54 @@ static enum status inspect_source(struct plan *plan, const struct party *p,
     return status;
 }
 
+static const struct party *party_of(const struct moves *m,
+                                    const struct declaration *d)
+{
+    for (size_t i = 0; i < m->nparties; i++)
+        if (m->parties[i].d == d)
+            return &m->parties[i];
+    return NULL;
+}
+
+const char *unhandled_types(struct plan *plan, const struct declaration *d)
+{
+    const struct party *p = party_of(&plan->moves, d);
+    struct buffer list = BUFFER_EMPTY;
+    const char *kept;
+
+    for (size_t t = 0; p != NULL && t < p->former.ntypes; t++)
+        if (dropped_types_include(&plan->moves, p, p->former.types[t]))
+            buffer_printf(&list, "%s'" TEXT_FORMAT "'",
+                          list.len > 0 ? ", " : "",
+                          TEXT_ARGS(p->former.types[t]));
+    kept = arena_string(&plan->arena, buffer_text(&list));
+    buffer_free(&list);
+    return kept;
+}
+
 enum status unhandled_inspect(struct plan *plan, const struct declaration *d,
                               const char *title, struct diag *diag)
 {
     const struct moves *m = &plan->moves;
-    const struct party *p = NULL;
-    struct text named = TEXT_NONE;
-    size_t dropped = 0;
+    const struct party *p = party_of(m, d);
+    const char *dropped = unhandled_types(plan, d);
     bool waiting = false;
     enum status status = STATUS_OK;
 
-    for (size_t i = 0; i < m->nparties; i++)
-        p = m->parties[i].d == d ? &m->parties[i] : p;
     if (p == NULL || !p->row.exists)
         return STATUS_OK;
     for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
         status = inspect_source(plan, p, i, title, &waiting, diag);
-    for (size_t t = 0; t < p->former.ntypes; t++)
-        if (dropped_types_include(m, p, p->former.types[t]) && dropped++ == 0)
-            named = p->former.types[t];
     if (p->former.known && !predecessor_reads_same(&p->former, d))
         plan_add(plan, CHANGE_UNHANDLED, d->name,
                  "%s reads other sources or aggregates, so it no longer "
                  "handles the messages that only the former ones have",
                  title);
-    else if (dropped > 0 &&
+    else if (*dropped != '\0' &&
              (waiting || dropped_types_by_rollback(&m->release, &p->former)))
         plan_add(plan, CHANGE_UNHANDLED, d->name,
-                 "%s no longer handles '" TEXT_FORMAT
-                 "'%s, so it passes such events%s; %s",
-                 title, TEXT_ARGS(named),
-                 dropped > 1 ? " and further types" : "",
-                 waiting ? ", of which some are waiting" : "",
+                 "%s no longer handles %s, so it passes such events%s; %s",
+                 title, dropped, waiting ? ", of which some are waiting" : "",
                  dropped_types_by_rollback(&m->release, &p->former)
                      ? "they become dead letters when the handler returns"
                      : "deploying the handler again will not apply them");

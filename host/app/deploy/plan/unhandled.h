@@ -11,4 +11,8 @@
 enum status unhandled_inspect(struct plan *plan, const struct declaration *d,
                               const char *title, struct diag *diag) MUST_CHECK;
 
+/** Lists the types that lose their handler, as "'A', 'B'", or returns "". The
+ * text lives in the plan. */
+const char *unhandled_types(struct plan *plan, const struct declaration *d);
+
 #endif

@@ -26,6 +26,7 @@ enum verdict {
     X(STOPPED, "stopped", WARN, WARN)                                          \
     X(REBUILD, "rebuild", REBUILD, REBUILD)                                    \
     X(SIDE_BY_SIDE, "side-by-side", REBUILD, REBUILD)                          \
+    X(KEPT_TABLE, "kept-table", HALT, WARN)                                    \
     X(NO_REBUILD, "cannot-rebuild", REFUSE, REFUSE)                            \
     X(NO_RENAME, "cannot-rename", REFUSE, REFUSE)                              \
     X(TABLE, "table", REFUSE, REFUSE)                                          \
