@@ -73,7 +73,11 @@ return function(options)
   local call = assert(loadstring("local run = ...; run({ standalone = false })", "@moontide test"))
   local good, problem = pcall(call, runner)
   io.stdout:flush()
-  io.stderr:write(probe.warnings())
+  for mistake in probe.warnings():gmatch "warning: ([^\n]*)" do
+    local known = false
+    for warning in options.warned:gmatch "[^\n]+" do known = known or probe.repeats(mistake, warning) end
+    if not known then io.stderr:write("warning: ", mistake, "\n") end
+  end
   databases.drop_all()
   local unwritten = options.coverage and count.tests > 0
     and coverage.report(probe, options.scripts, options.coverage, chooses_a_format(given) and io.stderr or io.stdout)

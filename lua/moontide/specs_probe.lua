@@ -10,6 +10,7 @@ local specs_probe = {}
 ---@field config? string the value of --config
 ---@field scratch? string the value of --scratch, which is also in DATABASE_URL
 ---@field coverage? string the path of the lcov file
+---@field warned string the warnings of `check` that were printed, one per line
 ---@field may_stop boolean
 ---@field breaks string[] each FILE:LINE or "error"
 

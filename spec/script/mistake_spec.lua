@@ -56,6 +56,13 @@ describe("a rejection", function()
     end)
   end
 
+  it("gets one warning if `check` finds it too", function()
+    local app = account 'moontide.reject "no"'
+    app:append { { type = "Go" } }
+    assert.equal(1, count(app:expect(0, "run", "--until-idle").err, "a.lua:6:"))
+    assert.equal("", tested(app, 'host:command("account", "A", "pay")'))
+  end)
+
   it("is reported once by a run and once by the specs", function()
     local app = account "guard()"
     app:append { { type = "Go" }, { type = "Go" } }
@@ -90,6 +97,7 @@ describe("a member", function()
 
   for _, case in ipairs {
     { '8: "price" is not declared in the args of add, so it is nil; declare it', run = "local _ = args.price" },
+    { '8: "price" is not declared', run = "local _ = args.cnets or args.price" }, -- `check` finds the first
     { '11: "why" is not declared in the fields of Added', on = "state.why = p.why" },
     { '11: "items.skus" is not declared in the fields of Added, so it is nil; did you mean "sku"?',
       on = "state.sku = p.items[1].skus" },

@@ -374,9 +374,10 @@ enum status control_ask(const char *app_dir, const char *line,
                         "this command as that user or as root",
                         (unsigned long)reached.other_user);
     if (*hosts == 0)
-        return diag_set(diag, STATUS_UNAVAILABLE,
-                        "no host of this application runs on this machine; "
-                        "`moontide run` starts one (a host with workers = 0 "
-                        "cannot reload)");
+        return diag_set(
+            diag, STATUS_UNAVAILABLE,
+            "no host of this application runs on this machine; "
+            "`moontide run` starts one (a host with workers = 0 "
+            "cannot reload, and `moontide dev` applies each save by itself)");
     return status;
 }

@@ -228,6 +228,9 @@ static void begin_request(struct client *client, const char *method,
                               on_field, request);
     admin_cors_begin(request);
     check_headers(client);
+    if (request->code == 0 && server->options->unavailable != NULL)
+        admin_problem_as(request, PROBLEM_UNAVAILABLE, "%s",
+                         server->options->unavailable);
     if (request->code == 0)
         admin_routes_find(request);
     if (request->code == 0)
@@ -555,7 +558,7 @@ enum status admin_serve(const struct admin_options *options, struct diag *diag)
         server.log.level = LOG_WARN;
     admin_routes_build(&server.routes);
     status = admin_pool_open(options, server.done_fd, &server.pool, diag);
-    if (status == STATUS_OK)
+    if (status == STATUS_OK && options->unavailable == NULL)
         status = admin_history_open(options,
                                     admin_pool_connections(server.pool),
                                     &server.history, diag);

@@ -17,6 +17,8 @@ struct admin_options {
     int listen_fd;
     int stop_fd; /* becomes readable to stop the server */
     bool quiet;
+    /* If set, every request gets 503 with this text, and needs no scripts. */
+    const char *unavailable;
 };
 
 /** Starts as all zero, apart from `slot`, `connections` and `no_wait`. */

@@ -3,6 +3,7 @@
 #include "base/memory.h"
 #include "front/kit/app_files.h"
 #include "front/kit/debugger_prompt.h"
+#include "script/call/mistake.h"
 #include "script/vm/compiler.h"
 #include "script/vm/probe.h"
 #include "script/vm/state.h"
@@ -284,6 +285,15 @@ static int probe_warnings(lua_State *L)
     return 1;
 }
 
+/* probe.repeats(mistake, warning) -> whether the lint's warning reports it */
+static int probe_repeats(lua_State *L)
+{
+    const char *const known[] = {luaL_checkstring(L, 2), NULL};
+
+    lua_pushboolean(L, mistake_is_known(luaL_checkstring(L, 1), known));
+    return 1;
+}
+
 /* probe.reset(): forgets the prints and failures, and ends stepping */
 static int probe_reset(lua_State *L)
 {
@@ -326,13 +336,10 @@ static bool option(lua_State *L, const char *name)
 static int core_probe(lua_State *L)
 {
     static const luaL_Reg functions[] = {
-        {"hits", probe_hits},
-        {"add_break", probe_add_break},
-        {"step", probe_step},
-        {"reset", probe_reset},
-        {"recent", probe_recent},
-        {"warnings", probe_warnings},
-        {NULL, NULL},
+        {"hits", probe_hits},         {"add_break", probe_add_break},
+        {"step", probe_step},         {"reset", probe_reset},
+        {"recent", probe_recent},     {"repeats", probe_repeats},
+        {"warnings", probe_warnings}, {NULL, NULL},
     };
     struct test_probe *p;
 

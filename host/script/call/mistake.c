@@ -11,6 +11,30 @@
 #define REPORTED   INT64_MAX /* in code->unreceived */
 #define LEVELS_MAX 20 /* finding a level takes time in proportion to it */
 
+#define LOST_REJECTION ": a rejection was created but not returned"
+
+/* The texts are those of lua/moontide/lint.lua. */
+bool mistake_is_known(const char *warning, const char *const *known)
+{
+    const char *what = strstr(warning, ": ");
+    const char *member_end = strstr(warning, "\" is not declared");
+    struct buffer same = BUFFER_EMPTY;
+    bool found = false;
+
+    if (what == NULL || known == NULL)
+        return false;
+    if (strstr(what, LOST_REJECTION) == what)
+        buffer_append_string(&same,
+                             "the result of moontide.reject is not used");
+    else if (member_end != NULL && member_end > what)
+        buffer_printf(&same, "has no%.*s", (int)(member_end - what), what + 1);
+    for (; same.len > 0 && !found && *known != NULL; known++)
+        found = strncmp(*known, warning, (size_t)(what - warning) + 1) == 0 &&
+                strstr(*known, same.data) != NULL;
+    buffer_free(&same);
+    return found;
+}
+
 void mistake_report(struct handler_code *code, const char *format, ...)
 {
     struct script_probe *probe = probe_here(code->state->inputs.probe);
@@ -30,7 +54,8 @@ void mistake_report(struct handler_code *code, const char *format, ...)
                             sizeof(line));
         if (probe != NULL)
             probe->mistaken(probe, line);
-        else if (code->log != NULL)
+        else if (code->log != NULL &&
+                 !mistake_is_known(line, code->set->warnings))
             log_write(code->log, LOG_WARN, &(struct log_about){.every = true},
                       "%s", line);
     }
@@ -73,7 +98,7 @@ void mistake_check_command(const struct handler_job *job)
         return;
     mistake_report(
         job->code,
-        "%s: a rejection was created but not returned, so the %s "
+        "%s" LOST_REJECTION ", so the %s "
         "\"" TEXT_FORMAT "\" was accepted; return the rejection from this call",
         job->code->lost_rejection, d->by_tags ? "decision" : "command",
         TEXT_ARGS(d->by_tags ? text_of(d->name) : job->command->name));

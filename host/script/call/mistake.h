@@ -15,6 +15,10 @@ void mistake_register(struct handler_code *code, lua_State *L);
 void mistake_report(struct handler_code *code, const char *format, ...)
     PRINTF_LIKE(2, 3);
 
+/** Whether one of the lint's warnings reports the same mistake in the same
+ * line. `known` ends with NULL, and may be NULL. */
+bool mistake_is_known(const char *warning, const char *const *known);
+
 /** Call after a command has returned. Warns if it has lost a rejection. */
 void mistake_check_command(const struct handler_job *job);
 

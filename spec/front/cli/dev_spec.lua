@@ -54,6 +54,19 @@ dialect.each(function(database)
       dev:stop()
     end)
 
+    it("is not taken from a running host", function()
+      dev = start(app, "--database", app.db.url)
+      append()
+      dev:await "n = 1"
+      app:write("other/moontide.conf.lua", 'return { scripts = "../handlers" }')
+      local second = app:start("dev", "--reset", "--config", "other/moontide.conf.lua", "--listen", "127.0.0.1:0",
+        "--database", app.db.url)
+      process.wait_until(function() return second:code() or second:out() ~= "" end, 30, "the refusal")
+      assert.same({ 75, 1 }, { second:code(), app:count() })
+      dev:stop()
+      start(app, "--database", app.db.url, "--config", "other/moontide.conf.lua"):stop()
+    end)
+
     it("is seeded only while empty, outlasts a kill, and is emptied by --reset", function()
       app:write("seed", application.ndjson { {}, {} })
       app:configure 'lease = { duration = "1h" }'
@@ -98,6 +111,7 @@ dialect.only("sqlite", function(database)
       assert.matches("command thing T make\n  accepted with Made", dev:await "#1 Made T")
       dev:await "3 | run = function"
       edit("sise", "size")
+      assert.equal(1, select(2, dev.host:out():gsub("warning: ", "")))
       curl("/v1/commands/thing/T/make", "--json", '{"size":4}')
       dev:await '#2 Made T {"size":4}'
       dev:stop()
@@ -116,6 +130,7 @@ dialect.only("sqlite", function(database)
       dev:await "total 3"
       assert.matches("discarded the rows of table seen",
         dev:save(function() dev:replace("a.sql", "(a INTEGER)", "(b INTEGER,)") end, "waiting for the next save"))
+      assert.matches('"status":503', curl("/v1/status", "--max-time", "30"))
       dev:save(function() dev:replace("a.sql", "INTEGER,", "INTEGER", "sum(a)", "sum(b)") end)
       append()
       dev:await "total 2"
@@ -153,6 +168,60 @@ dialect.only("sqlite", function(database)
       assert.not_matches("production", dev.host:out())
       assert.same({}, dev:json("status").problems)
       assert.equal(1, dev:json("sagas").total)
+      dev:stop()
+    end)
+
+    for _, path in ipairs { ".moontide", ".moontide/dev.db" } do
+      it("starts again after the deletion of " .. path, function()
+        declare(COUNTS)
+        app:write("seed", application.ndjson { {} })
+        dev = start(app, "--seed", "seed")
+        append()
+        dev:await "n = 2"
+        assert.matches("#1 thing.Happened", dev:save(function() app:exec("rm", "-r", path) end))
+        assert.equal(1, dev:json("read", "counts")[1].state.n)
+        assert.matches("already running", app:fails(75, "dev"))
+        dev:stop()
+      end)
+    end
+
+    it("applies a save when its database returns", function()
+      declare(listener("", 'tables = "a.sql",'))
+      app:write("a.sql", "CREATE TABLE IF NOT EXISTS seen (a INTEGER);")
+      app:exec("mkdir", "data")
+      dev = start(app, "--database", "sqlite:data/a.db")
+      dev:save(function() dev:replace("a.sql", ")", ",)") end, "waiting for the next save")
+      app:exec("mv", "data", "away")
+      dev:save(function() declare(COUNTS) end, "trying again")
+      assert.matches("added projection counts", dev:save(function() app:exec("mv", "away", "data") end))
+      dev:stop()
+    end)
+
+    it("names a saved script that is not loaded", function()
+      declare(COUNTS)
+      dev = start(app)
+      dev:save(function() app:write("handlers/lib/b.lua", "return 1") end, "handlers/lib/b.lua is not loaded")
+      assert.not_matches("not loaded", dev:save(function()
+        app:write("handlers/lib/b.lua", "return 2")
+        dev:replace(SCRIPT, "local t", 'require "lib.b" local t')
+      end))
+      dev:stop()
+    end)
+
+    it("tells a saga from an aggregate of the same name", function()
+      local aggregate = [[moontide.aggregate "thing" { commands = { go = function() end },
+        apply = { ["thing.Happened"] = function() end } },]]
+      declare(aggregate .. [[moontide.publisher "out" { to = "kafka:out" },
+        moontide.saga "thing" { id = function(e) return e.key end, start = "now", starts = { "thing.Happened" },
+          steps = { { name = "ask", to = "out", command = "Ask", succeeds = "Yes",
+            timeout = "1h", compensate = false } } }]])
+      dev = start(app)
+      append { aggregate_type = "thing" }
+      dev:await "published Ask"
+      assert.matches("no longer declared", edit(aggregate, "--[[gone]]"))
+      assert.equal(1, dev:json("sagas").total)
+      edit("--[[gone]]", aggregate)
+      assert.matches("discarded 1 saga", edit('"Yes"', '"Agreed"'))
       dev:stop()
     end)
 

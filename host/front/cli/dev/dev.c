@@ -29,9 +29,12 @@ struct dev {
     struct dev_specs specs;
     struct dev_version *current; /* the running or the last one, or NULL */
     struct dev_version *next;    /* loaded, and not started yet */
+    struct timespec saved_at;
     bool runs;
     bool broken; /* the last save has failed */
     bool tested;
+    bool follows;         /* dev_setup_events has run on this database */
+    int64_t reconnect_at; /* 0, unless a start waits for the database */
 };
 
 static void print_title(struct dev *dev, const char *files)
@@ -86,6 +89,7 @@ static void take_save(struct dev *dev)
         dev_version_compare(dev->current, dev->next, &files);
     if (files.len > 0 || dev->broken || cli_given(dev->screen.cli, "test"))
         print_title(dev, buffer_text(&files).data);
+    dev_version_note_unused(dev->next, &dev->saved_at, &dev->screen);
     if (files.len == 0 && dev->runs && !dev->broken) {
         dev_version_free(dev->next);
         dev->next = NULL;
@@ -118,24 +122,24 @@ static enum status run_current(struct dev *dev,
                                const volatile sig_atomic_t *stop, bool *started,
                                struct diag *diag)
 {
-    const struct dev_host_options options = {&dev->trace, &dev->http, stop,
-                                             poll_files, dev};
+    const struct dev_host_options options = {
+        &dev->setup, &dev->trace, &dev->http, stop, poll_files, dev};
     struct application *app = &dev->current->app;
-    /* The user may have deleted or replaced the database. */
-    enum status status = dev_database_claim(app->settings, false, diag);
+    enum status status;
 
     *started = false;
     watch_scripts(dev, app->settings);
     dev_screen_forget(&dev->screen);
     dev->screen.secrets = app->settings->inputs.secrets;
+    dev->screen.warnings = script_warnings(app->script);
     app->telemetry.metrics = mem_alloc(metrics_size());
     dev->runs = true;
-    if (status == STATUS_OK)
-        status = dev_host_run(app, &options, started, diag);
+    status = dev_host_run(app, &options, started, diag);
     dev->runs = false;
     mem_free(app->telemetry.metrics);
     app->telemetry.metrics = NULL;
     dev->screen.secrets = NULL;
+    dev->screen.warnings = NULL;
     return status;
 }
 
@@ -144,18 +148,53 @@ static enum status run_current(struct dev *dev,
 static void run_next(struct dev *dev, const volatile sig_atomic_t *stop)
 {
     struct diag diag;
+    enum status status;
     bool started;
 
     dev_version_warn(dev->current, dev->next, &dev->screen);
     dev_version_free(dev->current);
     dev->current = dev->next;
     dev->next = NULL;
-    if (run_current(dev, stop, &started, &diag) == STATUS_OK)
+    status = run_current(dev, stop, &started, &diag);
+    if (*stop && status == STATUS_OK)
+        return;
+    if (dev_setup_is_deleted(&dev->setup)) {
+        if (dev->next == NULL && load(dev, &diag) != STATUS_OK)
+            print_failure(dev, &diag, false);
+        return;
+    }
+    if (status == STATUS_OK)
         return;
     if (!started && diag.status == STATUS_REFUSED)
         diag_append(&diag,
                     "\n`moontide dev --reset` starts with an empty database");
     print_failure(dev, &diag, false);
+}
+
+/* The user may have stopped, deleted or replaced the database. */
+static bool claim_database(struct dev *dev)
+{
+    struct diag diag;
+
+    if (clock_monotonic() < dev->reconnect_at)
+        return false;
+    if (dev->follows && dev_setup_is_deleted(&dev->setup)) {
+        dev_screen_say(&dev->screen, DEV_TITLE,
+                       "the database was deleted; creating a new one");
+        memset(dev->trace.after, 0, sizeof(dev->trace.after));
+        dev->follows = false;
+    }
+    if (dev_setup_claim(&dev->setup, &dev->next->settings, &diag) ==
+        STATUS_OK) {
+        dev->reconnect_at = 0;
+        return true;
+    }
+    db_url_mask_message(&diag);
+    if (dev->reconnect_at == 0)
+        dev_screen_say(&dev->screen, DEV_ERROR, "error: %s; trying again",
+                       diag.message);
+    dev->reconnect_at = clock_monotonic() + CLOCK_SECOND;
+    return false;
 }
 
 static enum status run(struct dev *dev, struct cli *cli, struct diag *diag)
@@ -165,19 +204,24 @@ static enum status run(struct dev *dev, struct cli *cli, struct diag *diag)
 
     stop_within(cli->settings.stop_timeout_us);
     watch_scripts(dev, &cli->settings);
+    (void)clock_gettime(CLOCK_REALTIME, &dev->saved_at);
     dev_watch_reset(&dev->watch);
     if (load(dev, diag) != STATUS_OK)
         print_failure(dev, diag, false);
     while (status == STATUS_OK && !*stop) {
-        if (!poll_files(dev, false)) {
+        if (!poll_files(dev, false) || !claim_database(dev)) {
+            dev_http_refuse(&dev->http, &cli->settings);
             system_sleep(WAIT_US);
             continue;
         }
-        if (dev->current == NULL)
+        dev_http_stop(&dev->http);
+        if (!dev->follows)
             status = dev_setup_events(cli, &dev->trace, diag);
+        dev->follows = true;
         if (status == STATUS_OK)
             run_next(dev, stop);
     }
+    dev_http_stop(&dev->http);
     dev_specs_stop(&dev->specs);
     dev_version_free(dev->next);
     dev_version_free(dev->current);

@@ -30,6 +30,10 @@ enum status dev_database_lock(const char *folder, int *fd, struct diag *diag)
         status = diag_set(diag, STATUS_BUSY,
                           "`moontide dev` is already running for this "
                           "application; stop it first");
+    if (status != STATUS_OK && *fd >= 0) {
+        close(*fd);
+        *fd = -1;
+    }
     buffer_free(&path);
     return status;
 }
@@ -192,6 +196,35 @@ static enum status drop_counters(struct db *db, const struct names *names,
         status = dev_database_drop_object(db, "SEQUENCE", names->table[ids[i]],
                                           diag);
     return status;
+}
+
+static enum status refuse_other(void *instance, struct db_rows *row,
+                                struct diag *diag)
+{
+    if (!db_get_bool(row, 5) ||
+        text_equal(db_get_text(row, 3), *(struct text *)instance))
+        return STATUS_OK;
+    return diag_set(diag, STATUS_BUSY,
+                    "another host is running on this database, and `dev` would "
+                    "discard its data; stop it, or use another database (a "
+                    "killed host counts for lease.duration)");
+}
+
+enum status dev_database_check_unused(const struct settings *settings,
+                                      const char *instance, struct diag *diag)
+{
+    struct text own = text_of(instance);
+    struct application app;
+    enum status status;
+
+    /* --reset must still work if the tables are missing or damaged. */
+    if (application_open(settings, APPLICATION_READ_ONLY, &app, diag) !=
+        STATUS_OK)
+        return STATUS_OK;
+    status = db_rows_each(app.db, catalog_sql(app.catalog, SQL_STATUS_OWNERS),
+                          NULL, 0, refuse_other, &own, diag);
+    application_close(&app);
+    return status == STATUS_BUSY ? status : STATUS_OK;
 }
 
 enum status dev_database_claim(const struct settings *settings, bool reset,

@@ -19,6 +19,11 @@ enum status dev_database_lock(const char *folder, int *fd,
 enum status dev_database_claim(const struct settings *settings, bool reset,
                                struct diag *diag) MUST_CHECK;
 
+/** BUSY if a host other than `instance` is running on the database. */
+enum status dev_database_check_unused(const struct settings *settings,
+                                      const char *instance,
+                                      struct diag *diag) MUST_CHECK;
+
 /** Drops those of the tables that exist. No transaction may be open. */
 enum status dev_database_drop(struct db *db, const struct text *tables,
                               size_t count, struct diag *diag) MUST_CHECK;

@@ -8,9 +8,6 @@
 
 #include <poll.h>
 
-/* With one id, a start need not wait for the leases of a killed process. */
-#define INSTANCE "00000000-0000-7000-8000-000000000de5"
-
 #define POLL_MS 40
 /* A host that stays busy for this long prints its trace, and serves HTTP. */
 #define BUSY_US (2 * CLOCK_SECOND)
@@ -38,7 +35,8 @@ static bool wait_briefly(void *arg, int64_t us)
     struct pollfd wakeup = {.fd = host != NULL ? host_wakeup_fd(host) : -1,
                             .events = POLLIN};
 
-    run->ends |= *run->options->stop;
+    run->ends |= *run->options->stop ||
+                 dev_setup_is_deleted(run->options->setup);
     /* The host also waits after a round that has failed. */
     run->idle = host != NULL && host->idle && !host_marks_are_left(host) &&
                 host_tables_are_idle(host);
@@ -93,11 +91,12 @@ static enum status start(struct run *run, struct application *app,
 {
     struct dev_trace *trace = run->options->trace;
     struct dev_change *change = &run->change;
-    const struct host_options options = {.instance_id = INSTANCE,
-                                         .wait = wait_briefly,
-                                         .wait_arg = run,
-                                         .between = between,
-                                         .between_arg = run};
+    const struct host_options options = {
+        .instance_id = run->options->setup->instance,
+        .wait = wait_briefly,
+        .wait_arg = run,
+        .between = between,
+        .between_arg = run};
     enum status status = application_reach(
         app, APPLICATION_DATABASE | APPLICATION_TABLES, diag);
 

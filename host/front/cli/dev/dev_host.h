@@ -1,14 +1,14 @@
 /*
  * Dev host -- starts one version of the scripts in this process, and runs it
- * until the next save.
+ * until the next save, or until its files are deleted.
  */
 #ifndef HOST_FRONT_CLI_DEV_DEV_HOST_H
 #define HOST_FRONT_CLI_DEV_DEV_HOST_H
 
-#include "front/cli/dev/dev_http.h"
-#include "front/cli/dev/dev_trace.h"
+#include "front/cli/dev/dev_setup.h"
 
 struct dev_host_options {
+    const struct dev_setup *setup;
     struct dev_trace *trace;
     struct dev_http *http;
     const volatile sig_atomic_t *stop;

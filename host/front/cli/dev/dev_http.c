@@ -94,6 +94,23 @@ enum status dev_http_start(struct dev_http *http, const struct application *app,
     return status;
 }
 
+/* The error is not sent, because no token is checked. */
+void dev_http_refuse(struct dev_http *http, const struct settings *settings)
+{
+    struct diag ignored;
+
+    if (http->runs)
+        return;
+    http->options = (struct admin_options){
+        .settings = settings,
+        .shared = &http->shared,
+        .scripts_fd = -1,
+        .listen_fd = http->listener.fd,
+        .unavailable = "the application has not started; see the error that "
+                       "`moontide dev` has printed"};
+    http->runs = start_thread(http, &ignored) == STATUS_OK;
+}
+
 void dev_http_stop(struct dev_http *http)
 {
     if (!http->runs)
@@ -101,6 +118,7 @@ void dev_http_stop(struct dev_http *http)
     (void)eventfd_write(http->options.stop_fd, 1);
     pthread_join(http->thread, NULL);
     close(http->options.stop_fd);
-    script_store_close(&http->store);
+    if (http->options.unavailable == NULL)
+        script_store_close(&http->store);
     http->runs = false;
 }

@@ -30,6 +30,8 @@ enum status dev_http_listen(struct dev_http *http,
 /** Does nothing if the server runs. The settings must outlive the server. */
 enum status dev_http_start(struct dev_http *http, const struct application *app,
                            struct diag *diag) MUST_CHECK;
+/** Like dev_http_start, but answers every request with 503. */
+void dev_http_refuse(struct dev_http *http, const struct settings *settings);
 void dev_http_stop(struct dev_http *http);
 
 #endif

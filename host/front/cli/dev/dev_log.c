@@ -1,6 +1,7 @@
 #include "front/cli/dev/dev_log.h"
 
 #include "base/json.h"
+#include "script/call/mistake.h"
 
 struct entry {
     struct buffer level, message, consumer, id, fields;
@@ -100,7 +101,8 @@ static void take_line(const struct dev_log *log, struct text line)
         parse(line, &entry);
     else
         fprintf(log->replaced, "%s\n", line.data);
-    if (entry.message.len > 0)
+    if (entry.message.len > 0 &&
+        !mistake_is_known(entry.message.data, log->trace->screen->warnings))
         show(log->trace, &entry);
     buffer_free(&entry.fields);
     buffer_free(&entry.id);

@@ -1,5 +1,7 @@
 #include "front/cli/dev/dev_prepare.h"
 
+#include "app/deploy/plan/plan_aggregates.h"
+#include "app/deploy/plan/plan_one_way.h"
 #include "app/feature.h"
 #include "engine/rows/former.h"
 #include "engine/rows/shadow.h"
@@ -185,16 +187,31 @@ static enum status settle(struct dev_change *change, const struct plan *plan,
     return STATUS_OK;
 }
 
-/* An aggregate may have the name of a saga. */
-static bool concerns_aggregate(const struct plan *plan, const struct finding *f)
+/* An aggregate or an event type may have the name of a consumer. A finding has
+ * no kind, so their inspections are repeated to recognize their findings. */
+static enum status drop_findings_of_events(struct plan *plan, struct diag *diag)
 {
-    size_t count;
-    const struct declaration *list = script_aggregates(plan->script, &count);
+    struct finding *all = plan->findings;
+    const size_t count = plan->count;
+    size_t kept = 0;
+    enum status status;
 
-    for (size_t i = 0; f->change == CHANGE_STRANDED && i < count; i++)
-        if (strcmp(list[i].name, f->name) == 0)
-            return true;
-    return false;
+    plan->findings = NULL;
+    plan->count = 0;
+    status = plan_aggregates(plan, diag);
+    if (status == STATUS_OK)
+        status = plan_one_way(plan, diag);
+    for (size_t i = 0; i < count; i++) {
+        bool repeated = false;
+
+        for (size_t k = 0; k < plan->count; k++)
+            repeated |= strcmp(all[i].message, plan->findings[k].message) == 0;
+        if (!repeated)
+            all[kept++] = all[i];
+    }
+    plan->findings = all;
+    plan->count = kept;
+    return status;
 }
 
 static bool concerns_position(enum change c)
@@ -215,7 +232,7 @@ static enum status unblock(struct dev_change *change, const struct plan *plan,
 
     if (d == NULL || declaration_is_projection(d) ||
         f->change == CHANGE_QUERY || f->change == CHANGE_ENVIRONMENT ||
-        f->change == CHANGE_LISTENER_TABLE || concerns_aggregate(plan, f) ||
+        f->change == CHANGE_LISTENER_TABLE ||
         plan_verdict(f->change, PLAN_RELOAD) < VERDICT_HALT)
         return STATUS_OK;
     if (round == 0 && d->kind == DECLARATION_SAGA &&
@@ -238,6 +255,8 @@ static enum status unblock_all(struct dev_change *change, struct diag *diag)
         struct plan plan;
 
         status = make_plan(change, &plan, diag);
+        if (status == STATUS_OK)
+            status = drop_findings_of_events(&plan, diag);
         blocked = !plan_is_deployable(&plan);
         for (size_t i = 0; status == STATUS_OK && i < plan.count; i++)
             status = unblock(change, &plan, &plan.findings[i], round, diag);

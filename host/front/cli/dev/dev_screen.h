@@ -22,6 +22,7 @@ struct dev_screen {
     const char *folder; /* of the application */
     /* Masked in values. Change it only while no host runs. */
     char *const *secrets;
+    const char *const *warnings; /* already printed; changes like `secrets` */
     /* private */
     pthread_mutex_t lock;
     struct arena arena;

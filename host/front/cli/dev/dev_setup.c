@@ -1,10 +1,14 @@
 #include "front/cli/dev/dev_setup.h"
 
+#include "base/hash.h"
 #include "driver/db/url.h"
 #include "front/cli/dev/dev_database.h"
 #include "front/cli/dev/dev_version.h"
 
 #include <errno.h>
+#include <inttypes.h>
+#include <limits.h>
+#include <stdlib.h>
 #include <unistd.h>
 
 static void choose_database(const struct cli *cli, struct buffer *url)
@@ -63,12 +67,61 @@ static void print_banner(const struct cli *cli, const struct dev_http *http)
     buffer_free(&url);
 }
 
+/* With one id per folder, a start need not wait for the leases of a killed
+ * process, and recognizes the hosts of other folders. */
+static void choose_instance(struct dev_setup *setup, const char *folder)
+{
+    char path[PATH_MAX];
+    const uint64_t hash = hash_fnv1a64(
+        text_of(realpath(folder, path) != NULL ? path : folder));
+
+    (void)snprintf(setup->instance, sizeof(setup->instance),
+                   "00000000-0000-7000-8000-%012" PRIx64,
+                   hash % (UINT64_C(1) << 48));
+}
+
+static enum status take_database(struct dev_setup *setup, const struct cli *cli,
+                                 struct diag *diag)
+{
+    enum status status = dev_database_claim(&cli->settings, false, diag);
+
+    choose_instance(setup, cli->settings.app_dir);
+    /* The folder's lock protects its own file, even in a copy of the folder. */
+    if (status == STATUS_OK && !setup->has_own_file)
+        status = dev_database_check_unused(&cli->settings, setup->instance,
+                                           diag);
+    return status == STATUS_OK && cli_given(cli, "reset")
+               ? dev_database_claim(&cli->settings, true, diag)
+               : status;
+}
+
+bool dev_setup_is_deleted(const struct dev_setup *setup)
+{
+    return setup->has_own_file &&
+           access(setup->database.data + strlen(DB_URL_FILE), F_OK) != 0;
+}
+
+enum status dev_setup_claim(struct dev_setup *setup,
+                            const struct settings *settings, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    if (setup->lock < 0 || dev_setup_is_deleted(setup)) {
+        if (setup->lock >= 0)
+            close(setup->lock);
+        status = dev_database_lock(settings->app_dir, &setup->lock, diag);
+    }
+    return status == STATUS_OK ? dev_database_claim(settings, false, diag)
+                               : status;
+}
+
 enum status dev_setup_open(struct dev_setup *setup, struct cli *cli,
                            struct dev_http *http, struct diag *diag)
 {
     enum status status;
 
-    *setup = (struct dev_setup){.lock = -1};
+    *setup = (struct dev_setup){.lock = -1,
+                                .has_own_file = cli->database == NULL};
     choose_database(cli, &setup->database);
     status = dev_version_settings(cli, setup->database.data, &cli->settings,
                                   diag);
@@ -81,8 +134,7 @@ enum status dev_setup_open(struct dev_setup *setup, struct cli *cli,
         status = dev_http_listen(http, &cli->settings, cli_value(cli, "listen"),
                                  diag);
     if (status == STATUS_OK)
-        status = dev_database_claim(&cli->settings, cli_given(cli, "reset"),
-                                    diag);
+        status = take_database(setup, cli, diag);
     if (status == STATUS_OK)
         print_banner(cli, http);
     return status;

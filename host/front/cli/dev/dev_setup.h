@@ -10,6 +10,8 @@
 struct dev_setup {
     struct buffer database; /* its URL */
     int lock;
+    bool has_own_file;
+    char instance[40]; /* the id of this folder's hosts */
 };
 
 /** Loads cli->settings, binds the socket, claims or resets the database, and
@@ -22,5 +24,12 @@ void dev_setup_close(struct dev_setup *setup);
  * of --seed, which needs scripts that load. */
 enum status dev_setup_events(struct cli *cli, struct dev_trace *trace,
                              struct diag *diag) MUST_CHECK;
+
+/** Whether the default database was deleted, for example by `git clean`. */
+bool dev_setup_is_deleted(const struct dev_setup *setup);
+/** Claims the database again, and creates it first if it was deleted. */
+enum status dev_setup_claim(struct dev_setup *setup,
+                            const struct settings *settings,
+                            struct diag *diag) MUST_CHECK;
 
 #endif

@@ -2,7 +2,12 @@
 
 #include "base/log_limit.h"
 #include "base/memory.h"
+#include "base/path.h"
 #include "front/features.h"
+#include "front/kit/app_files.h"
+
+#include <fnmatch.h>
+#include <sys/stat.h>
 
 #define NAMES_SHOWN 3
 
@@ -107,6 +112,64 @@ void dev_version_compare(const struct dev_version *old,
     }
     if (count > NAMES_SHOWN)
         buffer_printf(names, " and %zu more", count - NAMES_SHOWN);
+}
+
+struct unused {
+    const struct dev_version *version;
+    struct timespec since;
+    struct dev_screen *screen;
+};
+
+static bool is_loaded(const struct dev_version *version,
+                      const struct stat *file)
+{
+    size_t count;
+    const struct source_digest *files = script_files(version->app.script,
+                                                     &count);
+    struct buffer path = BUFFER_EMPTY;
+    struct stat other;
+    bool found = false;
+
+    for (size_t i = 0; !found && i < count; i++) {
+        buffer_clear(&path);
+        path_join(version->settings.app_dir, files[i].file, &path);
+        found = stat(path.data, &other) == 0 && other.st_dev == file->st_dev &&
+                other.st_ino == file->st_ino;
+    }
+    buffer_free(&path);
+    return found;
+}
+
+static void note_unused(void *arg, const char *path)
+{
+    const struct unused *u = arg;
+    const char *name = strrchr(path, '/');
+    struct stat file;
+
+    if (name == NULL || fnmatch("/[!.]*.lua", name, 0) != 0 ||
+        fnmatch("*_spec.lua", name, 0) == 0 ||
+        fnmatch("*.conf.lua", name, 0) == 0 || stat(path, &file) != 0)
+        return;
+    if ((file.st_ctim.tv_sec != u->since.tv_sec
+             ? file.st_ctim.tv_sec > u->since.tv_sec
+             : file.st_ctim.tv_nsec > u->since.tv_nsec) &&
+        !is_loaded(u->version, &file))
+        dev_screen_say(u->screen, DEV_PLAIN,
+                       "%s is not loaded; a file in a subfolder runs only if a "
+                       "script requires it",
+                       path);
+}
+
+void dev_version_note_unused(const struct dev_version *version,
+                             struct timespec *since, struct dev_screen *screen)
+{
+    struct unused unused = {version, *since, screen};
+    struct buffer folder = BUFFER_EMPTY;
+
+    (void)clock_gettime(CLOCK_REALTIME, since);
+    path_join(version->settings.app_dir, version->settings.scripts, &folder);
+    app_files_each(folder.data, note_unused, &unused);
+    buffer_free(&folder);
 }
 
 void dev_version_warn(const struct dev_version *old,

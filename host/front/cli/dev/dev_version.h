@@ -33,4 +33,9 @@ void dev_version_warn(const struct dev_version *old,
                       const struct dev_version *next,
                       struct dev_screen *screen);
 
+/** Names the scripts that have changed after *since but were not loaded, and
+ * sets *since to now. */
+void dev_version_note_unused(const struct dev_version *version,
+                             struct timespec *since, struct dev_screen *screen);
+
 #endif

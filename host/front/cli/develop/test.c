@@ -20,9 +20,10 @@ struct test_run {
     size_t nbreaks;
     bool debug;
     bool watch;
-    const char *config;  /* the value of --config, or NULL */
-    const char *scratch; /* the value of --scratch, or NULL */
-    const char *letter;  /* the dead letter to apply, or NULL to run busted */
+    const char *config;   /* the value of --config, or NULL */
+    const char *scratch;  /* the value of --scratch, or NULL */
+    const char *letter;   /* the dead letter to apply, or NULL to run busted */
+    struct buffer warned; /* the printed warnings, one per line */
     int exit_code;
 };
 
@@ -61,6 +62,8 @@ static void push_options(lua_State *L, const struct test_run *run)
     lua_newtable(L);
     lua_pushstring(L, run->scripts);
     lua_setfield(L, -2, "scripts");
+    lua_pushstring(L, buffer_text(&run->warned).data);
+    lua_setfield(L, -2, "warned");
     lua_pushstring(L, run->config);
     lua_setfield(L, -2, "config");
     lua_pushstring(L, run->scratch);
@@ -198,7 +201,8 @@ static enum status watch(struct cli *cli, struct diag *diag)
 /* Scripts that do not load may need the mocks of a spec, which also reports any
  * error. */
 static void print_warnings(const struct cli *cli,
-                           const struct settings *settings)
+                           const struct settings *settings,
+                           struct buffer *warned)
 {
     struct settings quiet = *settings;
     struct application app;
@@ -213,6 +217,7 @@ static void print_warnings(const struct cli *cli,
 
         text_clean(text_of(*w), line, sizeof(line));
         fprintf(cli->err, "warning: %s\n", line);
+        buffer_printf(warned, "%s\n", line);
     }
     application_close(&app);
 }
@@ -225,7 +230,7 @@ static enum status start(struct cli *cli, struct test_run *run,
     enum status status = cli_settings(cli, &settings, diag);
 
     if (status == STATUS_OK && run->letter == NULL)
-        print_warnings(cli, settings);
+        print_warnings(cli, settings, &run->warned);
     if (status == STATUS_OK)
         status = enter_folder(cli->config, diag);
     if (status == STATUS_OK)
@@ -253,6 +258,7 @@ enum status cli_test(struct cli *cli, struct diag *diag)
         status = watch(cli, diag);
     if (status == STATUS_OK)
         status = start(cli, &run, cli->database, diag);
+    buffer_free(&run.warned);
     mem_free(run.arguments);
     mem_free(run.breaks);
     return status;
