@@ -22,7 +22,7 @@ enum status host_rollback_open(struct host *host, struct diag *diag) MUST_CHECK;
 /** It may replace the host's consumers. */
 enum status host_rollback_step(struct host *host, struct diag *diag) MUST_CHECK;
 
-/** Begins the wait anew, because the database was unreachable. */
+/** Restarts the wait, because the database was unreachable. */
 void host_rollback_interrupt(struct host *host);
 
 /** Why a consumer without hosts is still stopped, or NULL if no rollback is

@@ -121,7 +121,7 @@ static enum status deploy(struct start *start, struct application *app,
     options->levels = contest.levels;
     log_write(
         &app->log, LOG_WARN, NULL,
-        "later scripts have been deployed, so this start deploys nothing, and "
+        "later scripts have been deployed, so this start changes nothing, and "
         "runs only the consumers that these scripts still own; to go back to "
         "them, run `moontide reload --accept`, or stop the newer hosts");
     return STATUS_OK;

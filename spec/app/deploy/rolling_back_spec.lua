@@ -139,6 +139,18 @@ dialect.each(function(database)
       end)
     end
 
+    it("keeps those events after the newer host has restarted #slow", function()
+      app:configure((CONFIG:gsub('"3s"', '"60s"')))
+      roll_out(BOTH, PAID)
+      start "old"
+      stop "new"
+      await_log("old", "continuing with this host's code")
+      start "new"
+      append("Refunded", "Paid")
+      await_log("new", "waits before position 1,")
+      assert.equal(0, app:count "seen")
+    end)
+
     it("is named by status as the cause of such a wait #slow", function()
       roll_out(BOTH, PAID)
       start "old"

@@ -65,7 +65,7 @@ static void roll_back(struct node *first, struct node *second)
     restart(first, 1);
     observer_record("INSERT INTO promises SELECT 'removed', " END ", NULL");
     task_sleep(chance_below(PLAN_LEASE_US));
-    /* A host that is only cut off returns, and must be rolled back anew. */
+    /* A host that is only cut off returns, and must be rolled back again. */
     if (second->nworkers == 0) {
         trace_count("newer host cut off");
         observer_record("DELETE FROM promises WHERE consumer = 'removed'");

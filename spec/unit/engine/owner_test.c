@@ -5,8 +5,8 @@
 
 #include <cmocka.h>
 
-#define VERSION    "0123456789abcdef"
-#define OTHER_CODE "01234567ffffffff"
+#define VERSION    "0123456789abcdef01234567"
+#define OTHER_CODE "0123456789abffffffffffff"
 
 static const struct form {
     const char *stored;
@@ -15,13 +15,13 @@ static const struct form {
 } forms[] = {
     {"", OWNER_NONE, false, true, true},
     {"*", OWNER_ANY, false, true, true},
-    {"01234567", OWNER_DEPLOYED, false, true, true},
+    {"0123456789ab", OWNER_DEPLOYED, false, true, true},
     {VERSION, OWNER_DEPLOYED, false, true, false},
-    {"01234?6789abcdef", OWNER_DEPLOYED, true, true, false},
-    {"01234567!", OWNER_HELD, false, false, false},
-    {"01234?67!", OWNER_HELD, true, false, false},
-    {"0123456789abcde~", OWNER_RETIRED, false, false, false},
-    {"01234?6789abcde~", OWNER_RETIRED, true, false, false},
+    {"01234?6789abcdef01234567", OWNER_DEPLOYED, true, true, false},
+    {"0123456789ab!", OWNER_HELD, false, false, false},
+    {"01234?6789ab!", OWNER_HELD, true, false, false},
+    {"0123456789abcdef0123456~", OWNER_RETIRED, false, false, false},
+    {"01234?6789abcdef0123456~", OWNER_RETIRED, true, false, false},
     {"~", OWNER_RETIRED, false, false, false},
 };
 
@@ -55,11 +55,11 @@ static void a_new_role_is_stored_as_earlier_releases_stored_it(void **state)
     (void)state;
     owner.role = OWNER_RETIRED;
     owner_encode(&owner, stored);
-    assert_string_equal(stored, "0123456789abcde~");
+    assert_string_equal(stored, "0123456789abcdef0123456~");
     owner.role = OWNER_HELD;
     owner.is_stand_in = true;
     owner_encode(&owner, stored);
-    assert_string_equal(stored, "01234?67!");
+    assert_string_equal(stored, "01234?6789ab!");
 }
 
 int main(void)

@@ -66,10 +66,10 @@ static enum status pursue(struct claims *known, struct rollback *r, bool *due,
     if (status != STATUS_OK)
         return status;
     *due = count_silence(app, r, &later, elapsed);
-    if (!r->reserves || (later.owners == r->owners && !was_away))
+    if (!r->reserves || (strcmp(later.owners, r->owners) == 0 && !was_away))
         return STATUS_OK;
     r->has_reserved = known->state.writable;
-    r->owners = later.owners;
+    memcpy(r->owners, later.owners, sizeof(r->owners));
     return reserving_store(app, r->instance, diag);
 }
 

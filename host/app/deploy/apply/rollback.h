@@ -21,10 +21,11 @@ struct rollback {
     int64_t requested; /* the release that these scripts are to replace, or 0 */
     bool reserves;     /* this process has started after that release */
     int64_t newest;    /* as of the last poll; see struct release */
-    int64_t polled_at; /* monotonic; 0 begins the wait anew */
+    int64_t polled_at; /* monotonic; 0 restarts the wait */
     int64_t silent_us;
     int64_t heard_at; /* the newer hosts' last sign of life, or 0 */
-    uint64_t owners;  /* identifies the owners that have its reservations */
+    char owners[DIGEST_LEN +
+                1]; /* identifies the owners that have its reservations */
     bool has_reserved;
 };
 

@@ -2,8 +2,6 @@
 
 #include "app/deploy/facts/predecessor.h"
 
-#include <stdlib.h>
-
 enum status later_hosts_read(struct application *app,
                              const struct state_table *state,
                              const struct manifest *manifest,
@@ -11,7 +9,6 @@ enum status later_hosts_read(struct application *app,
                              struct later_hosts *later, struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
-    char owners[DIGEST_LEN + 1];
     struct digest digest;
     size_t count;
     const struct declaration *list = script_declarations(app->script, &count);
@@ -36,8 +33,7 @@ enum status later_hosts_read(struct application *app,
         else if (status == STATUS_OK && former.release > release->number)
             status = runners_add(app, &name, &later->runners, diag);
     }
-    digest_end(&digest, owners);
-    later->owners = strtoull(owners, NULL, 16);
+    digest_end(&digest, later->owners);
     if (later->runners.heartbeat > later->heard_at)
         later->heard_at = later->runners.heartbeat;
     arena_free(&arena);

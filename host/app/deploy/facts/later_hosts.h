@@ -10,8 +10,9 @@
 
 struct later_hosts {
     struct runners runners; /* of the declared consumers that they own */
-    int64_t heard_at;     /* their latest unexpired heartbeat or record, or 0 */
-    uint64_t owners;      /* changes with the owners of those consumers */
+    int64_t heard_at; /* their latest unexpired heartbeat or record, or 0 */
+    char
+        owners[DIGEST_LEN + 1]; /* changes with the owners of those consumers */
     bool await_levelling; /* a consumer of these scripts has MANIFEST_UNEVEN */
 };
 
