@@ -235,6 +235,26 @@ dialect.each(function(database)
       await_seen("late", 20)
     end)
 
+    it("keeps the newer deadlines when a restarted old host deploys itself #slow", function()
+      local form = NOTE .. [[return { m.listener "t" { start = "now", tables = "seen.sql", on = { Never = note } },
+        m.saga "c" { id = m.by "id", starts = { "Paid" }, retry = { attempts = 1 },
+          on = { Paid = function(s) %s end }, deadlines = { %s } } }]]
+      local new = form:format('s:deadline("late", "1h")',
+        'late = function(s, _, ctx) note({ key = s.id, type = "late" }, ctx) end')
+      start("old", form:format("", ""))
+      start("new", new)
+      stop "old"
+      start("old", form:format("", ""))
+      append "Paid"
+      wait(function() return app:count "SAGA_DEADLINES" == 20 end)
+      stop "new"
+      app.db:execute "UPDATE SAGA_DEADLINES SET due_at = (SELECT min(occurred_at) FROM EVENT_STORE)"
+      app.db:execute "UPDATE SAGA_DEADLINES SET next_retry_at = due_at"
+      wait(function() return app:count "SAGA_DEADLINES WHERE failure_reason LIKE 'rollback%'" == 20 end)
+      start("new", new)
+      await_seen("late", 20)
+    end)
+
     it("keeps a projection running through a release with an unused type, and its withdrawal #slow", function()
       start("old", projection(FIELDS, "Paid"))
       append "Paid"
