@@ -30,8 +30,8 @@ enum status closing_find_new(const struct state_table *state,
                              struct diag *diag) MUST_CHECK;
 
 /** Adds the aggregate to a refusal of closing_check_writers. */
-enum status closing_explain(const struct declaration *aggregate,
-                            enum status status, struct diag *diag) MUST_CHECK;
+enum status closing_explain(const struct declaration *d, enum status status,
+                            struct diag *diag) MUST_CHECK;
 
 /** REFUSED if a host or an append routine knows nothing of closed streams. */
 enum status closing_check_writers(struct application *app,
