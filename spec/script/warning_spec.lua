@@ -73,6 +73,7 @@ describe("a silent mistake", function()
     { "Tick =", 'Reserved = type, Placed = function(_, ctx) ctx:emit "Reserve" end, Tick =' },
     { "Tick =", 'Reserve = function(_, ctx) ctx:emit "Reserved" end, Tick =' },
     { "return {", 'return { moontide.event_type "Book" {}, moontide.projection "p" { on = { Booked = count } },' },
+    { "return {", 'return { moontide.event_type "Due" {}, moontide.projection "p" { on = { Use = count } },' },
   } do
     it("is not found in: " .. case[2], function()
       app:write("handlers/cart.lua", edited(case[1], case[2]))

@@ -177,7 +177,11 @@ static void warn_of_slips(const struct declare_set *set,
             text_equal(d->types[t], DECLARATION_ANY_TYPE) ||
             is_applied(set, d->types[t]))
             continue;
-        near = text_nearest_within(d->types[t].data, declared, SLIPS_MAX);
+        /* Two edits turn a short name into an unrelated one, as Use into Due.
+         */
+        near = text_nearest_within(d->types[t].data, declared,
+                                   d->types[t].len / 2 < SLIPS_MAX ? 1
+                                                                   : SLIPS_MAX);
         if (near == NULL || is_past_tense(d->types[t].data, near))
             continue;
         buffer_printf(&text,
