@@ -151,6 +151,24 @@ dialect.each(function(database)
       assert.equal(0, app:count "seen")
     end)
 
+    it("lets no deadline overtake a reply that is stored behind such an event", function()
+      local function saga(more)
+        return ([[return { m.listener "tables" { start = "now", tables = "seen.sql", on = { Never = note } },
+          m.saga "c" { start = "beginning", starts = { "Placed" },
+            id = function(e) return e.key end,
+            deadlines = { late = function(s, _, ctx) note({ key = s.id, type = "late" }, ctx) end },
+            on = { Placed = function(s) s:deadline("late", "10ms") end,
+              Paid = function(s, e, ctx) note(e, ctx) s:complete() end, %s } } }]]):format(more)
+      end
+      roll_out(saga "Noted = function() end", saga "")
+      start "old"
+      append("Placed", "Noted", "Paid")
+      await_log("new", "waits before position 2,")
+      stop "old"
+      await_seen("Paid", 8)
+      assert.equal(0, seen "late")
+    end)
+
     it("is named by status as the cause of such a wait #slow", function()
       roll_out(BOTH, PAID)
       start "old"

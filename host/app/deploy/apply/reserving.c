@@ -167,8 +167,13 @@ static enum status check(struct survey *survey, const struct subject *s,
                             params, 2, &holders, &found, diag);
     if (status == STATUS_OK)
         status = key_change_check_level(&s->change, diag);
-    survey->obeyed &= holders <= 1 && status == STATUS_OK;
-    return status == STATUS_REFUSED ? STATUS_OK : status;
+    survey->obeyed &= holders <= 1 && status != STATUS_REFUSED;
+    /* Another program's database may be down, which must not prevent a start.
+     */
+    return status == STATUS_REFUSED || status == STATUS_BUSY ||
+                   status == STATUS_UNAVAILABLE
+               ? STATUS_OK
+               : status;
 }
 
 enum status reserving_is_obeyed(struct application *app, bool *obeyed,
