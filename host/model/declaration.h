@@ -186,7 +186,9 @@ struct declaration {
     size_t nassociations;
     /* the newest revision of the state, and the lowest that can be upcast */
     int state_revision, state_oldest;
-    bool reports_end; /* has an on_end function */
+    bool reports_end;           /* has an on_end function */
+    const struct text *cancels; /* types that cancel a saga with steps */
+    size_t ncancels;
     /* routes: if `types` is empty, every type is forwarded */
     const struct publisher *publisher;
     bool maps;                      /* has a map function */

@@ -84,6 +84,7 @@ enum handler_saga_function {
     HANDLER_SAGA_MESSAGE,  /* builds a step's command or compensation */
     HANDLER_SAGA_WHEN,     /* decides whether a step runs */
     HANDLER_SAGA_END,      /* on_end */
+    HANDLER_SAGA_REFUSED,  /* on_cancel_refused */
 };
 
 /** A result of `when` that a test has forced. */
@@ -112,14 +113,22 @@ struct handler_association {
     bool releases;
 };
 
+/** Where the event comes from when an operator's order supplies it. */
+struct handler_order {
+    const struct message *deadline; /* the order; a crash is charged to it */
+    struct message *reply; /* the operator's; it gets the newest revision */
+    bool event_lost;       /* reading the event raises an error */
+};
+
 /** The inputs and results of one call of saga code. */
 struct handler_saga {
     enum handler_saga_function function;
     struct handler_part part; /* the event, or the one that caused the call */
-    bool of_deadline;    /* MESSAGE, END: caused by a deadline, not an event */
-    size_t step;         /* MESSAGE, WHEN: index of the step */
-    bool compensation;   /* MESSAGE: build the compensation */
-    const char *outcome; /* END: the saga's outcome */
+    bool of_deadline; /* MESSAGE, END: caused by a deadline, not an event */
+    struct handler_order order;
+    size_t step;                    /* MESSAGE, WHEN: index of the step */
+    bool compensation;              /* MESSAGE: build the compensation */
+    const char *outcome;            /* END: the saga's outcome */
     const struct saga_steps *steps; /* step history; NULL without steps */
     size_t deadline;                /* DEADLINE: index of its name */
     struct text payload; /* DEADLINE: JSON; .data is NULL if absent */

@@ -1,8 +1,8 @@
 --- Orchestrated sagas: what moontide.saga makes of `steps`, checked. The
 -- declaration gets steps (a list of tables with name, pivot, retriable, forward,
 -- fails and, if it can be undone, back; forward and back have to, command,
--- succeeds, timeout in microseconds and message, a function), on_end, and the
--- types that are answers among its types.
+-- succeeds, timeout in microseconds and message, a function), on_end, cancels (a
+-- list), on_cancel_refused, and the types that are answers among its types.
 local take = require "moontide.declare_take"
 
 local fail, describe = take.fail, take.describe
@@ -275,15 +275,38 @@ local function note_publishers(d, list)
   end
 end
 
+---@param d table
+---@param types string | string[] | nil
+---@param answers table<string, string>
+---@return string[]
+local function take_cancels(d, types, answers)
+  if types == nil then
+    return {}
+  end
+  local list = take.list(d, "cancels", type(types) == "string" and { types } or types)
+  for _, event_type in ipairs(list) do
+    if event_type == "*" then
+      fail(d, 'cancels has "*"; name each type that cancels the saga')
+    elseif d.starts[event_type] or answers[event_type] then
+      fail(d, '"%s" is in cancels and in %s; a cancellation needs its own type', event_type,
+        answers[event_type] or "starts")
+    end
+  end
+  return list
+end
+
 --- build(d, spec): checks and fills the steps of a saga whose id, starts and
 -- handlers are there; `types` gets what answers and what begins it.
 function steps.build(d, spec)
   d.on_end = take.a_function(d, spec, "on_end")
+  d.on_cancel_refused = take.a_function(d, spec, "on_cancel_refused")
   if spec.steps == nil then
-    if d.on_end then
-      fail(d, "on_end requires steps")
+    for _, key in ipairs { "on_end", "cancels", "on_cancel_refused" } do
+      if spec[key] ~= nil then
+        fail(d, "%s requires steps", key)
+      end
     end
-    d.steps = {}
+    d.steps, d.cancels = {}, {}
     return
   elseif type(spec.steps) ~= "table" or #spec.steps == 0 then
     fail(d, "steps is %s; it must be a list of steps", type(spec.steps) == "table" and "empty" or describe(spec.steps))
@@ -305,6 +328,10 @@ function steps.build(d, spec)
   note_publishers(d, list)
   d.steps = list
   local wanted = find_answers(d, list)
+  d.cancels = take_cancels(d, spec.cancels, wanted)
+  for _, event_type in ipairs(d.cancels) do
+    wanted[event_type] = true
+  end
   for event_type in pairs(d.starts) do
     wanted[event_type] = true
   end

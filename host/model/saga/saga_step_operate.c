@@ -151,9 +151,10 @@ static enum status write_deadline(const struct operate_env *env,
 
 enum status saga_step_operate(const struct operate_env *env,
                               const struct saga_step_subject *subject,
-                              enum saga_step_order order, struct text step,
+                              const struct saga_step_request *request,
                               struct arena *arena,
-                              struct saga_step_row *awaited, struct diag *diag)
+                              struct saga_step_receipt *receipt,
+                              struct diag *diag)
 {
     struct saga_steps steps = {.arena = arena};
     enum status status = db_begin(env->db, diag);
@@ -163,12 +164,14 @@ enum status saga_step_operate(const struct operate_env *env,
     status = saga_step_store_read(env->db, env->catalog, subject->saga_type,
                                   subject->saga_id, &steps, diag);
     if (status == STATUS_OK)
-        status = find_awaited(&steps, subject, step, awaited, diag);
+        status = find_awaited(&steps, subject, request->step, &receipt->row,
+                              diag);
     if (status != STATUS_OK || env->selection.dry_run) {
         db_rollback(env->db);
         return status;
     }
-    status = write_deadline(env, subject, order, awaited->name, diag);
+    status = write_deadline(env, subject, request->order, receipt->row.name,
+                            diag);
     if (status == STATUS_OK)
         status = db_commit(env->db, NULL, diag);
     if (status != STATUS_OK)

@@ -226,7 +226,7 @@ void handler_run_note_wheres(struct handler_code *code, lua_State *L)
         size_t commands = d->ntypes + ENTRY_COUNT;
         const char **wheres = arena_alloc(
             &code->arena, (commands + d->ncommands + d->ndeadlines +
-                           SAGA_STEP_FUNCTIONS * d->nsteps + 1) *
+                           SAGA_STEP_FUNCTIONS * d->nsteps + 2) *
                               sizeof(*wheres));
         const char **last = wheres + commands + d->ncommands + d->ndeadlines;
 
@@ -243,7 +243,8 @@ void handler_run_note_wheres(struct handler_code *code, lua_State *L)
                 code, L, d, functions->deadlines[n]);
         for (size_t m = 0; m < SAGA_STEP_FUNCTIONS * d->nsteps; m++)
             *last++ = note_where(code, L, d, functions->messages[m]);
-        *last = note_where(code, L, d, functions->on_end);
+        *last++ = note_where(code, L, d, functions->on_end);
+        *last = note_where(code, L, d, functions->on_cancel_refused);
         code->wheres[i] = wheres;
     }
 }
@@ -264,6 +265,8 @@ static size_t own_of_saga(const struct declaration *d,
         return d->ndeadlines + saga_step_call_function(saga);
     case HANDLER_SAGA_END:
         return d->ndeadlines + SAGA_STEP_FUNCTIONS * d->nsteps;
+    case HANDLER_SAGA_REFUSED:
+        return d->ndeadlines + SAGA_STEP_FUNCTIONS * d->nsteps + 1;
     default:
         return saga->deadline;
     }
@@ -347,6 +350,10 @@ static enum status judge(struct handler_code *code, enum handler_entry entry,
                     text_equal(message->type, TEXT_LITERAL(MESSAGE_CLOSED));
     if (type == NULL)
         return STATUS_OK;
+    if (job->saga != NULL && job->saga->order.reply != NULL) {
+        job->saga->order.reply->revision = type->revision;
+        return STATUS_OK;
+    }
     switch (event_type_age(type, message->revision)) {
     case EVENT_CURRENT:
         if (reads_event(entry) &&
@@ -386,12 +393,15 @@ static enum attempt_kind kind_of(enum handler_entry entry)
 static void set_slot(const struct handler_job *job, enum handler_entry entry)
 {
     const struct handler_call *call = job->call;
+    const struct message *order = job->saga != NULL ? job->saga->order.deadline
+                                                    : NULL;
 
     attempt_slot_start(
         job->code->slot,
         &(struct attempt_call){
-            .kind = is_of_deadline(job) ? ATTEMPT_DEADLINE : kind_of(entry),
-            .message = call->message,
+            .kind = order != NULL || is_of_deadline(job) ? ATTEMPT_DEADLINE
+                                                         : kind_of(entry),
+            .message = order != NULL ? order : call->message,
             .key = call->key,
             .partition = call->partition,
             .attempt = entry == ENTRY_ON_ERROR ? job->failures : call->attempt,

@@ -485,6 +485,8 @@ static int function_of(const struct handler_job *job)
         return functions->messages[saga_step_call_function(saga)];
     case HANDLER_SAGA_END:
         return functions->on_end;
+    case HANDLER_SAGA_REFUSED:
+        return functions->on_cancel_refused;
     case HANDLER_SAGA_EVENT:
         break;
     }
@@ -504,6 +506,8 @@ static int call_function(lua_State *L, struct handler_job *job, int index)
         lua_pushstring(L, job->saga->outcome);
     else if (job->saga->function == HANDLER_SAGA_DEADLINE)
         push_deadline(L, job);
+    else if (job->saga->order.event_lost)
+        saga_step_call_push_lost_event(L);
     else if (job->saga->of_deadline)
         lua_pushnil(L);
     else

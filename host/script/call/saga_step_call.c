@@ -67,6 +67,23 @@ void saga_step_call_take_choice(lua_State *L, struct handler_job *job,
     }
 }
 
+static int refuse_lost_event(lua_State *L)
+{
+    return luaL_error(L, "the event that led to this message cannot be read "
+                         "again; build the message from saga.state");
+}
+
+void saga_step_call_push_lost_event(lua_State *L)
+{
+    lua_newuserdata(L, 0);
+    lua_createtable(L, 0, 2);
+    lua_pushcfunction(L, refuse_lost_event);
+    lua_setfield(L, -2, "__index");
+    lua_pushliteral(L, "a lost event");
+    lua_setfield(L, -2, "__metatable");
+    lua_setmetatable(L, -2);
+}
+
 static void set_time(lua_State *L, const char *name, int64_t at)
 {
     char text[CLOCK_TEXT_SIZE];

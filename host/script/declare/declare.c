@@ -251,6 +251,7 @@ static void take_common(struct declare_build *b, size_t index)
         .on_error = LUA_NOREF,
         .on_failed = LUA_NOREF,
         .on_end = LUA_NOREF,
+        .on_cancel_refused = LUA_NOREF,
         .map = LUA_NOREF,
     };
     d->kind = kind_of(b);

@@ -39,6 +39,7 @@ struct declare_code {
     int map;               /* a route's `map`; LUA_NOREF: none */
     int on_failed;         /* LUA_NOREF: none */
     int query;             /* of a decision */
+    int on_cancel_refused; /* LUA_NOREF: none */
     int on_end;            /* LUA_NOREF: none */
 
     int *upcast;       /* of a saga's state, oldest revision first */

@@ -73,6 +73,8 @@ void declare_steps(const struct declare_build *b)
     }
     lua_pop(b->L, 1);
     d->steps = rules;
+    d->cancels = declare_texts(b, "cancels", &d->ncancels);
+    b->code->on_cancel_refused = declare_function(b, "on_cancel_refused");
     b->code->on_end = declare_function(b, "on_end");
     d->reports_end = b->code->on_end != LUA_NOREF;
 }

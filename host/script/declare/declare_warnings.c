@@ -292,6 +292,8 @@ void declare_warnings_find(lua_State *L, struct declare_set *set)
         }
         w.what = "the on_end function";
         scan_function(L, scan, set->code[i].on_end, &w);
+        w.what = "the on_cancel_refused function";
+        scan_function(L, scan, set->code[i].on_cancel_refused, &w);
     }
     if (scan != NULL && script_state_of(L)->sources != NULL)
         find_uses(script_state_of(L)->sources, scan, &w);

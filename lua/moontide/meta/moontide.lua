@@ -372,7 +372,7 @@ function Saga:complete() end
 ---@field step string its name
 ---@field round integer from 1; a late success starts a new round
 ---@field state "SENT" | "OVERDUE" | "SUCCEEDED" | "FAILED" | "TIMED_OUT" | "COMPENSATING" | "STUCK" | "COMPENSATED"
----| "SKIPPED"
+---| "SKIPPED" | "REPLACED"
 ---@field command_id string
 ---@field compensation_id? string
 ---@field sends integer how often its command was sent
@@ -426,6 +426,8 @@ function Saga:complete() end
 ---@field starts string[] types that start a saga
 ---@field on? table<string, moontide.SagaHandler> required without steps
 ---@field steps? moontide.Step[] sent in order, and compensated in reverse after a failure
+---@field cancels? string | string[] with steps: types that cancel the saga, unless its pivot was sent
+---@field on_cancel_refused? fun(saga: moontide.Saga, event: moontide.Event?, ctx: moontide.Ctx) if that is too late
 ---@field on_end? fun(saga: moontide.Saga, outcome: "Completed" | "Cancelled", ctx: moontide.Ctx) with steps
 ---@field deadlines? table<string, moontide.DeadlineHandler> handlers by deadline name
 ---@field initial? fun(id: string): table returns the state of a new saga; default {}

@@ -334,11 +334,13 @@ static enum status step_once(struct op_call *call, struct diag *diag)
 {
     const struct saga_step_subject subject = subject_of(call);
     const char *step = op_text(call, "step");
+    const struct saga_step_request request = {
+        .order = step != NULL ? SAGA_STEP_CONFIRM : SAGA_STEP_RETRY,
+        .step = text_of(step)};
 
-    return saga_step_operate(&call->env, &subject,
-                             step != NULL ? SAGA_STEP_CONFIRM : SAGA_STEP_RETRY,
-                             text_of(step), &call->arena,
-                             op_data(call, sizeof(struct saga_step_row)), diag);
+    return saga_step_operate(&call->env, &subject, &request, &call->arena,
+                             op_data(call, sizeof(struct saga_step_receipt)),
+                             diag);
 }
 
 static enum status delete_once(struct op_call *call, struct diag *diag)

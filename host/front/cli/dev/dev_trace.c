@@ -184,6 +184,8 @@ static void describe_saga(struct traced *t, const struct handler_saga *saga)
                       TEXT_ARGS(d->steps[saga->step].name));
     else if (saga->function == HANDLER_SAGA_END)
         buffer_append_string(detail(t), saga->outcome);
+    else if (saga->function == HANDLER_SAGA_REFUSED)
+        buffer_append_string(detail(t), "refuses the cancellation");
     for (size_t i = 0; i < saga->ndeadlines; i++) {
         const struct handler_deadline *deadline = &saga->deadlines[i];
 
