@@ -16,6 +16,7 @@
 #include "app/table_sources.h"
 #include "base/backoff.h"
 #include "base/log_limit.h"
+#include "base/telemetry/notes.h"
 #include "store/schema/installation.h"
 
 #include <unistd.h>
@@ -301,6 +302,7 @@ enum status application_load(const struct settings *settings, unsigned needs,
 
     *app = (struct application){.settings = settings};
     open_log(settings, app);
+    app->notes = notes_new(&app->log, &app->telemetry);
     app->http = http_client_new(&(struct http_options){
         .allow = (const char *const *)settings->http_allow,
         .timeout_us = settings->http_timeout_us,
@@ -380,6 +382,8 @@ void application_close(struct application *app)
     http_client_free(app->http);
     app->http = NULL;
     application_disconnect(app);
+    notes_free(app->notes);
+    app->notes = NULL;
     log_limit_free(app->log.limit);
     app->log.limit = NULL;
 }

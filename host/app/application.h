@@ -39,6 +39,8 @@ struct application {
     struct clock clock;
     struct log log;
     struct telemetry telemetry; /* set by the process that runs a host */
+    struct notes *notes;        /* base/telemetry/notes.h */
+    struct chain_watch *chains; /* set while a host runs */
     struct uuid_source ids;
     struct installation installation; /* valid if `db` is set */
     unsigned reconnects;

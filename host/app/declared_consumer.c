@@ -99,6 +99,8 @@ struct effects_options declared_consumer_effects(struct application *app)
         .typed = typed_events_env(app, app->script, NULL),
         .http = app->http,
         .metrics = app->telemetry.metrics,
+        .notes = app->notes,
+        .chains = app->chains,
         .db = app->db,
         .second = call_connection_of(app),
     };

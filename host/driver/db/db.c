@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "driver/db/db_core.h"
+#include "driver/db/db_on_commit.h"
 #include "driver/db/db_yield.h"
 #include "driver/db/url.h"
 
@@ -88,6 +89,7 @@ void db_close(struct db *db)
     ddl_wait_free(&db->ddl_wait);
     traits_free(db);
     queue_free(&db->queue);
+    db_on_commit_cancel(db, 0);
     mem_free(db->pending_commit.tags);
     buffer_free(&db->url);
     buffer_free(&db->url_shown);

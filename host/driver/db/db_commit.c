@@ -1,6 +1,7 @@
 #include "base/clock.h"
 #include "base/memory.h"
 #include "driver/db/db_core.h"
+#include "driver/db/db_on_commit.h"
 
 enum status db_commit(struct db *db, int64_t *failed_tag, struct diag *diag)
 {
@@ -15,6 +16,7 @@ enum status db_commit(struct db *db, int64_t *failed_tag, struct diag *diag)
         *failed_tag = db->failed_tag;
     if (status == STATUS_OK) {
         ddl_wait_committed(&db->ddl_wait);
+        db_on_commit_run(db);
         db_core_ended(db);
     } else {
         db_rollback(db);

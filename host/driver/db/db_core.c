@@ -1,5 +1,7 @@
 #include "driver/db/db_core.h"
 
+#include "driver/db/db_on_commit.h"
+
 /* --- the end of a call ------------------------------------------------------
  */
 
@@ -161,6 +163,7 @@ enum status db_core_outside(const char *what, struct diag *diag)
 
 void db_core_ended(struct db *db)
 {
+    db_on_commit_cancel(db, 0);
     db->in_transaction = false;
     db->depth = db->written_depth = db->written = 0;
     db->doomed = false;

@@ -58,6 +58,8 @@ struct db {
     struct ddl_wait ddl_wait;
     struct queue queue;
     struct db_pending_commit pending_commit;
+    struct db_commit_call *calls; /* driver/db/db_on_commit.c */
+    size_t ncalls;
     struct diag unseen; /* used when the caller passes no diag */
 };
 

@@ -1,6 +1,7 @@
 #include "driver/db/db.h"
 
 #include "driver/db/db_core.h"
+#include "driver/db/db_on_commit.h"
 #include "driver/db/db_yield.h"
 
 enum begin { BEGIN_READ, BEGIN_WRITE, BEGIN_OVERLAPPING, BEGIN_SCHEMA };
@@ -143,6 +144,7 @@ static void leave(struct db *db)
 {
     if (db->written_depth == db->depth--)
         db->written_depth--;
+    db_on_commit_release(db);
 }
 
 /* The index of the innermost savepoint in the queue, or the queue's length. */
@@ -223,6 +225,7 @@ enum status db_rollback_to(struct db *db, struct diag *diag)
      * innermost savepoint and is now undone. */
     db->doomed = false;
     db->failed_tag = -1;
+    db_on_commit_cancel(db, db->depth);
     leave(db);
     return STATUS_OK;
 }

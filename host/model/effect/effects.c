@@ -6,6 +6,7 @@
 #include "engine/rows/deadline.h"
 #include "engine/rows/delivery_name.h"
 #include "model/cause.h"
+#include "model/effect/effect_note.h"
 #include "model/effect/effect_tally.h"
 #include "model/effect/read_ahead.h"
 #include "model/empty_lists.h"
@@ -37,6 +38,8 @@ struct effects {
     const char *source; /* NULL: effects are not counted */
     struct effect_tally tally;
     size_t call_tally;
+    struct buffer notes;
+    size_t call_notes;
 };
 
 struct effects *effects_new(const struct effects_options *options)
@@ -61,6 +64,7 @@ void effects_free(struct effects *effects)
     mem_free(effects->typed);
     effect_ids_free(&effects->ids);
     buffer_free(&effects->tally.entries);
+    buffer_free(&effects->notes);
     mem_free(effects);
 }
 
@@ -108,6 +112,7 @@ void effects_batch_begin(struct effects *effects, struct handler_sql *sql,
     effects->nmessages = effects->call_messages = 0;
     effects->ntyped = effects->call_typed = 0;
     effects->tally.entries.len = effects->call_tally = 0;
+    effects->notes.len = effects->call_notes = 0;
 }
 
 void effects_call_begin(struct effects *effects, size_t index,
@@ -119,6 +124,7 @@ void effects_call_begin(struct effects *effects, size_t index,
     effects->call_messages = effects->nmessages;
     effects->call_typed = effects->ntyped;
     effects->call_tally = effects->tally.entries.len;
+    effects->call_notes = effects->notes.len;
     effect_ids_begin(&effects->ids,
                      &(struct effect_cause){declaration, unit,
                                             effects->scope.delivery_id,
@@ -139,11 +145,22 @@ void effects_call_undo(struct effects *effects)
     effects->nmessages = effects->call_messages;
     effects->ntyped = effects->call_typed;
     effects->tally.entries.len = effects->call_tally;
+    effects->notes.len = effects->call_notes;
 }
 
 void effects_set_source(struct effects *effects, const char *name)
 {
     effects->source = name;
+}
+
+const char *effects_source(const struct effects *effects)
+{
+    return effects->source;
+}
+
+struct buffer *effects_notes(struct effects *effects)
+{
+    return &effects->notes;
 }
 
 static void tally(struct effects *effects, const char *kind, struct text target)
@@ -155,13 +172,15 @@ static void tally(struct effects *effects, const char *kind, struct text target)
 void effects_count(struct effects *effects)
 {
     effect_tally_flush(&effects->tally, effects->options.metrics);
-    effects->call_tally = 0;
+    effect_note_send(effects, effects->options.db);
+    effects->call_tally = effects->call_notes = 0;
 }
 
 struct effects_point effects_point(const struct effects *effects)
 {
     return (struct effects_point){effects->count, effects->nmessages,
-                                  effects->ntyped, effects->tally.entries.len};
+                                  effects->ntyped, effects->tally.entries.len,
+                                  effects->notes.len};
 }
 
 void effects_undo_to(struct effects *effects, struct effects_point point)
@@ -173,6 +192,7 @@ void effects_undo_to(struct effects *effects, struct effects_point point)
     effects->nmessages = point.messages;
     effects->ntyped = point.typed;
     effects->tally.entries.len = point.tally;
+    effects->notes.len = point.notes;
 }
 
 struct append_event *effects_call_events(struct effects *effects, size_t *count)

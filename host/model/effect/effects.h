@@ -57,9 +57,11 @@ struct effects_options {
     struct outgoing_stage outgoing;
     struct db *db;
     struct effects_connection second;
-    struct typed_env typed;   /* its arena is not set */
-    struct http_client *http; /* driver/net/http_client.h */
-    struct metrics *metrics;  /* may be NULL */
+    struct typed_env typed;     /* its arena is not set */
+    struct http_client *http;   /* driver/net/http_client.h */
+    struct metrics *metrics;    /* may be NULL */
+    struct notes *notes;        /* base/telemetry/notes.h; may be NULL */
+    struct chain_watch *chains; /* may be NULL */
 };
 
 /** The state of one run of a listener's handler. */
@@ -160,6 +162,9 @@ void effects_call_begin(struct effects *effects, size_t index,
 /** Names the consumer or listener that the following effects are counted for.
  * The name is borrowed. */
 void effects_set_source(struct effects *effects, const char *name);
+const char *effects_source(const struct effects *effects);
+/** The buffer of model/effect/effect_note.h. */
+struct buffer *effects_notes(struct effects *effects);
 /** Adds the effects that were not undone to the metrics. Call it after the
  * effects are written. */
 void effects_count(struct effects *effects);
@@ -171,6 +176,7 @@ struct effects_point {
     size_t messages;
     size_t typed;
     size_t tally;
+    size_t notes;
 };
 struct effects_point effects_point(const struct effects *effects);
 /** Discards the effects buffered after `point`, which must be from this call.

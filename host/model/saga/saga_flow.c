@@ -3,6 +3,7 @@
 #include "base/json.h"
 #include "base/json_member.h"
 #include "model/saga/saga_local.h"
+#include "model/saga/saga_note.h"
 #include "sql_statements.h"
 
 /* An alarm to log when the batch ends. */
@@ -131,11 +132,7 @@ static void log_step(const struct saga_batch *b, const struct saga_slot *slot,
     bool back = alert->row.state == SAGA_STEP_STUCK;
 
     switch (alert->alarm) {
-    case SAGA_STEPS_SILENT:
-        log_write(b->options.log, LOG_WARN, &about,
-                  "step '%.*s' of saga '%.*s' timed out: its command was "
-                  "resent, because a timeout does not undo this step",
-                  TEXT_ARGS(step), TEXT_ARGS(saga));
+    case SAGA_STEPS_SILENT: /* see time_out */
         break;
     case SAGA_STEPS_DECLINED:
         log_write(b->options.log, LOG_WARN, &about,
@@ -436,11 +433,14 @@ static void take_reply(struct flow *f, struct text type)
 
     if (uuid_parse(named, &command))
         reply.command_id = &command;
-    else if (named.data != NULL)
-        return; /* not a reply to any of our commands */
     if (uuid_parse(outgoing_member(arena, metadata, "causation_id"), &cause))
         reply.cause = &cause;
-    saga_steps_reply(f->steps, &reply, &f->turn);
+    if (named.data != NULL && reply.command_id == NULL)
+        f->turn.ignored = SAGA_STEPS_UNKNOWN_ID;
+    else
+        saga_steps_reply(f->steps, &reply, &f->turn);
+    if (!f->turn.taken && f->turn.ignored != NULL)
+        saga_note_ignored(f->batch, f->call, type, f->turn.ignored);
 }
 
 enum status saga_flow_event(struct saga_batch *b, size_t slot,
@@ -475,6 +475,18 @@ enum status saga_flow_event(struct saga_batch *b, size_t slot,
 
 /* --- deadlines ------------------------------------------------------------ */
 
+/* Only a step's first timeout is noted, and not each resend. */
+static void time_out(struct flow *f)
+{
+    const struct saga_step_row *row = saga_steps_awaited(f->steps);
+
+    if (row != NULL && row->state == SAGA_STEP_SENT)
+        saga_note_timeout(f->batch, f->call, row->name,
+                          f->steps->rules[row->step].pivot ||
+                              f->steps->rules[row->step].retriable);
+    saga_steps_overdue(f->steps, &f->turn);
+}
+
 enum status saga_flow_deadline(struct saga_batch *b, size_t slot,
                                struct handler_call *call, struct text order,
                                struct failure *failure, struct diag *diag)
@@ -505,7 +517,7 @@ enum status saga_flow_deadline(struct saga_batch *b, size_t slot,
         saga_steps_confirm(f.steps, outgoing_member(&b->arena, order, "step"),
                            &f.turn);
     else
-        saga_steps_overdue(f.steps, &f.turn);
+        time_out(&f);
     if (f.turn.taken)
         return carry_out(&f, failure, diag);
     row = saga_steps_awaited(f.steps);

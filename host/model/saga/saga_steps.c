@@ -446,6 +446,26 @@ static bool knows(const struct saga_steps *steps, const struct uuid *id,
     return known;
 }
 
+/* An instance is replaced once its commands are answered, so a further reply to
+ * one of them is a duplicate. */
+static bool is_of_former(const struct saga_steps *steps, const struct uuid *id)
+{
+    return steps->lineage != NULL && cause_is_marked(id, steps->lineage);
+}
+
+/* Returns NULL if the answer is expected or repeats an earlier one. */
+static const char *why_unexpected(const struct saga_step_row *row,
+                                  enum answer answer)
+{
+    if (row == NULL || row->state == SAGA_STEP_SKIPPED)
+        return "its command was not sent";
+    if (answer == ANSWER_UNDONE && !row->has_compensation_id)
+        return "its compensation was not sent";
+    if (answer == ANSWER_REFUSAL && row->state == SAGA_STEP_SUCCEEDED)
+        return "its step has already succeeded";
+    return NULL;
+}
+
 void saga_steps_reply(struct saga_steps *steps,
                       const struct saga_steps_reply *reply,
                       struct saga_steps_turn *turn)
@@ -457,18 +477,23 @@ void saga_steps_reply(struct saga_steps *steps,
     *turn = (struct saga_steps_turn){.taken = false};
     if (step == SAGA_STEP_GONE)
         return;
-    if (reply->command_id != NULL && !knows(steps, reply->command_id, &named))
-        return; /* a reply for another instance */
+    if (reply->command_id != NULL && !knows(steps, reply->command_id, &named)) {
+        turn->ignored = is_of_former(steps, reply->command_id)
+                            ? NULL
+                            : SAGA_STEPS_UNKNOWN_ID;
+        return;
+    }
     if (reply->command_id == NULL && reply->cause != NULL &&
-        !knows(steps, reply->cause, &named) && steps->lineage != NULL &&
-        cause_is_marked(reply->cause, steps->lineage))
-        return; /* a reply for a former instance */
+        !knows(steps, reply->cause, &named) &&
+        is_of_former(steps, reply->cause))
+        return;
     if (named == NULL && reply->cause != NULL)
         (void)knows(steps, reply->cause, &named);
     answer = answer_of(&steps->rules[step], reply->type);
     row = answer != ANSWER_UNDONE                ? newest(steps, step)
           : named != NULL && named->step == step ? named
                                                  : undone_row(steps, step);
+    turn->ignored = why_unexpected(row, answer);
     if (row == NULL)
         return;
     if (answer == ANSWER_SUCCESS)

@@ -136,8 +136,9 @@ enum saga_steps_end {
  * live in the arena.
  */
 struct saga_steps_turn {
-    bool noted; /* a row has changed, although nothing was taken */
-    bool taken; /* false: the input was a duplicate or unexpected */
+    bool noted;          /* a row has changed, although nothing was taken */
+    bool taken;          /* false: the input was a duplicate or unexpected */
+    const char *ignored; /* why a reply that is no duplicate was not taken */
     struct saga_steps_send *sends; /* in this order */
     size_t nsends;
     struct saga_steps_alert *alerts;
@@ -150,6 +151,8 @@ struct saga_steps_turn {
         asks; /* after the sends, call saga_steps_chosen for the step `asked` */
     size_t asked;
 };
+
+#define SAGA_STEPS_UNKNOWN_ID "its command_id matches no command of this saga"
 
 /** A message that may answer a command. */
 struct saga_steps_reply {

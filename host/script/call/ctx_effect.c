@@ -2,6 +2,7 @@
 
 #include "base/hash.h"
 #include "engine/rows/delivery_name.h"
+#include "model/effect/effect_note.h"
 #include "model/effect/effects.h"
 #include "model/effect/read_ahead.h"
 #include "model/sql/handler_sql.h"
@@ -389,6 +390,23 @@ static struct delivery_of delivery_of_call(const struct handler_code *code)
                                 d->source};
 }
 
+static void note_rejection(struct effects *effects,
+                           const struct aggregate_command *command,
+                           struct text reason)
+{
+    const struct text id = command->by_tags ? TEXT_NONE : command->id;
+    struct buffer name = BUFFER_EMPTY;
+
+    buffer_append_text(&name, command->aggregate);
+    if (!command->by_tags)
+        buffer_printf(&name, "." TEXT_FORMAT, TEXT_ARGS(command->name));
+    effect_note(effects, NOTE_DISPATCH_REJECTED, buffer_text(&name),
+                "the command '%s'%s" TEXT_FORMAT " was rejected: " TEXT_FORMAT,
+                name.data, id.len > 0 ? " for " : "", TEXT_ARGS(id),
+                TEXT_ARGS(reason));
+    buffer_free(&name);
+}
+
 /* ctx:dispatch(aggregate, id, command, args[, options]) -> events, or nil,
  * reason[, details] */
 int ctx_effect_dispatch(lua_State *L)
@@ -429,6 +447,8 @@ int ctx_effect_dispatch(lua_State *L)
     limits_spent(L);
     if (status != STATUS_OK)
         return raise_failed(code, L, status, &failure, &diag);
+    if (outcome.rejected)
+        note_rejection(effects, &command, outcome.reason);
     if (needs_events || outcome.rejected)
         return push_outcome(L, &outcome);
     lua_pushboolean(L, 1);

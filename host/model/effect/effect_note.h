@@ -1,0 +1,21 @@
+/*
+ * Effect note -- the notes (base/telemetry/notes.h) of a handler call. Like any
+ * effect, a note is undone with its call or batch. It is logged and counted
+ * after the commit.
+ */
+#ifndef HOST_MODEL_EFFECT_EFFECT_NOTE_H
+#define HOST_MODEL_EFFECT_EFFECT_NOTE_H
+
+#include "base/telemetry/notes.h"
+#include "model/effect/effects.h"
+
+/** Adds a note to the running call. `subject` must be a declared name, never a
+ * key. The format gives the sentence for the log. */
+void effect_note(struct effects *effects, enum note_kind kind,
+                 struct text subject, const char *format, ...)
+    PRINTF_LIKE(4, 5);
+
+/** Passes the batch's notes to the open transaction. */
+void effect_note_send(struct effects *effects, struct db *db);
+
+#endif

@@ -1,0 +1,28 @@
+#include "model/saga/saga_note.h"
+
+#include "model/effect/effect_note.h"
+
+void saga_note_ignored(struct saga_batch *b, const struct handler_call *call,
+                       struct text type, const char *why)
+{
+    const struct text named = outgoing_member(
+        &b->arena, call->message->metadata, "command_id");
+    char id[UUID_TEXT_LEN + 1];
+
+    uuid_format(&call->message->id, id);
+    effect_note(b->effects, NOTE_REPLY_IGNORED, type,
+                "saga '%.*s' ignored the reply '%.*s': %s (event %s%s%.*s)",
+                TEXT_ARGS(call->key), TEXT_ARGS(type), why, id,
+                named.len > 0 ? ", command_id " : "", TEXT_ARGS(named));
+}
+
+void saga_note_timeout(struct saga_batch *b, const struct handler_call *call,
+                       struct text step, bool resent)
+{
+    effect_note(b->effects, NOTE_STEP_TIMED_OUT, step,
+                "step '%.*s' of saga '%.*s' timed out: %s", TEXT_ARGS(step),
+                TEXT_ARGS(call->key),
+                resent ? "its command was resent, because a timeout does not "
+                         "undo this step"
+                       : "the saga is cancelled");
+}

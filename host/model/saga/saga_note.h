@@ -1,0 +1,20 @@
+/*
+ * Saga note -- the notes (model/effect/effect_note.h) of a saga's steps.
+ */
+#ifndef HOST_MODEL_SAGA_SAGA_NOTE_H
+#define HOST_MODEL_SAGA_SAGA_NOTE_H
+
+#include "model/saga/saga_batch.h"
+
+/** The call's message, a reply of the declared `type`, changed nothing. */
+void saga_note_ignored(struct saga_batch *batch,
+                       const struct handler_call *call, struct text type,
+                       const char *why);
+
+/** The step's command got no reply in time. `resent` is false if the saga is
+ * compensated instead. */
+void saga_note_timeout(struct saga_batch *batch,
+                       const struct handler_call *call, struct text step,
+                       bool resent);
+
+#endif
