@@ -146,8 +146,11 @@ struct declaration {
     /* SQL projections */
     const char *tables_file; /* path of the DDL for this dialect, or NULL */
     struct text tables_sql;  /* content of tables_file */
-    const char *suffix;      /* only in a shadow: ends its tables' names */
-    bool resettable;         /* has a reset function */
+    /* The tables that tables_sql creates, without and with a schema. */
+    const char *const *tables, *const *qualified_tables;
+    size_t ntables, nqualified_tables;
+    const char *suffix; /* only in a shadow: ends its tables' names */
+    bool resettable;    /* has a reset function */
     /* Fields for aggregates. Their `types` are the event types that `apply`
      * handles. */
     const struct text *commands; /* sorted */

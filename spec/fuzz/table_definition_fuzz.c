@@ -1,7 +1,7 @@
 /*
  * The parsers of `tables` files advance on any input and stay within it.
  */
-#include "driver/db/placeholder.h"
+#include "driver/db/sql_scan.h"
 #include "store/schema/table_definition.h"
 
 #include <stdint.h>
@@ -24,8 +24,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct table_statement statement;
     struct text rest;
 
-    placeholder_tokens((struct text){(const char *)data, size},
-                       dialects[size % 3], &tokens);
+    sql_scan_tokens((struct text){(const char *)data, size}, dialects[size % 3],
+                    &tokens);
     rest = buffer_text(&tokens);
     for (size_t before = rest.len; table_definition_next(&rest, &arena, &table);
          before = rest.len) {

@@ -6,7 +6,7 @@
 #include "engine/rows/dropped_source.h"
 #include "engine/rows/former.h"
 #include "engine/rows/shadow.h"
-#include "script/value/sql_text.h"
+#include "script/value/sql_names.h"
 #include "sql_statements.h"
 
 #define SAMPLE 1000
@@ -133,19 +133,20 @@ static bool is_shared(const struct search *s, const char *table)
 
     for (const struct declaration *d = list; d < list + count; d++)
         if (d != s->declaration && d->tables_file != NULL &&
-            sql_text_names(d->tables_sql, table))
+            sql_names_has(d->tables_sql, db_dialect(s->app->db), table))
             return true;
     return false;
 }
 
 static enum status find_filled_table(struct search *s, struct diag *diag)
 {
-    struct text rest = s->declaration->tables_sql, name;
+    const struct declaration *d = s->declaration;
     enum status status = STATUS_OK;
 
-    while (status == STATUS_OK && (s->table == NULL || s->shared) &&
-           sql_text_next_table(&rest, &name)) {
-        const char *table = arena_string(&s->arena, name);
+    for (size_t i = 0; status == STATUS_OK && (s->table == NULL || s->shared) &&
+                       i < d->ntables;
+         i++) {
+        const char *table = d->tables[i];
         struct db_shape shape;
         bool exists = false;
 

@@ -6,7 +6,7 @@
 #include "app/rebuild/tables_files.h"
 #include "app/typed_events.h"
 #include "base/backoff.h"
-#include "script/value/sql_text.h"
+#include "script/value/sql_names.h"
 #include "store/schema/new_objects.h"
 #include "store/schema/schema.h"
 #include "store/schema/table_swap.h"
@@ -208,6 +208,7 @@ static bool is_named(void *arg, const char *name, const char *table)
 {
     const struct work *w = arg;
     const struct table_setup *setup = w->setup;
+    const char *dialect = db_dialect(setup->app->db);
 
     for (enum table_id id = 0; id < TABLE_COUNT; id++)
         if ((w->host_tables & TABLE_BIT(id)) != 0 &&
@@ -222,8 +223,8 @@ static bool is_named(void *arg, const char *name, const char *table)
         if (creates(setup, i) &&
             (d->kind == DECLARATION_PROJECTION
                  ? strcasecmp(d->table, name) == 0
-                 : sql_text_names(d->tables_sql, name) &&
-                       sql_text_names(d->tables_sql, table)))
+                 : sql_names_has(d->tables_sql, dialect, name) &&
+                       sql_names_has(d->tables_sql, dialect, table)))
             return true;
     }
     return false;

@@ -1,8 +1,8 @@
 #include "app/rebuild/tables_files.h"
 
 #include "app/declared_table.h"
-#include "driver/db/placeholder.h"
-#include "script/value/sql_text.h"
+#include "driver/db/sql_scan.h"
+#include "script/value/sql_names.h"
 #include "store/schema/table_definition.h"
 
 struct tables_part {
@@ -61,8 +61,8 @@ static bool needs_rows(const struct tables_files *files,
     for (size_t i = 0; i < files->count; i++)
         if (s->reads ||
             (s->indexed.len > 0 &&
-             sql_text_names(files->waiting[i].sql,
-                            arena_string(files->arena, s->indexed))))
+             sql_names_has(files->waiting[i].sql, db_dialect(files->app->db),
+                           arena_string(files->arena, s->indexed))))
             return true;
     return false;
 }
@@ -82,7 +82,7 @@ enum status tables_files_create(struct tables_files *files,
         const struct tables_part part = {d, s.sql};
         struct text token;
 
-        if (!s.defines && placeholder_next_token(&s.sql, dialect, &token)) {
+        if (!s.defines && sql_scan_next(&s.sql, dialect, &token)) {
             postpone(files, part);
             continue;
         }

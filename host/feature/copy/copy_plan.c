@@ -2,7 +2,6 @@
 
 #include "app/typed_events.h"
 #include "model/typed/typed_store.h"
-#include "script/value/sql_text.h"
 #include "sql_statements.h"
 
 #include <ctype.h>
@@ -117,16 +116,12 @@ static void add_consumers(struct copy_plan *plan,
                           const struct declaration *list, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
-        struct text rest = list[i].tables_sql, table;
-
         if (list[i].kind == DECLARATION_PROJECTION)
             add(plan, list[i].table, TABLE_COUNT);
-        while (rest.data != NULL && sql_text_next_table(&rest, &table))
-            add(plan, arena_string(&plan->arena, table), TABLE_COUNT);
-        rest = list[i].tables_sql;
-        while (rest.data != NULL &&
-               sql_text_next_qualified_table(&rest, &table))
-            leave(plan, arena_string(&plan->arena, table), NULL);
+        for (size_t t = 0; t < list[i].ntables; t++)
+            add(plan, list[i].tables[t], TABLE_COUNT);
+        for (size_t t = 0; t < list[i].nqualified_tables; t++)
+            leave(plan, list[i].qualified_tables[t], NULL);
     }
 }
 

@@ -1,6 +1,6 @@
 #include "model/sql/sql_redirect.h"
 
-#include "driver/db/placeholder.h"
+#include "driver/db/sql_scan.h"
 
 #include <ctype.h>
 #include <strings.h>
@@ -72,7 +72,7 @@ static bool next_statement(const char *dialect, struct text *rest,
     struct text t;
 
     *s = (struct statement){.count = 0};
-    while (placeholder_next_token(rest, dialect, &t)) {
+    while (sql_scan_next(rest, dialect, &t)) {
         bool ends = text_equal(t, TEXT_LITERAL(";"));
 
         if (ends && s->count > 0)
@@ -243,7 +243,7 @@ static enum status take_name(const struct sql_redirect *r, struct statement *s,
         return refuse_qualifier(s, i - 2, i, diag);
     if (own && (stands_for_table(s, i, c) || is_type(s, i, c)))
         return flag(s, i, diag);
-    if (is(s, i - 1, "in ") && placeholder_table_words(r->dialect).after_in)
+    if (is(s, i - 1, "in ") && sql_scan_table_words(r->dialect).after_in)
         return take_table(r, s, &i, false, diag);
     if ((is(s, i - 1, "constraint ") &&
          !is(s, i, "primary unique foreign check ")) ||
@@ -281,7 +281,7 @@ static bool begins_write(const struct statement *s, size_t i)
 static bool is_modifier(const struct sql_redirect *r, const struct statement *s,
                         size_t i)
 {
-    const struct table_words words = placeholder_table_words(r->dialect);
+    const struct table_words words = sql_scan_table_words(r->dialect);
 
     return is(s, i, "table into or ") || is(s, i - 1, "or ") ||
            is(s, i, words.modifiers) ||

@@ -5,6 +5,7 @@
 #include "script/call/ctx_internal.h"
 #include "script/value/json_tags.h"
 #include "script/value/native.h"
+#include "script/value/sql_names.h"
 #include "script/value/value.h"
 #include "script/vm/lua_call.h"
 
@@ -222,7 +223,7 @@ static void refuse_own_table(const struct handler_code *code, lua_State *L)
     struct text text;
 
     text.data = lua_tolstring(L, 2, &text.len);
-    if (table != NULL && sql_text_reads(text, table))
+    if (table != NULL && sql_names_reads(text, code->set->dialect, table))
         luaL_error(L, "ctx:query: a projection cannot query its own table: the "
                       "changes of this batch are not written yet");
 }

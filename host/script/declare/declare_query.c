@@ -1,7 +1,8 @@
 #include "script/declare/declare_query.h"
 
 #include "driver/db/placeholder.h"
-#include "script/value/sql_text.h"
+#include "driver/db/sql_scan.h"
+#include "script/value/sql_names.h"
 
 #include <ctype.h>
 #include <strings.h>
@@ -80,7 +81,7 @@ static enum status check_tokens(const char *dialect, struct text sql,
     struct text token;
     bool reads = false, ended = false;
 
-    for (size_t n = 0; placeholder_next_token(&sql, dialect, &token); n++) {
+    for (size_t n = 0; sql_scan_next(&sql, dialect, &token); n++) {
         for (size_t i = 0; n == 0 && i < sizeof(starts) / sizeof(*starts); i++)
             reads |= token.len == strlen(starts[i]) &&
                      strncasecmp(token.data, starts[i], token.len) == 0;
@@ -122,14 +123,12 @@ static enum status take_sql(const struct declare_set *set,
 }
 
 static bool uses_tables(struct text sql, const struct declaration *d,
-                        struct arena *arena)
+                        const char *dialect)
 {
-    struct text rest = d->tables_sql, table;
-
     if (d->kind == DECLARATION_PROJECTION)
-        return sql_text_reads(sql, d->table);
-    while (rest.data != NULL && sql_text_next_table(&rest, &table))
-        if (sql_text_reads(sql, arena_string(arena, table)))
+        return sql_names_reads(sql, dialect, d->table);
+    for (size_t i = 0; i < d->ntables; i++)
+        if (sql_names_reads(sql, dialect, d->tables[i]))
             return true;
     return false;
 }
@@ -145,7 +144,7 @@ static void take_reads(const struct declare_build *b,
     for (const struct declaration *d = set->items; d < set->items + set->count;
          d++) {
         bool reads = declaration_is_projection(d) &&
-                     uses_tables(sql, d, set->arena);
+                     uses_tables(sql, d, set->dialect);
 
         for (size_t i = 0; i < count; i++)
             reads |= text_equal(listed[i], text_of(d->name));
@@ -164,11 +163,12 @@ static enum status check_units(const struct declare_set *set,
 {
     for (const struct declaration *d = set->items; d < set->items + set->count;
          d++) {
-        if (d->kind != DECLARATION_PROJECTION || !sql_text_reads(sql, d->table))
+        if (d->kind != DECLARATION_PROJECTION ||
+            !sql_names_reads(sql, set->dialect, d->table))
             continue;
         for (const struct declaration_field *f = d->fields;
              f < d->fields + d->nfields; f++) {
-            bool used = sql_text_names(sql, f->name);
+            bool used = sql_names_has(sql, set->dialect, f->name);
 
             for (size_t i = 0; i < q->nfields; i++)
                 used |= strcasecmp(q->fields[i].name, f->name) == 0;
@@ -188,7 +188,7 @@ static enum status check_units(const struct declare_set *set,
 static bool reads_a_table(const struct declare_set *set, const char *statement)
 {
     for (size_t i = 0; i < set->count; i++)
-        if (uses_tables(text_of(statement), &set->items[i], set->arena))
+        if (uses_tables(text_of(statement), &set->items[i], set->dialect))
             return true;
     return false;
 }
@@ -207,7 +207,8 @@ static enum status check_renamed(const struct declare_set *set, struct text sql,
                                  sizeof(former), diag) != STATUS_OK)
                 continue;
             snprintf(probe, sizeof(probe), "TABLE %s", former);
-            if (sql_text_reads(sql, former) && !reads_a_table(set, probe))
+            if (sql_names_reads(sql, set->dialect, former) &&
+                !reads_a_table(set, probe))
                 return diag_set(diag, STATUS_CONFIG,
                                 "sql reads %s, but the table of the renamed "
                                 "projection is %s",

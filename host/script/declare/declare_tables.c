@@ -2,6 +2,7 @@
 
 #include "base/buffer.h"
 #include "base/encoding.h"
+#include "script/value/sql_names.h"
 #include "script/vm/source_set.h"
 
 #include <limits.h>
@@ -84,5 +85,10 @@ struct text declare_tables_normalize(const struct declare_build *b)
     buffer_free(&text);
     if (status != STATUS_OK)
         declare_fail(b, diag.message);
+    d->tables = sql_names_created(d->tables_sql, b->set->dialect, false,
+                                  b->set->arena, &d->ntables);
+    d->qualified_tables = sql_names_created(d->tables_sql, b->set->dialect,
+                                            true, b->set->arena,
+                                            &d->nqualified_tables);
     return text_equal(raw, d->tables_sql) ? TEXT_NONE : raw;
 }

@@ -1,7 +1,7 @@
 #include "script/declare/fingerprint_compute.h"
 
 #include "base/memory.h"
-#include "driver/db/placeholder.h"
+#include "driver/db/sql_scan.h"
 #include "script/vm/lock.h"
 #include "script/vm/lua_token.h"
 #include "script/vm/source_set.h"
@@ -249,7 +249,7 @@ static void add_tables(struct digest *digest, struct text sql,
 {
     struct buffer tokens = BUFFER_EMPTY;
 
-    placeholder_tokens(sql, dialect, &tokens);
+    sql_scan_tokens(sql, dialect, &tokens);
     digest_text(digest, buffer_text(&tokens));
     buffer_free(&tokens);
 }

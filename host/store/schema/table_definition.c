@@ -1,6 +1,6 @@
 #include "store/schema/table_definition.h"
 
-#include "driver/db/placeholder.h"
+#include "driver/db/sql_scan.h"
 #include "store/schema/names.h"
 #include "store/schema/table_swap.h"
 
@@ -54,7 +54,7 @@ bool table_definition_statement(struct text *rest, const char *dialect,
     *s = (struct table_statement){.sql = *rest};
     if (rest->len == 0)
         return false;
-    for (size_t n = 0; placeholder_next_token(rest, dialect, &token);
+    for (size_t n = 0; sql_scan_next(rest, dialect, &token);
          n++, last = token) {
         if (is_word(token, ";")) {
             s->sql.len -= rest->len;
@@ -330,7 +330,7 @@ enum status table_definition_check(struct db *db, struct text script,
     struct text rest;
     enum status status = STATUS_OK;
 
-    placeholder_tokens(script, db_dialect(db), &tokens);
+    sql_scan_tokens(script, db_dialect(db), &tokens);
     rest = buffer_text(&tokens);
     while (status == STATUS_OK && table_definition_next(&rest, &arena, &table))
         if (table.ncolumns > 0 &&

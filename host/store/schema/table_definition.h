@@ -10,7 +10,7 @@
 #include "driver/db/shape.h"
 
 /** Parses and consumes the next CREATE TABLE with an unqualified name from
- * `tokens`, the output of placeholder_tokens. Each column gets only `name`,
+ * `tokens`, the output of sql_scan_tokens. Each column gets only `name`,
  * `declared` and `primary`, in `arena`. */
 bool table_definition_next(struct text *tokens, struct arena *arena,
                            struct db_shape *table);

@@ -9,6 +9,7 @@
 #include "base/memory.h"
 #include "driver/db/catalog.h"
 #include "driver/db/mysql/mysql_scan.h"
+#include "driver/db/sql_scan.h"
 
 static const struct catalog_name HOSTS[] = {{"consumers_table", "CONSUMERS"},
                                             {NULL, NULL}};

@@ -5,6 +5,7 @@
 
 #include "base/hash.h"
 #include "driver/db/mysql/mysql_scan.h"
+#include "driver/db/sql_scan.h"
 #include "sql_statements.h"
 #include "store/schema/schema.h"
 #include "store/topic/events/append.h"

@@ -13,7 +13,7 @@
 #include "app/typed_events.h"
 #include "driver/net/http_client.h"
 #include "engine/rows/former.h"
-#include "script/value/sql_text.h"
+#include "script/value/sql_names.h"
 #include "store/schema/statistics.h"
 #include "store/topic/read_model_topic.h"
 
@@ -52,7 +52,8 @@ static table_bits host_tables(const struct table_setup *setup)
         const struct text sql = setup->items[i].declaration->tables_sql;
 
         for (enum table_id id = TABLE_FIRST_OPTIONAL; id < TABLE_COUNT; id++)
-            if (sql.len > 0 && sql_text_names(sql, names->table[id]))
+            if (sql.len > 0 && sql_names_has(sql, db_dialect(setup->app->db),
+                                             names->table[id]))
                 tables |= TABLE_BIT(id);
     }
     return tables;

@@ -7,7 +7,6 @@
 #include "model/manifest_kind.h"
 #include "model/saga/saga_declared.h"
 #include "model/tags/tag_spelling.h"
-#include "script/value/sql_text.h"
 
 #include <stdio.h>
 
@@ -24,14 +23,12 @@ static void add(struct manifest *manifest, struct arena *arena,
 static void add_tables(struct manifest *manifest, struct arena *arena,
                        const struct declaration *d)
 {
-    struct text rest = d->tables_sql, table;
     struct buffer key = BUFFER_EMPTY;
 
-    while (rest.len > 0 && sql_text_next_table(&rest, &table)) {
+    for (size_t i = 0; i < d->ntables; i++) {
         buffer_clear(&key);
-        buffer_printf(&key, MANIFEST_TABLE "%.*s", (int)table.len, table.data);
-        if (names_identifier("table", key.data + strlen(MANIFEST_TABLE),
-                             NULL) == STATUS_OK)
+        buffer_printf(&key, MANIFEST_TABLE "%s", d->tables[i]);
+        if (names_identifier("table", d->tables[i], NULL) == STATUS_OK)
             add(manifest, arena, d->name,
                 arena_string(arena, buffer_text(&key)), "");
     }

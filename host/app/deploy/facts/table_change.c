@@ -3,7 +3,6 @@
 #include "app/declared_table.h"
 #include "app/rebuild/side_by_side.h"
 #include "driver/db/shape.h"
-#include "script/value/sql_text.h"
 
 #include <ctype.h>
 
@@ -67,16 +66,18 @@ enum status table_change_find_missing(struct db *db,
                                       const struct declaration *d,
                                       struct text *missing, struct diag *diag)
 {
-    struct text rest = d->tables_sql, table = TEXT_NONE;
+    struct text table = TEXT_NONE;
     bool exists = true;
     enum status status;
 
     *missing = TEXT_NONE;
-    if (rest.data == NULL)
+    if (d->tables_sql.data == NULL)
         return STATUS_OK;
     status = db_begin_read(db, diag);
-    while (status == STATUS_OK && exists && sql_text_next_table(&rest, &table))
+    for (size_t i = 0; status == STATUS_OK && exists && i < d->ntables; i++) {
+        table = text_of(d->tables[i]);
         status = find_table(db, table, &exists, diag);
+    }
     db_rollback(db);
     if (status == STATUS_OK && !exists)
         *missing = table;

@@ -3,7 +3,6 @@
 #include "app/ops/letters/dead_letter_events.h"
 #include "app/ops/letters/dead_letter_rows.h"
 #include "app/ops/replay/replay.h"
-#include "script/value/sql_text.h"
 #include "store/topic/events/event_stream.h"
 #include "store/topic/previous_messages.h"
 #include "store/topic/read_model_topic.h"
@@ -150,24 +149,24 @@ static bool is_named(const struct dead_letter_rows *s, const char *table)
 
 /* The last table is read first, so that its foreign keys select their parents.
  */
-static enum status add_created(struct dead_letter_rows *s, struct text ddl,
-                               bool *needed, struct map *seen,
+static enum status add_created(struct dead_letter_rows *s,
+                               const struct declaration *d, struct map *seen,
                                struct diag *diag)
 {
-    struct text name;
-    bool added = false;
-    enum status status;
+    bool needed = d == s->declaration;
+    enum status status = STATUS_OK;
 
-    if (ddl.len == 0 || !sql_text_next_table(&ddl, &name))
-        return STATUS_OK;
-    status = add_created(s, ddl, needed, seen, diag);
-    name = arena_copy(&s->call->arena, name);
-    *needed |= mentions(s, name.data);
-    if (*needed && !is_named(s, name.data))
-        map_put(seen, name, 0, &added);
-    return status == STATUS_OK && added
-               ? add_table(s, s->app->db, name.data, ROWS_OWN, diag)
-               : status;
+    for (size_t i = d->ntables; status == STATUS_OK && i-- > 0;) {
+        const char *name = d->tables[i];
+        bool added = false;
+
+        needed |= mentions(s, name);
+        if (needed && !is_named(s, name))
+            map_put(seen, text_of(name), 0, &added);
+        if (added)
+            status = add_table(s, s->app->db, name, ROWS_OWN, diag);
+    }
+    return status;
 }
 
 static enum status add_tables(struct dead_letter_rows *s, struct diag *diag)
@@ -189,8 +188,7 @@ static enum status add_tables(struct dead_letter_rows *s, struct diag *diag)
             status = add_table(s, s->app->db, d->table, ROWS_RELATED, diag);
     for (const struct declaration *d = list;
          status == STATUS_OK && (reads || writes) && d < list + count; d++)
-        status = add_created(s, d->tables_sql, &(bool){d == s->declaration},
-                             &seen, diag);
+        status = add_created(s, d, &seen, diag);
     for (size_t n = 0; status == STATUS_OK &&
                        (name = op_text_at(s->call, "table", n)) != NULL;
          n++)

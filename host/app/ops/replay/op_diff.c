@@ -1,7 +1,5 @@
 #include "app/ops/replay/op_diff.h"
 
-#include "script/value/sql_text.h"
-
 #include <assert.h>
 #include <inttypes.h>
 
@@ -35,7 +33,6 @@ static enum status find_projection(struct diff_report *d, struct diag *diag)
     struct replay *r = &d->replay;
     const char *name = op_text(r->call, "projection");
     const struct declaration *found = op_declaration(r->call, name);
-    struct text rest, table;
 
     if (found == NULL || !declaration_is_projection(found))
         return diag_set(diag, STATUS_USAGE,
@@ -49,8 +46,7 @@ static enum status find_projection(struct diff_report *d, struct diag *diag)
         return diag_set(diag, STATUS_USAGE,
                         "'%s' keeps no state per key; omit --key%s", name,
                         r->key.data != NULL ? "" : "s");
-    rest = found->tables_sql;
-    if (rest.len > 0 && sql_text_next_table(&rest, &table))
+    if (found->ntables > 0)
         return STATUS_OK;
     return diag_set(diag, STATUS_REFUSED,
                     "the tables of '%s' are unknown; declare a `tables` file "
@@ -167,7 +163,6 @@ static enum status compare(struct diff_report *d,
         .pairs = pairs,
         .keyed = r->declaration->kind == DECLARATION_PROJECTION ? r->declaration
                                                                 : NULL};
-    struct text rest = r->declaration->tables_sql, name;
     bool trimmed = false;
     enum status status = replay_begin(r, diag);
 
@@ -176,9 +171,9 @@ static enum status compare(struct diff_report *d,
     table.keeps_rows = table.keyed && trimmed;
     if (status == STATUS_OK && table.keyed)
         status = add_table(d, table, text_of(r->declaration->table), db, diag);
-    while (status == STATUS_OK && !table.keyed &&
-           sql_text_next_table(&rest, &name))
-        status = add_table(d, table, name, db, diag);
+    for (size_t i = 0; status == STATUS_OK && i < r->declaration->ntables; i++)
+        status = add_table(d, table, text_of(r->declaration->tables[i]), db,
+                           diag);
     if (status == STATUS_OK)
         status = replay_run(r, scratch, diag);
     db_rollback(r->call->env.db);

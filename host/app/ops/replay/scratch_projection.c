@@ -8,7 +8,7 @@
 #include "model/projection/projection.h"
 #include "model/projection/sql_projection.h"
 #include "model/sql/handler_sql.h"
-#include "script/value/sql_text.h"
+#include "script/value/sql_names.h"
 #include "sql_statements.h"
 #include "store/schema/schema.h"
 
@@ -61,7 +61,7 @@ static enum status confine(void *arg, struct text sql, struct diag *diag)
     struct scratch_projection *s = arg;
     struct text schema, name;
 
-    while (s->outside.count > 0 && sql_text_next_pair(&sql, &schema, &name))
+    while (s->outside.count > 0 && sql_names_next_pair(&sql, &schema, &name))
         if (map_get(&s->outside, qualified(s, schema, name)) != MAP_ABSENT) {
             diag_set(&s->refusal, STATUS_REFUSED,
                      "the SQL of '%s' names %s, so a replay could change live "

@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "base/sizes.h"
+#include "driver/db/sql_scan.h"
 
 #include <mysqld_error.h>
 

@@ -8,6 +8,7 @@
 #include "base/clock.h"
 #include "base/memory.h"
 #include "base/system.h"
+#include "driver/db/sql_scan.h"
 
 #include <mysqld_error.h>
 

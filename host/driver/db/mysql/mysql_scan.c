@@ -1,6 +1,7 @@
 #include "driver/db/mysql/mysql_scan.h"
 
 #include "base/memory.h"
+#include "driver/db/sql_scan.h"
 
 #include <strings.h>
 

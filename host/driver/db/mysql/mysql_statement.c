@@ -1,6 +1,7 @@
 #include "driver/db/mysql/mysql_session.h"
 
 #include "base/clock.h"
+#include "driver/db/sql_scan.h"
 
 #include <mysqld_error.h>
 #include <stdio.h>

@@ -1,152 +1,52 @@
 #include "driver/db/postgres/postgres.h"
 
+#include "driver/db/sql_scan.h"
+
 #include <stdio.h>
 #include <strings.h>
 
 /* --- tokens -------------------------------------------------------------- */
 
-static bool is_space(char c)
+#define DIALECT "postgres"
+
+/* The token is empty at the end of the text. */
+static struct text take_token(const char **at, const char *end)
 {
-    return c == ' ' || (c >= '\t' && c <= '\r');
+    struct text rest = {*at, (size_t)(end - *at)}, token;
+
+    if (!sql_scan_next(&rest, DIALECT, &token))
+        token = (struct text){end, 0};
+    *at = text_end(token);
+    return token;
 }
 
-static bool is_digit(char c)
+/* Skips to the position after the next such symbol. */
+static bool find_symbol(const char **at, const char *end, char symbol)
 {
-    return c >= '0' && c <= '9';
+    while (*at < end)
+        if (text_equal(take_token(at, end), (struct text){&symbol, 1}))
+            return true;
+    return false;
 }
 
-/* Bytes above 127 count as letters in names. */
-static bool is_word_start(char c)
+static bool at_digit(const char *at, const char *end)
 {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' ||
-           (unsigned char)c >= 0x80;
-}
-
-static bool is_word(char c)
-{
-    return is_word_start(c) || is_digit(c) || c == '$';
-}
-
-static const char *skip_line(const char *at, const char *end)
-{
-    while (at < end && *at != '\n')
-        at++;
-    return at;
-}
-
-/* Comments nest. */
-static const char *skip_comment(const char *at, const char *end)
-{
-    int depth = 0;
-
-    while (end - at >= 2) {
-        if (at[0] == '/' && at[1] == '*') {
-            depth++;
-            at += 2;
-        } else if (at[0] == '*' && at[1] == '/') {
-            at += 2;
-            if (--depth == 0)
-                return at;
-        } else {
-            at++;
-        }
-    }
-    return end;
-}
-
-static const char *skip_quoted(const char *at, const char *end, bool backslash)
-{
-    char quote = *at++;
-
-    while (at < end) {
-        char c = *at++;
-        bool skips = (backslash && c == '\\' && at < end) ||
-                     (c == quote && at < end && *at == quote);
-
-        if (skips)
-            at++;
-        else if (c == quote)
-            return at;
-    }
-    return end;
-}
-
-/* Skips $tag$ ... $tag$. Returns `at` if there is none. */
-static const char *skip_dollar(const char *at, const char *end)
-{
-    const char *body = at + 1;
-    const char *close;
-    size_t len;
-
-    if (body < end && is_digit(*body))
-        return at;
-    while (body < end && *body != '$' && is_word(*body))
-        body++;
-    if (body == end || *body != '$')
-        return at;
-    len = (size_t)(++body - at);
-    close = memmem(body, (size_t)(end - body), at, len);
-    return close != NULL ? close + len : end;
-}
-
-/* Returns the end of the token at `at`: a comment, quoted text, a word or one
- * symbol. `at` must not be white space. */
-static const char *skip_token(const char *at, const char *end)
-{
-    const char *word = at;
-
-    if (end - at >= 2 && at[0] == '-' && at[1] == '-')
-        return skip_line(at, end);
-    if (end - at >= 2 && at[0] == '/' && at[1] == '*')
-        return skip_comment(at, end);
-    if (*at == '\'' || *at == '"')
-        return skip_quoted(at, end, false);
-    if (*at == '$') {
-        const char *behind = skip_dollar(at, end);
-
-        return behind != at ? behind : at + 1;
-    }
-    while (at < end && is_word(*at))
-        at++;
-    if (at == word)
-        return at + 1;
-    if (at - word == 1 && (*word == 'e' || *word == 'E') && at < end &&
-        *at == '\'')
-        return skip_quoted(at, end, true);
-    return at;
-}
-
-static bool is_comment(const char *at, const char *end)
-{
-    return end - at >= 2 &&
-           ((at[0] == '-' && at[1] == '-') || (at[0] == '/' && at[1] == '*'));
+    return at < end && *at >= '0' && *at <= '9';
 }
 
 const char *postgres_guard_skip(const char *at, const char *end)
 {
-    while (at < end && (is_space(*at) || *at == ';' || is_comment(at, end)))
-        at = is_comment(at, end) ? skip_token(at, end) : at + 1;
-    return at;
+    return sql_scan_statement(at, end, DIALECT);
 }
 
 const char *postgres_guard_end(const char *at, const char *end)
 {
-    while (at < end && *at != ';')
-        at = is_space(*at) ? at + 1 : skip_token(at, end);
-    return at;
-}
-
-static struct text take_token(const char **at, const char *end)
-{
-    const char *start = postgres_guard_skip(*at, end);
-
-    *at = start < end ? skip_token(start, end) : end;
-    return (struct text){start, (size_t)(*at - start)};
+    return find_symbol(&at, end, ';') ? at - 1 : end;
 }
 
 static bool take_word(const char **at, const char *end, const char *word)
 {
-    const char *after = *at;
+    const char *after = postgres_guard_skip(*at, end);
     struct text token = take_token(&after, end);
 
     if (token.len != strlen(word) ||
@@ -181,18 +81,12 @@ void postgres_guard_number(struct text sql, struct buffer *out)
 {
     const char *at = sql.data;
     const char *end = at + sql.len;
+    const size_t start = out->len;
 
-    while (at < end) {
-        const char *token = at;
-
-        if (*at == '?' && end - at >= 2 && is_digit(at[1])) {
-            buffer_append_char(out, '$');
-            at++;
-            continue;
-        }
-        at = is_space(*at) ? at + 1 : skip_token(at, end);
-        buffer_append(out, token, (size_t)(at - token));
-    }
+    buffer_append_text(out, sql);
+    while (find_symbol(&at, end, '?'))
+        if (at_digit(at, end))
+            out->data[start + (size_t)(at - 1 - sql.data)] = '$';
 }
 
 /* `$7 IS NULL` does not determine the parameter's type, and the server refuses
@@ -202,19 +96,13 @@ void postgres_guard_untyped(struct text sql, unsigned *types, size_t count)
     const char *at = sql.data;
     const char *end = at + sql.len;
 
-    while (at < end) {
+    while (find_symbol(&at, end, '$')) {
         size_t number = 0;
 
-        if (*at != '$' || end - at < 2 || !is_digit(at[1])) {
-            at = is_space(*at) ? at + 1 : skip_token(at, end);
-            continue;
-        }
-        for (at++; at < end && is_digit(*at) && number <= count; at++)
+        for (; at_digit(at, end) && number <= count; at++)
             number = 10 * number + (size_t)(*at - '0');
-        while (at < end && is_space(*at))
-            at++;
         if (number > 0 && number <= count && types[number - 1] == 0 &&
-            end - at > 2 && strncasecmp(at, "IS", 2) == 0 && !is_word(at[2]))
+            take_word(&at, end, "IS"))
             types[number - 1] = PG_TEXT;
     }
 }
@@ -371,20 +259,17 @@ static enum status check_words(const char *at, const char *end,
     enum status status = STATUS_OK;
 
     while (status == STATUS_OK && at < end) {
-        const char *word = at;
-        size_t len;
+        const struct text token = take_token(&at, end);
+        const char *word = token.data;
+        size_t len = token.len;
 
-        if (is_space(*at) || is_comment(at, end)) {
-            at = is_space(*at) ? at + 1 : skip_token(at, end);
-            continue;
-        }
-        at = skip_token(at, end);
-        len = (size_t)(at - word);
+        if (len == 0)
+            break;
         if (*word == '"') {
             unquote(&word, &len);
             if (is_one_of(word, len, functions))
                 status = refuse(word, len, false, diag);
-        } else if (is_word_start(*word)) {
+        } else if (sql_scan_is_name_start(*word)) {
             status = check_word(&seen, word, len, diag);
         } else {
             continue;
@@ -404,7 +289,7 @@ static const char *first_word(struct text sql, size_t *len)
     while (at < end && *at == '(') /* (SELECT ...) UNION ... */
         at = postgres_guard_skip(at + 1, end);
     word = at;
-    while (at < end && is_word(*at))
+    while (at < end && sql_scan_is_name(*at))
         at++;
     *len = (size_t)(at - word);
     return word;

@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "base/json.h"
+#include "driver/db/sql_scan.h"
 
 #include <inttypes.h>
 
@@ -255,34 +256,13 @@ static size_t line_of(struct text script, const char *at)
     return line;
 }
 
-/* A statement begins after the white space and comments before it. */
-static const char *skip_blank(const char *at, const char *end)
-{
-    while (at < end) {
-        if (*at == ' ' || *at == '\t' || *at == '\n' || *at == '\r' ||
-            *at == ';') {
-            at++;
-        } else if (end - at >= 2 && at[0] == '-' && at[1] == '-') {
-            while (at < end && *at != '\n')
-                at++;
-        } else if (end - at >= 2 && at[0] == '/' && at[1] == '*') {
-            const char *close = memmem(at + 2, (size_t)(end - at - 2), "*/", 2);
-
-            at = close != NULL ? close + 2 : end;
-        } else {
-            break;
-        }
-    }
-    return at;
-}
-
 static enum status run_script(struct db_session *session, struct text script,
                               struct diag *diag)
 {
     const char *at = script.data;
     const char *end = script.data + script.len;
 
-    while ((at = skip_blank(at, end)) < end) {
+    while ((at = sql_scan_statement(at, end, "sqlite")) < end) {
         const char *tail = end;
         sqlite3_stmt *handle = NULL;
         enum status status = STATUS_OK;

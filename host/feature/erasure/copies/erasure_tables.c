@@ -3,7 +3,6 @@
 #include "app/deploy/facts/manifest.h"
 #include "app/typed_events.h"
 #include "model/typed/typed_store.h"
-#include "script/value/sql_text.h"
 #include "sql_statements.h"
 #include "store/schema/rights.h"
 
@@ -192,7 +191,6 @@ static enum status add_declaration(struct listing *l,
         .name = d->table,
         .owner = d->name,
         .cleans = declaration_reads(d, TEXT_LITERAL(MESSAGE_FORGOTTEN))};
-    struct text rest = d->tables_sql, name;
     enum status status = STATUS_OK;
 
     if (l->layout->kind == KIND_MODEL && d->kind == DECLARATION_PROJECTION &&
@@ -205,14 +203,15 @@ static enum status add_declaration(struct listing *l,
         return add(l, t, &(struct db_shape){d->table, columns, d->nfields},
                    diag);
     }
-    if (l->layout->kind != KIND_HANDLER || rest.len == 0)
+    if (l->layout->kind != KIND_HANDLER)
         return STATUS_OK;
-    while (status == STATUS_OK && sql_text_next_table(&rest, &name)) {
-        t.name = arena_string(&work->arena, name);
+    for (size_t i = 0; status == STATUS_OK && i < d->ntables; i++) {
+        t.name = d->tables[i];
         status = add(l, t, NULL, diag);
     }
-    for (rest = d->tables_sql; sql_text_next_qualified_table(&rest, &name);)
-        erasure_work_add_name(work, &l->tables->qualified, name);
+    for (size_t i = 0; i < d->nqualified_tables; i++)
+        erasure_work_add_name(work, &l->tables->qualified,
+                              text_of(d->qualified_tables[i]));
     return status;
 }
 

@@ -4,7 +4,6 @@
 #include "feature/erasure/erasure_announce.h"
 #include "feature/erasure/erasure_applied.h"
 #include "feature/erasure/events/erasure_checks.h"
-#include "script/value/sql_text.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -96,15 +95,9 @@ static void report_tables(struct erasure_work *work,
                           const struct declaration *d, bool advisory,
                           const char *reason)
 {
-    struct text rest = d->tables_sql, table = TEXT_NONE;
-    bool more = rest.len > 0 && sql_text_next_table(&rest, &table);
-
-    do {
+    for (size_t i = 0; i == 0 || i < d->ntables; i++)
         (advisory ? erasure_work_advise : erasure_work_remaining)(
-            work, PLACE, more ? arena_string(&work->arena, table) : NULL,
-            d->name, reason);
-        more = more && sql_text_next_table(&rest, &table);
-    } while (more);
+            work, PLACE, d->ntables > 0 ? d->tables[i] : NULL, d->name, reason);
 }
 
 /* subject.Forgotten has one spelling, and the tables may have another. */

@@ -5,9 +5,8 @@
  */
 #include "front/cli/dev/dev_derived.h"
 
-#include "driver/db/placeholder.h"
+#include "driver/db/sql_scan.h"
 #include "front/cli/dev/dev_database.h"
-#include "script/value/sql_text.h"
 #include "sql_statements.h"
 #include "store/topic/event_page.h"
 
@@ -61,12 +60,12 @@ static void declare_file(struct derived *w, const struct declaration *d)
     if (rest.len == 0)
         return;
     digest_begin(&digest);
-    while (placeholder_next_token(&rest, dialect, &token))
+    while (sql_scan_next(&rest, dialect, &token))
         digest_text(&digest, token);
     digest_end(&digest, hash);
-    for (rest = d->tables_sql; sql_text_next_table(&rest, &token);)
-        declare(w, d, TABLE, token, hash);
-    for (rest = d->tables_sql; placeholder_next_token(&rest, dialect, &token);
+    for (size_t i = 0; i < d->ntables; i++)
+        declare(w, d, TABLE, text_of(d->tables[i]), hash);
+    for (rest = d->tables_sql; sql_scan_next(&rest, dialect, &token);
          last = token) {
         if (is_word(token, "if") || is_word(token, "not") ||
             is_word(token, "exists"))
