@@ -42,6 +42,26 @@ local function ordered(outcome)
   end
 end
 
+--- Refusals are errors, so --quiet does not hide them.
+---@param done string
+---@param outcome string
+---@return moontide.print.Printer
+local function swept(done, outcome)
+  return function(out, result)
+    for _, refusal in ipairs(result.refusals) do out.write("refused: " .. out.safe(refusal.reason) .. "\n", true) end
+    if not out:dry_run(result, COLUMNS, "saga", done) then
+      out:say("%s %s", out:count(result.changed, "saga"), result.changed > 0 and outcome:format(done) or done)
+    end
+    if result.skipped > 0 then out:note("%s skipped: nothing to do", out:count(result.skipped, "saga")) end
+    if result.refused > 0 then
+      out:note("%s refused%s", out:count(result.refused, "saga"),
+        result.refused > #result.refusals and ("; the first %s are listed"):format(out.grouped(#result.refusals)) or "")
+    end
+  end
+end
+
+local BY_HOST = "will be %s by a running host, or the next host to start"
+
 ---@type moontide.print.Subject
 return {
   documents = { data = true },
@@ -58,8 +78,17 @@ return {
     out.write "\n"
     out:rows(saga.steps, { "step", ">round", "command id", "compensation id" })
   end,
-  retry = ordered "resent",
+  retry = function(out, request) ordered(out.argument "fresh" and "built again and sent" or "resent")(out, request) end,
+  cancel = function(out, request)
+    local saga = ("saga '%s' of type '%s'"):format(out.argument "id", out.argument "type")
+    if request.changed == 0 then return out:say("%s has already failed or been cancelled: nothing changed", saga) end
+    out:say("%s%s %s be cancelled by the host that owns it, or the next host to start",
+      request.dry_run and "dry run: " or "", saga, request.dry_run and "would" or "will")
+  end,
   confirm = ordered "marked as done",
+  retry_many = swept("retried", BY_HOST),
+  cancel_many = swept("cancelled", BY_HOST),
+  delete_many = swept("deleted", "%s; staged messages stay in the outbox"),
   delete = function(out, saga)
     out:say("%ssaga '%s' of type '%s' %s, with %s and %s of step history", saga.dry_run and "dry run: " or "",
       saga.id, saga.type, saga.dry_run and "would be deleted" or "deleted", out:count(saga.deadlines, "deadline"),

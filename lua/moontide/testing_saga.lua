@@ -105,12 +105,10 @@ local function address(self, event)
   return id
 end
 
---- Gives the event to the topic that the saga reads.
-local function feed(self, event)
-  local source = event.topic or self.declaration.source
-  if not require("moontide.declare_take").contains(self.declaration.sources, source) then
-    error(("saga '%s' does not read %s"):format(self.declaration.name, tostring(source)), 4)
-  end
+---@param self table
+---@param event table
+---@param source string
+local function store(self, event, source)
   if source == "event-capture" then
     self.host:emit(event.type, event.payload, { key = event.key or self.id, id = event.id,
       metadata = event.metadata, revision = event.revision, occurred_at = event.occurred_at })
@@ -122,8 +120,17 @@ local function feed(self, event)
     self.host:insert(source:match ":(.*)", event.aggregate_id or event.key or self.id, { event })
   else
     error(("saga '%s' reads %s; the kit can deliver events only to event-store, event-capture and sources"):format(
-      self.declaration.name, tostring(source)), 4)
+      self.declaration.name, tostring(source)), 5)
   end
+end
+
+--- Gives the event to the topic that the saga reads.
+local function feed(self, event)
+  local source = event.topic or self.declaration.source
+  if not require("moontide.declare_take").contains(self.declaration.sources, source) then
+    error(("saga '%s' does not read %s"):format(self.declaration.name, tostring(source)), 4)
+  end
+  store(self, event, source)
   self.given = event
 end
 
@@ -342,6 +349,38 @@ function Saga:late(event_type, payload, options)
   return act(self)
 end
 
+--- Stores an operator's request for this saga, and lets the host execute it.
+---@param self table
+---@param action string
+---@param args table
+---@return table self
+local function operate(self, action, args)
+  args.type, args.id = self.declaration.name, self.id
+  self.host:call("sagas." .. action, args)
+  self.host:advance(0) -- Otherwise the host finds the request only at its next poll.
+  return act(self)
+end
+
+---@return table self
+function Saga:cancel()
+  return operate(self, "cancel", {})
+end
+
+---@param options? { fresh?: boolean, force?: boolean }
+---@return table self
+function Saga:retry(options)
+  options = self.kit.check_words(options or {}, { "fresh", "force" }, "retry")
+  return operate(self, "retry", { fresh = options.fresh, force = options.force })
+end
+
+---@param step string
+---@param payload? table
+---@return table self
+function Saga:confirm(step, payload)
+  local json = payload and require("moontide.core").json_encode(payload)
+  return operate(self, "confirm", { step = step, payload = json })
+end
+
 --- run(): what is there happens, such as a message that is tried again.
 function Saga:run()
   return act(self)
@@ -429,7 +468,28 @@ function Saga:close()
   if self.owned then self.host:close() else self.host.core:stand(self.host.frozen == true) end
 end
 
-local OPTIONS = { id = true, host = true }
+---@param events any
+local function check_given(events)
+  local good = type(events) == "table" and (#events > 0 or next(events) == nil)
+  for _, event in ipairs(good and events or {}) do
+    good = good and type(event) == "table" and type(event.type) == "string"
+  end
+  if not good then
+    error('given takes a list of events, as in { moontide.event("Stocked", {}, { aggregate_type = "stock" }) }', 3)
+  end
+end
+
+--- An aggregate's events go to the event store, even if the saga reads another topic.
+---@param self table
+---@param events table[]
+local function store_given(self, events)
+  for _, event in ipairs(events) do
+    store(self, event, event.topic or event.aggregate_type and "event-store" or self.declaration.source)
+  end
+  self.host:run()
+end
+
+local OPTIONS = { id = true, host = true, given = true }
 
 return function(kit)
   return function(declaration, options)
@@ -437,6 +497,7 @@ return function(kit)
       error("testing.saga takes a declaration of moontide.saga", 2)
     end
     options = options or {}
+    if options.given ~= nil then check_given(options.given) end
     local settings = { app = kit.folders(declaration.file) }
     for key, value in pairs(options) do
       if not OPTIONS[key] then settings[key] = value end
@@ -447,9 +508,14 @@ return function(kit)
     end
     local host = options.host or kit.host(settings)
     host.core:stand(true) -- else what the machine takes would come to each deadline that is set
-    return setmetatable({
+    local saga = setmetatable({
       kit = kit, declaration = declaration, id = options.id or "S-1", first_id = options.id or "S-1",
       host = host, owned = options.host == nil, firsts = {},
     }, Saga)
+    if options.given == nil then return saga end
+    local good, why = pcall(store_given, saga, options.given)
+    if good then return saga end
+    saga:close()
+    error(why, 0)
   end
 end

@@ -54,14 +54,38 @@ local BACK = {
   { "twice", "is confirmed twice" },
 }
 
+--- A cancellation that arrives while step i awaits its reply. From the pivot on, the saga must refuse it.
+---@param add function
+---@param i integer
+---@param step table
+---@param event_type string
+local function of_cancellation(add, i, step, event_type)
+  if #step.forward.succeeds == 0 then return end
+  local undone = not step.pivot and not step.retriable
+  local function variant(text, cancel, fault)
+    cancel.step, cancel.type = i, event_type
+    add(("%s arrives during step %q%s"):format(event_type, step.name, text), fault or {},
+      undone and "cancelled" or "completed").cancel = cancel
+  end
+  variant("", {})
+  variant(", twice", { twice = true })
+  variant(", and the worker is killed", { kill = true })
+  variant(", whose command is lost", {}, { step = i, fault = "lost" })
+  if undone then
+    variant(", which is done only after the end", {}, { step = i, fault = "after the end" })
+    if step.fails[1] then variant(", which is declined", {}, { step = i, fault = "declined", by = step.fails[1] }) end
+  end
+end
+
 --- `branch` forces the result of one step's `when`, or is empty.
-local function scenarios_of(steps, branch, skipped)
-  local list = {}
+local function scenarios_of(declaration, branch, skipped)
+  local steps, list = declaration.steps, {}
   local function add(name, first, outcome, second)
     list[#list + 1] = { name = name .. (branch.name or ""), outcome = outcome, faults = { first, second },
       branch = branch }
+    return list[#list]
   end
-  add("nothing fails", {}, "completed")
+  add("nothing fails", {}, "completed").faultless = true
   add("the start comes twice", { fault = "twice" }, "completed")
   add("the worker is killed after the start", { fault = "killed" }, "completed")
   for i, step in ipairs(steps) do
@@ -77,6 +101,12 @@ local function scenarios_of(steps, branch, skipped)
       add(("the worker is killed after the compensation of step %q"):format(step.name), failure, "cancelled",
         { step = i, back = true, fault = "killed" })
     end
+  end
+  for _, event_type in ipairs(declaration.cancels or {}) do
+    for i, step in ipairs(steps) do
+      if not skipped[step.name] then of_cancellation(add, i, step, event_type) end
+    end
+    add(("%s arrives after the end"):format(event_type), {}, "completed").cancel = { type = event_type }
   end
   return list
 end
@@ -208,12 +238,28 @@ function Walk:receive(message, i, back, round, declined)
   return event
 end
 
+--- Queues the scenario's cancellation once, at its step (nil: at the end). Returns whether it did.
+---@param step? integer
+---@return boolean
+function Walk:cancel(step)
+  local cancel = self.scenario.cancel
+  if cancel == nil or cancel.step ~= step or self.happened[cancel] then return false end
+  self.happened[cancel] = true
+  local payload = (self.options.replies or {})[cancel.type]
+  if type(payload) == "function" then payload = payload(table.remove(self.saga:published())) end
+  for _ = 1, cancel.twice and 2 or 1 do
+    self.queue[#self.queue + 1] = { event = { type = cancel.type, payload = payload }, kill = cancel.kill }
+  end
+  return true
+end
+
 --- A message that is staged reaches its receiver, or what the scenario says.
 function Walk:deliver(message)
   local i, back, round = self:place(message)
   if i == nil then return end
   local fault, with = self:fault(i, back)
   self:note("%s goes to %s%s", message.type, message.publisher, fault and " (" .. fault .. ")" or "")
+  if not back then self:cancel(i) end
   if fault == "lost" then
     self.kill_at_timeout = with.killed
     return
@@ -320,7 +366,7 @@ function Walk:turn()
     self:release(false)
     return true
   end
-  return self:release(false) or self:release(true)
+  return self:release(false) or self:release(true) or self:cancel(nil)
 end
 
 -- ------------------------------------------------------------------ verdict
@@ -385,6 +431,23 @@ function Walk:outcome()
   return "completed"
 end
 
+--- A step that fails in every run hides the later steps from all scenarios. A forced branch may be
+--- impossible for this start, so it only warns.
+function Walk:report_incomplete()
+  local text = "the saga did not complete"
+  for _, row in ipairs(self.saga:history()) do
+    if row.state == "FAILED" then
+      text = ("step %q was rejected (%s), so the saga did not complete and no later step is tested"):format(
+        row.step, tostring(row.reason))
+    end
+  end
+  if self.options.given and not self.scenario.branch.step then fail("%s; check `given` and `start`", text) end
+  if self.scenario.branch.warned then return end
+  self.scenario.branch.warned = true
+  io.stderr:write(("warning: walk_failures of saga '%s', when %s: %s; if the step needs earlier events, list them in "
+    .. "the option `given`\n"):format(self.declaration.name, self.scenario.name, text))
+end
+
 function Walk:judge()
   local outcome = self:outcome()
   if outcome ~= self.scenario.outcome and not self.declines then
@@ -395,6 +458,7 @@ function Walk:judge()
       fail("nothing was sent to step %q, so it could not fail", self.declaration.steps[fault.step].name)
     end
   end
+  if self.scenario.faultless and outcome ~= "completed" then self:report_incomplete() end
   self:check_once()
   local done, undone = self:effects_of(false), self:effects_of(true)
   if outcome == "completed" then
@@ -466,16 +530,17 @@ return function(kit)
       count = count + 1
       local saga = first and kit.saga(declaration, { host = first.host, id = "S-" .. count })
         or kit.saga(declaration, settings)
-      if first == nil and ids_are_free(declaration, options.start) then first = saga end
+      -- A run may use up what the given events provide, so each run then has its own database.
+      if first == nil and not options.given and ids_are_free(declaration, options.start) then first = saga end
       why = walk(saga, options, scenario)
       local skipped = skipped_in(saga)
       if saga ~= first then saga:close() end
       return skipped
     end
     local function walk_branch(branch, is_conditional)
-      local steps = declaration.steps
-      local skipped = is_conditional and try(scenarios_of(steps, branch, {})[1]) or {}
-      for _, scenario in ipairs(scenarios_of(steps, branch, skipped)) do
+      local probes = is_conditional or options.given and options.only
+      local skipped = probes and try(scenarios_of(declaration, branch, {})[1]) or {}
+      for _, scenario in ipairs(scenarios_of(declaration, branch, skipped)) do
         if why == nil and (options.only == nil or scenario.name:find(options.only, 1, true)) then
           names[#names + 1] = scenario.name
           try(scenario)

@@ -1,6 +1,8 @@
 /* Validation of an operation's arguments; see app/ops/ops.h. */
 #include "app/ops/ops.h"
 
+#include "base/json.h"
+
 #include <assert.h>
 #include <ctype.h>
 #include <errno.h>
@@ -78,7 +80,7 @@ void op_log_fields(const struct op_call *call, struct buffer *fields)
         char list[40];
 
         snprintf(list, sizeof(list), "(%zu values)", count);
-        if (op_given(call, p->name))
+        if (op_given(call, p->name) && p->type != OP_OBJECT)
             log_field(fields, p->name,
                       text_of(count == 1 ? op_text(call, p->name) : list));
     }
@@ -173,6 +175,17 @@ static enum status parse_uuid(struct op_arg *arg, struct arena *arena,
     return STATUS_OK;
 }
 
+static enum status parse_object(const struct op_arg *arg, struct diag *diag)
+{
+    struct diag why;
+
+    if (json_check(text_of(arg->text), NULL, &why) != STATUS_OK)
+        return diag_append(diag, " takes a JSON object: %s", why.message);
+    return json_first(text_of(arg->text)).kind == JSON_OBJECT
+               ? STATUS_OK
+               : diag_append(diag, " takes a JSON object");
+}
+
 static enum status parse(struct op_arg *arg, struct arena *arena,
                          struct diag *diag)
 {
@@ -189,6 +202,8 @@ static enum status parse(struct op_arg *arg, struct arena *arena,
         return parse_duration(arg, diag);
     case OP_UUID:
         return parse_uuid(arg, arena, diag);
+    case OP_OBJECT:
+        return parse_object(arg, diag);
     case OP_TEXT:
         break;
     }

@@ -13,7 +13,7 @@
 #include "base/result.h"
 #include "engine/operate/operate.h"
 
-enum op_type { OP_TEXT, OP_FLAG, OP_INTEGER, OP_DURATION, OP_UUID };
+enum op_type { OP_TEXT, OP_FLAG, OP_INTEGER, OP_DURATION, OP_UUID, OP_OBJECT };
 
 /** An action that changes rows refuses an option of another action, unless the
  * option affects only output. */
@@ -128,6 +128,7 @@ struct op_call {
     const void *data;    /* its type is stated in the operation's op_*.h */
     bool missing;        /* the requested item does not exist */
     bool differs;        /* differences were found: exit status 2 */
+    bool refused;        /* some rows were refused: exit status 3 */
 };
 
 extern const struct op_param op_no_params[];
@@ -156,12 +157,14 @@ void op_items(struct result *r, const char *key,
               const struct result_type *type);
 void op_end(struct op_call *call);
 
-/** NULL if the argument is absent. A UUID is in lower case. */
+/** NULL if the argument is absent. A UUID is in lower case, and an object is
+ * JSON. */
 const char *op_text(const struct op_call *call, const char *name);
 const char *op_text_at(const struct op_call *call, const char *name, size_t n);
 /** Whether the argument is present. An empty list counts as present. */
 bool op_given(const struct op_call *call, const char *name);
-/** Appends the arguments as log fields. A list appears as its length. */
+/** Appends the arguments as log fields. A list appears as its length. An object
+ * is omitted, because it may hold personal data. */
 void op_log_fields(const struct op_call *call, struct buffer *fields);
 /** Appends all values of an argument to an array from arena_grow. */
 void op_texts(struct op_call *call, const char *name, struct text **texts,

@@ -207,6 +207,21 @@ static enum status take_positional(const struct cli *cli,
     return status;
 }
 
+/* An action on one row may have a twin, NAME-many, that takes filters. The twin
+ * runs unless the positional arguments name a row. */
+static const struct op *one_or_many(const struct cli *cli, const struct op *op)
+{
+    char name[2 * OP_OPTION_SIZE];
+    const struct op *many;
+    int required = 0;
+
+    for (const struct op_param *p = op->params; p->name != NULL; p++)
+        required += p->required;
+    snprintf(name, sizeof(name), "%s-many", op->name);
+    many = features_op_find(name);
+    return many != NULL && cli->nargs <= required ? many : op;
+}
+
 enum status operator_begin(struct cli *cli, const char *const *positional,
                            struct op_call *call, struct diag *diag)
 {
@@ -216,7 +231,7 @@ enum status operator_begin(struct cli *cli, const char *const *positional,
 
     while (words != NULL && !operator_is(cli, words[action]))
         action++;
-    op_begin(call, op_of(cli->subcommand, action));
+    op_begin(call, one_or_many(cli, op_of(cli->subcommand, action)));
     status = take_options(cli, call, diag);
     if (status == STATUS_OK)
         status = take_positional(cli, positional, call, diag);
@@ -272,6 +287,8 @@ enum status operator_call(struct cli *cli, struct op_call *call,
     progress_end(&shown);
     if (status == STATUS_OK && call->differs)
         cli->exit_code = 2;
+    if (status == STATUS_OK && call->refused)
+        cli->exit_code = cli_exit_code(STATUS_REFUSED);
     if (status == STATUS_OK && cli->json) {
         buffer_append_char(&call->json, '\n');
         fwrite(call->json.data, 1, call->json.len, cli->out);

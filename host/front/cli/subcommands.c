@@ -216,8 +216,13 @@ static const struct cli_option rebuild_options[] = {
     {.name = NULL},
 };
 
-static const char *const sagas_words[] = {"list",    "show",   "retry",
-                                          "confirm", "delete", NULL};
+static const char *const sagas_words[] = {
+    "list", "show", "retry", "confirm", "cancel", "delete", NULL};
+
+static const struct cli_option sagas_options[] = {
+    {.name = "all", .doc = "retry, cancel or delete all sagas, or all of TYPE"},
+    {.name = NULL},
+};
 
 static const char *const deadlines_words[] = {"list",  "show",   "fire",
                                               "retry", "delete", NULL};
@@ -616,17 +621,20 @@ const struct cli_subcommand cli_subcommands[] = {
      .ops = "inbox",
      .run = cli_inbox},
     {.name = "sagas",
-     .arguments = "[list|show|retry|confirm|delete] [TYPE [ID [STEP]]]",
-     .doc = "inspect, repair or delete sagas",
+     .arguments = "[list|show|retry|confirm|cancel|delete] [TYPE [ID [STEP]]]",
+     .doc = "inspect, repair, cancel or delete sagas",
      .details =
          "TYPE is the name of a saga declaration, and ID identifies one saga. "
          "`show` prints its state, deadlines and steps. `retry` resends the "
          "pending command or compensation with the same id. `confirm` marks it "
-         "as done for STEP. The host that owns the saga, or the next host to "
-         "start, executes both. `delete` removes a saga with its deadlines and "
-         "steps, but keeps its outbox messages; an active saga requires "
-         "--force. Completed sagas are kept for sagas.keep.",
-     .options = no_options,
+         "as done for STEP. `cancel` compensates the steps and ends the saga, "
+         "unless its pivot was sent. The host that owns the saga, or the next "
+         "host to start, executes these three. `delete` removes a saga with "
+         "its deadlines and steps, but keeps its outbox messages; an active "
+         "saga requires --force. In place of ID, `retry`, `cancel` and "
+         "`delete` take filters or --all, and exit with status 3 if any saga "
+         "was refused. Completed sagas are kept for sagas.keep.",
+     .options = sagas_options,
      .max_args = 4,
      .words = sagas_words,
      .ops = "sagas",

@@ -34,7 +34,8 @@ function toast(text) {
 
 /** @param {string} label @param {Child} text @param {boolean} destructive */
 export const confirm = (label, text, destructive) => ask(`${label}?`, text,
-  h("button", {}, "Cancel"), h("button", { class: destructive ? "destructive" : "primary", value: "yes" }, label));
+  h("button", {}, label.startsWith("Cancel") ? "Back" : "Cancel"),
+  h("button", { class: destructive ? "destructive" : "primary", value: "yes" }, label));
 
 /** @param {string} title @param {Child} text */
 export const inform = (title, text) => ask(title, text, h("button", {}, "Close"));
@@ -45,6 +46,10 @@ function summarize(results) {
   if ("state" in results[0] || !counts.length) return results.length > 1 ? `${results.length} done` : "done";
   return counts.map((name) => `${results.reduce((total, result) => total + Number(result[name]), 0)} ${name}`).join(", ");
 }
+
+/** The first reasons for which an operation on many rows refused some. @param {Record<string, unknown>[]} results */
+export const refusals = (results) => results.flatMap((result) => /** @type {{reason: string}[]} */ (result.refusals ?? []))
+  .slice(0, ERRORS_SHOWN).map(({ reason }) => h("p", {}, reason));
 
 /**
  * Sends the requests in order, and reports the outcome. A refused request does not stop the others.
@@ -72,6 +77,7 @@ export async function send(label, route, requests) {
     message.textContent = `${label}: ${summarize(results)}`;
     setTimeout(() => message.remove(), TOAST_MS);
     closeDialogs();
+    if (refusals(results).length) inform(message.textContent, refusals(results));
   }
   refreshScreen();
 }
@@ -86,6 +92,26 @@ export function action(label, route, args, warning) {
     if (!warning || await confirm(label, h("p", {}, warning), true)) await send(label, route, [args]);
   }
   return access.operate ? h("button", { class: warning && "careful", onclick: run }, label) : null;
+}
+
+/**
+ * Like `action`, with a field in the dialog.
+ * @template {HTMLElement} Field
+ * @param {string} label @param {string} route @param {string} warning
+ * @param {{name: string, create: () => Field, args: (field: Field) => Api.Args}} input `args` may throw
+ */
+export function actionWith(label, route, warning, { name, create, args }) {
+  async function run() {
+    const field = create();
+    while (await confirm(label, [h("p", {}, warning), h("label", { class: "field" }, name, field)], true)) {
+      try {
+        return await send(label, route, [args(field)]);
+      } catch (error) {
+        await inform(`${label} failed`, h("p", {}, messageOf(error)));
+      }
+    }
+  }
+  return access.operate ? h("button", { class: "careful", onclick: run }, label) : null;
 }
 
 /** A button that opens details at the side. @param {string} label @param {() => Child | Promise<Child>} load */

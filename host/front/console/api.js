@@ -88,6 +88,9 @@ export const runCommand = ({ ...target }, body, key) => request(
 /** @param {string} query @param {Api.Args} args @returns {Promise<{rows: Record<string, unknown>[], truncated: boolean}>} */
 export const runQuery = (query, args) => request(pathOf("queries/{query}", { query }) + queryString(args));
 
+/** Parses JSON without rounding its numbers. @param {string} text */
+export const parseExact = (text) => JSON.parse(text, keepDigits);
+
 /** @returns {Promise<Api.OpenApi>} */
 export const openApi = () => request("openapi.json?application=true");
 

@@ -1,5 +1,5 @@
 // Lists with pages, selectable rows and bulk actions.
-import { confirm, inform, send } from "./actions.js";
+import { confirm, inform, refusals, send } from "./actions.js";
 import { access, ifInvalid, messageOf, post } from "./api.js";
 import { byId, h, render } from "./dom.js";
 import { typedFilter } from "./filters.js";
@@ -10,6 +10,7 @@ import { buttons, facts, href, link, muted, notice, panel, table } from "./widge
  * @template Row
  * @typedef {object} Operation
  * @property {string} verb @property {string} route
+ * @property {string} [many] the route for all matches, if it differs
  * @property {string} [warning] the consequence, if the operation loses data
  * @property {(row: Row) => Api.Args | false} one the arguments for a row, or false if the row does not qualify
  */
@@ -80,23 +81,25 @@ function portions(ids) {
  * @param {List<Row>} list @param {Operation<Row>} operation @param {string} label @param {Query} query
  * @param {number} visible the operation runs without a question if it changes no more rows than these
  */
-async function changeAll(list, { route, warning }, label, query, visible) {
+async function changeAll(list, { route, many = route, warning }, label, query, visible) {
   const typed = { ...query, ...typedFilter(), cursor: undefined };
   /** @type {Query} */
   const filter = { ...list.filter(typed), ...list.status && { status: list.status } };
   const edited = JSON.stringify(list.filter(typed)) !== JSON.stringify(list.filter(query));
   if (list.status && (list.filter(typed).status ?? list.status) !== list.status) return;
   // Rows that start to match while the dialog is open were not counted, so the requests name the counted rows.
-  const counted = await post(route, { ...filter, all: true, dry_run: true, ids_only: true });
+  const counted = await post(many, { ...filter, all: true, dry_run: true, ids_only: true });
   const ids = /** @type {string[]} */ (counted.ids), total = ids.length;
+  const refused = !!counted.refused &&
+    [h("p", {}, h("strong", {}, `${plural(Number(counted.refused), list.noun)} cannot be changed:`)), refusals([counted])];
   if (!total) {
-    await inform(label, [h("p", {}, `No ${list.noun} matches.`), describe(filter)]);
+    await inform(label, [refused || h("p", {}, `No ${list.noun} ${counted.skipped ? "needs this" : "matches"}.`), describe(filter)]);
     return;
   }
   const question = [h("p", {}, h("strong", {}, plural(total, list.noun)), total === 1 ? " matches. " : " match. ", warning),
-    describe(filter)];
-  if ((warning || edited || total > visible) && !await confirm(label, question, !!warning)) return;
-  await send(label, route, portions(ids).map((part) => ({ ...filter, ids: part })));
+    describe(filter), refused];
+  if ((warning || refused || edited || total > visible) && !await confirm(label, question, !!warning)) return;
+  await send(label, many, portions(ids).map((part) => ({ ...filter, ids: part })));
   if (edited) location.hash = href(list.screen, typed);
 }
 

@@ -1,5 +1,5 @@
-import { action } from "./actions.js";
-import { get } from "./api.js";
+import { action, actionWith } from "./actions.js";
+import { get, parseExact } from "./api.js";
 import { errorText, json } from "./code.js";
 import { h, svg } from "./dom.js";
 import { filters, PERIOD } from "./filters.js";
@@ -28,6 +28,22 @@ function spansOf(step, rule) {
   });
 }
 
+/** @param {{type: string, id: string}} saga @param {Api.Step} step */
+function repairs(saga, { step, state }) {
+  const awaited = `the ${["COMPENSATING", "STUCK"].includes(state) ? "compensation" : "command"} of the step ${step}`;
+  return [
+    action("Resend", "sagas/{type}/{id}/retry", saga),
+    actionWith("Send fresh", "sagas/{type}/{id}/retry", `The current scripts build ${awaited} again, with a new id.`, {
+      name: "Even if the former message may have been delivered", create: () => h("input", { type: "checkbox" }),
+      args: ({ checked }) => ({ ...saga, fresh: true, force: checked }),
+    }),
+    actionWith("Confirm", "sagas/{type}/{id}/confirm", `The saga continues as if the receiver had confirmed ${awaited}.`, {
+      name: "Payload of the reply (optional JSON object)", create: () => h("textarea"),
+      args: ({ value }) => ({ ...saga, step, payload: value.trim() ? parseExact(value) : undefined }),
+    }),
+  ];
+}
+
 /** @param {Api.Saga & {steps: Api.Step[]}} saga @param {Api.StepRule[]} rules */
 function timeline({ type, id, steps }, rules) {
   const spans = steps.flatMap((step) => spansOf(step));
@@ -41,15 +57,12 @@ function timeline({ type, id, steps }, rules) {
   /** @param {Api.Step} step */
   function item(step) {
     const rule = rules.find(({ name }) => name === step.step);
-    const awaited = `the ${["COMPENSATING", "STUCK"].includes(step.state) ? "compensation" : "command"} of the step ${step.step}`;
     return h("li", { class: tone(step.state), "data-key": `${step.step} ${step.round}` },
       buttons(h("strong", {}, step.step), badge(step.state),
         rule && muted(`to ${rule.publisher ?? rule.aggregate}`, rule.pivot && " · pivot"),
         step.round > 1 && muted(`round ${step.round}`)),
       spansOf(step, rule).map(bar), errorText(step.failure_reason),
-      AWAITING.includes(step.state) && buttons(action("Resend", "sagas/{type}/{id}/retry", { type, id }),
-        action("Confirm", "sagas/{type}/{id}/confirm", { type, id, step: step.step },
-          `The saga continues as if the receiver had confirmed ${awaited}.`),
+      AWAITING.includes(step.state) && buttons(repairs({ type, id }, step),
         step.deadline_at && muted("times out ", time(step.deadline_at))));
   }
   return h("ol", { class: "timeline" }, steps.map(item),
@@ -64,6 +77,8 @@ async function detail(type, id, declared) {
     heading([id, sagaBadge(saga)],
       [link(type, "sagas", { type }), " · began ", time(saga.begun_at), saga.completed_at && [" · ended ", time(saga.completed_at)]],
       link("Events with this key", "events", { key: id }),
+      saga.state === "active" && saga.steps.length > 0 && action("Cancel saga", "sagas/{type}/{id}/cancel", { type, id },
+        `The steps of the saga ${id} are compensated, and the saga ends.`),
       action("Delete", "sagas/{type}/{id}/delete", { type, id, force: true },
         `The saga ${id} is deleted with its steps and deadlines. No compensations run.`)),
     saga.steps.length > 0 && panel("Steps", timeline(saga, declared?.steps ?? [])),
@@ -92,9 +107,13 @@ export const sagaList = {
     "Ended": (s) => time(s.completed_at),
   },
   empty: () => empty("No sagas", "No saga has started, or nothing matches the filter."),
+  status: "",
   operations: [
-    { verb: "Resend", route: "sagas/{type}/{id}/retry", one: ({ type, id, step }) => step !== null && { type, id } },
-    { verb: "Delete", route: "sagas/{type}/{id}/delete", one: ({ type, id }) => ({ type, id, force: true }),
+    { verb: "Resend", route: "sagas/{type}/{id}/retry", many: "sagas/retry", one: ({ type, id, step }) => step !== null && { type, id } },
+    { verb: "Cancel", route: "sagas/{type}/{id}/cancel", many: "sagas/cancel",
+      one: ({ type, id, state, step }) => state === "active" && step !== null && { type, id },
+      warning: "Their steps are compensated, and the sagas end." },
+    { verb: "Delete", route: "sagas/{type}/{id}/delete", many: "sagas/delete", one: ({ type, id }) => ({ type, id, force: true }),
       warning: "Their steps and deadlines are deleted too. No compensations run." },
   ],
 };

@@ -22,11 +22,10 @@ struct api {
 
 static void param_members(struct result *r, const void *value)
 {
-    static const char *const types[] = {[OP_TEXT] = "string",
-                                        [OP_FLAG] = "boolean",
-                                        [OP_INTEGER] = "integer",
-                                        [OP_DURATION] = "duration",
-                                        [OP_UUID] = "uuid"};
+    static const char *const types[] = {
+        [OP_TEXT] = "string",     [OP_FLAG] = "boolean",
+        [OP_INTEGER] = "integer", [OP_DURATION] = "duration",
+        [OP_UUID] = "uuid",       [OP_OBJECT] = "object"};
     const struct op_param *param = value;
     const bool is_capped = strcmp(param->name, "limit") == 0 &&
                            param->max > ADMIN_PAGE_MAX;

@@ -206,9 +206,12 @@ static enum status bind_value(struct op_call *call, const char *name,
 static enum status bind_member(struct op_call *call, const char *name,
                                struct json_value value, struct diag *diag)
 {
+    const struct op_param *param = op_param_find(call->op, name);
     struct json_members items;
     enum status status;
 
+    if (param != NULL && param->type == OP_OBJECT)
+        return op_set(call, name, value.raw, diag);
     if (value.kind != JSON_ARRAY)
         return bind_value(call, name, value, diag);
     items = json_members_of(value);

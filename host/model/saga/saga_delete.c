@@ -237,11 +237,8 @@ static enum status delete_one(const struct operate_env *env,
     return status == STATUS_OK ? db_commit(env->db, NULL, diag) : status;
 }
 
-/* Counts the saga's unsent outbox messages. Runs after the deletion, because it
- * may be slow, and because an unreadable row from another program must not undo
- * the deletion. */
-static int64_t count_staged(const struct operate_env *env,
-                            const struct saga_step_subject *subject)
+int64_t saga_delete_count_staged(const struct operate_env *env,
+                                 const struct saga_step_subject *subject)
 {
     const struct db_value params[] = {db_text_value(subject->saga_type),
                                       db_text_value(subject->saga_id)};
@@ -269,7 +266,5 @@ enum status saga_delete(const struct operate_env *env,
     status = delete_one(env, names, subject, force, arena, deletion, diag);
     if (status != STATUS_OK || env->selection.dry_run)
         db_rollback(env->db);
-    if (status == STATUS_OK)
-        deletion->outbox = count_staged(env, subject);
     return status;
 }

@@ -33,7 +33,6 @@ struct saga_deletion {
     struct uuid instance;
     bool completed;
     int64_t deadlines, steps;
-    int64_t outbox; /* unsent messages that remain; -1: unknown */
 };
 
 /**
@@ -46,5 +45,11 @@ enum status saga_delete(const struct operate_env *env,
                         const struct saga_step_subject *subject, bool force,
                         struct arena *arena, struct saga_deletion *deletion,
                         struct diag *diag) MUST_CHECK;
+
+/** Counts the saga's unsent outbox messages; -1 if that fails. It is separate
+ * from the deletion because it scans the outbox, which may have unreadable rows
+ * from other programs. */
+int64_t saga_delete_count_staged(const struct operate_env *env,
+                                 const struct saga_step_subject *subject);
 
 #endif

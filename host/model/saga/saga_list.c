@@ -105,8 +105,10 @@ enum status saga_list_read(struct db *db, const struct catalog *catalog,
          catalog = catalog_next(catalog)) {
         int64_t total = 0;
 
-        status = db_query_int64(db, catalog_sql(catalog, SQL_SAGAS_COUNT),
-                                params, FILTER_PARAMS, &total, &found, diag);
+        if (!filter->uncounted)
+            status = db_query_int64(db, catalog_sql(catalog, SQL_SAGAS_COUNT),
+                                    params, FILTER_PARAMS, &total, &found,
+                                    diag);
         list->total += total;
         if (status == STATUS_OK)
             status = db_rows_each(db, catalog_sql(catalog, SQL_SAGAS_LIST),

@@ -17,6 +17,7 @@ struct saga_filter {
     const char *outcome;    /* as in saga_listed; NULL: any */
     struct search search;   /* matches id and state; filters by start time */
     const char *after_type, *after_id; /* end of the previous page, or NULL */
+    bool uncounted;                    /* the list needs no total */
 };
 
 /** A saga in a list. Its texts live in the caller's arena. The state of

@@ -518,6 +518,21 @@ function Saga:advance(duration) end
 ---@return moontide.testing.Saga
 function Saga:advance_to_deadline(work) end
 
+--- As `moontide sagas cancel`. Raises an error if the pivot was sent.
+---@return moontide.testing.Saga
+function Saga:cancel() end
+
+--- As `moontide sagas retry`.
+---@param options? { fresh?: boolean, force?: boolean }
+---@return moontide.testing.Saga
+function Saga:retry(options) end
+
+--- As `moontide sagas confirm`.
+---@param step string
+---@param payload? table of the missing reply
+---@return moontide.testing.Saga
+function Saga:confirm(step, payload) end
+
 --- As host:run.
 ---@return moontide.testing.Saga
 function Saga:run() end
@@ -573,14 +588,23 @@ function Saga:now() end
 --- Closes the host, or unfreezes the clock of a host that was passed in.
 function Saga:close() end
 
+---@class moontide.testing.SagaOptions
+---@field id? string default: "S-1"
+---@field given? table[] earlier events, which are stored and processed first
+---@field host? moontide.testing.Host an open host to reuse
+---@field app? string
+---@field database? string
+---@field [string] any host settings
+
 --- Opens a test host that drives one saga.
 ---@param declaration moontide.Declaration
----@param options? { id?: string, host?: moontide.testing.Host, app?: string, database?: string, [string]: any }
+---@param options? moontide.testing.SagaOptions
 ---@return moontide.testing.Saga
 function testing.saga(declaration, options) end
 
 ---@class moontide.testing.WalkOptions
 ---@field start table the event that starts the saga
+---@field given? table[] earlier events of each run; the run without failures must then complete
 ---@field replies? table<string, table | fun(message: moontide.testing.Published): table> reply payloads by type
 ---@field receivers? table<string, fun(message: moontide.testing.Published, delivery: integer): table?, boolean?>
 ---@field check? fun(saga: moontide.testing.Saga, outcome: "completed" | "cancelled")

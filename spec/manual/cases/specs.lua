@@ -68,6 +68,17 @@ cases["sagas: Changing the state"] = function(case, code)
     assert.emitted(saga, "order.Paid", { payload = { cents = 1000 } })]], { order = code })
 end
 
+cases["testing-sagas: Earlier events"] = function(case, code)
+  passes(case, test(code), {
+    order = [[return moontide.saga "order" { id = moontide.by "order_id", starts = { "order.Placed" }, steps = {
+      { name = "stock", aggregate = "stock", command = "reserve", id = function() return "tea" end,
+        compensate = false } } }]],
+    stock = [[return moontide.aggregate "stock" {
+      apply = { Delivered = function(s, e) s.count = e.payload.count end, Reserved = function() end },
+      commands = { reserve = function(s) return s.count and moontide.event "Reserved" or moontide.reject "no" end } }]],
+  })
+end
+
 cases["testing-sagas: Associations"] = function(case, code)
   passes(case, test([[local saga = testing.saga(require "handlers.order")
     saga:start(moontide.event("order.Placed", { total = 10 }))

@@ -1,75 +1,25 @@
-/* Operations on sagas. */
-#include "app/ops/op_subject.h"
+#include "app/ops/operate/op_sagas.h"
+
 #include "app/ops/operate/op_deadlines.h"
-#include "app/ops/ops.h"
 #include "app/optional_tables.h"
 #include "model/saga/saga_association_store.h"
-#include "model/saga/saga_delete.h"
-#include "model/saga/saga_list.h"
 #include "model/saga/saga_revision.h"
+#include "model/saga/saga_step_operate.h"
 
 #include <inttypes.h>
 
 #define DEADLINES_SHOWN    1000
 #define ASSOCIATIONS_SHOWN 1000
-#define TRY_FOR_US         (10 * CLOCK_SECOND)
 
-#define TYPE OP_PARAM_REQUIRED("type", "the saga type")
-#define ID   OP_PARAM_REQUIRED("id", "the id of the saga")
-
-static const char *const states[] = {"active",  "completed",  "stuck",
-                                     "overdue", "unanswered", NULL};
-static const char *const outcomes[] = {"completed", "compensated", "cancelled",
-                                       NULL};
+const char *const op_sagas_states[] = {"active",  "completed",  "stuck",
+                                       "overdue", "unanswered", NULL};
+const char *const op_sagas_outcomes[] = {"completed", "compensated",
+                                         "cancelled", NULL};
 
 static const struct op_param list_params[] = {
-    {.name = "type", .argument = "TYPE", .doc = "only this saga type"},
-    {.name = "id", .no_option = true, .doc = "only sagas with this id"},
-    {.name = "state",
-     .argument = "S",
-     .choices = states,
-     .doc = "only this state; unanswered means stuck or overdue"},
-    {.name = "outcome",
-     .argument = "O",
-     .choices = outcomes,
-     .doc = "only sagas that ended this way"},
-    {.name = "association",
-     .argument = "NAME=VALUE",
-     .doc = "only the saga with this association; needs the type"},
-    OP_PARAMS_SEARCH("the id or state", "started"),
-    OP_PARAM_LIMIT,
-    OP_PARAM_CURSOR,
-    {.name = NULL},
-};
+    OP_SAGAS_FILTERS, OP_PARAM_LIMIT, OP_PARAM_CURSOR, {.name = NULL}};
 
-static const struct op_param saga_params[] = {TYPE, ID, {.name = NULL}};
-
-static const struct op_param retry_params[] = {
-    TYPE, ID, OP_PARAM_DRY_RUN, {.name = NULL}};
-
-static const struct op_param confirm_params[] = {
-    TYPE,
-    ID,
-    OP_PARAM_REQUIRED("step", "the step that awaits a reply"),
-    OP_PARAM_DRY_RUN,
-    {.name = NULL},
-};
-
-static const struct op_param delete_params[] = {
-    TYPE,
-    ID,
-    {.name = "force",
-     .type = OP_FLAG,
-     .doc = "delete a saga even if it is active"},
-    OP_PARAM_DRY_RUN,
-    {.name = NULL},
-};
-
-static struct saga_step_subject subject_of(const struct op_call *call)
-{
-    return (struct saga_step_subject){text_of(op_text(call, "type")),
-                                      text_of(op_text(call, "id"))};
-}
+static const struct op_param saga_params[] = {OP_SAGAS_ONE, {.name = NULL}};
 
 /* --- results -------------------------------------------------------------- */
 
@@ -156,49 +106,8 @@ static void shown_members(struct result *r, const void *value)
     result_integer(r, "total", shown->deadlines.total);
 }
 
-static void dry_run_member(struct result *r)
-{
-    if (result_if(r, r->context != NULL && op_flag(r->context, "dry_run")))
-        result_bool(r, "dry_run?", true);
-}
-
-static void request_members(struct result *r, const void *value)
-{
-    const struct saga_step_row *row = value;
-
-    result_text(r, "step", row->name);
-    result_integer(r, "round", row->round);
-    result_bool(r, "compensation", row->has_compensation_id);
-    dry_run_member(r);
-}
-
-struct deleted {
-    struct saga_step_subject subject;
-    struct saga_deletion counts;
-};
-
-static void deleted_members(struct result *r, const void *value)
-{
-    const struct deleted *deleted = value;
-    const struct saga_deletion *d = &deleted->counts;
-
-    result_text(r, "type", deleted->subject.saga_type);
-    result_text(r, "id", deleted->subject.saga_id);
-    result_string(r, "state", d->completed ? "completed" : "active");
-    result_id(r, "instance", &d->instance);
-    result_integer(r, "deadlines", d->deadlines);
-    result_integer(r, "steps", d->steps);
-    if (result_member(r, "outbox|null", "integer", d->outbox < 0))
-        buffer_printf(r->out, "%" PRId64, d->outbox);
-    dry_run_member(r);
-}
-
 static const struct result_type shown_type = RESULT(NULL, struct shown,
                                                     shown_members);
-static const struct result_type request_type = RESULT(
-    "SagaRequest", struct saga_step_row, request_members);
-static const struct result_type deleted_type = RESULT(NULL, struct deleted,
-                                                      deleted_members);
 
 /* --- operations ----------------------------------------------------------- */
 
@@ -232,10 +141,10 @@ static enum status filter_by_association(struct op_call *call,
         &call->arena, &filter->saga_id, diag);
 }
 
-static enum status read_sagas(struct op_call *call, struct op_page *page,
-                              struct diag *diag)
+enum status op_sagas_filter(struct op_call *call, struct saga_filter *filter,
+                            struct diag *diag)
 {
-    struct saga_filter filter = {
+    *filter = (struct saga_filter){
         .type = op_text(call, "type"),
         .saga_id = op_text(call, "id"),
         .active = asks_for(call, "active"),
@@ -244,12 +153,19 @@ static enum status read_sagas(struct op_call *call, struct op_page *page,
         .overdue = asks_for(call, "overdue") || asks_for(call, "unanswered"),
         .outcome = op_text(call, "outcome"),
         .search = op_search_of(call),
-        .after_type = page->after[0],
-        .after_id = page->after[1],
     };
-    struct saga_list list = {.count = 0};
-    enum status status = filter_by_association(call, &filter, diag);
+    return filter_by_association(call, filter, diag);
+}
 
+static enum status read_sagas(struct op_call *call, struct op_page *page,
+                              struct diag *diag)
+{
+    struct saga_filter filter;
+    struct saga_list list = {.count = 0};
+    enum status status = op_sagas_filter(call, &filter, diag);
+
+    filter.after_type = page->after[0];
+    filter.after_id = page->after[1];
     if (status == STATUS_OK)
         status = saga_list_read(call->env.db, call->env.catalog, &filter,
                                 page->limit, &call->arena, &list, diag);
@@ -267,20 +183,30 @@ static void position_of(struct op_call *call, const void *row,
     parts[1] = saga->instance.saga_id.data;
 }
 
-static const struct op_subject sagas = {
+static const char *id_of(struct op_call *call, const void *row)
+{
+    const struct saga_listed *saga = row;
+
+    return op_cursor_from_id(call, &saga->instance.id);
+}
+
+const struct op_subject op_sagas_subject = {
     .member = "sagas",
     .row = &saga_type,
     .total = OP_TOTAL_ALWAYS,
     .read = read_sagas,
     .order = "ss",
     .position = position_of,
+    .id = id_of,
+    .which = "sagas: a type and an id, a filter such as --state, or --all",
 };
-static const struct result_type page_type = OP_PAGE(NULL, sagas);
+static const struct result_type page_type = OP_PAGE(NULL, op_sagas_subject);
 
 static enum status run_show(struct op_call *call, struct diag *diag)
 {
     const struct operate_env *env = &call->env;
-    const struct saga_step_subject subject = subject_of(call);
+    const struct saga_step_subject subject = {text_of(op_text(call, "type")),
+                                              text_of(op_text(call, "id"))};
     const struct deadline_filter filter = {.type = subject.saga_type.data,
                                            .saga_id = subject.saga_id.data};
     struct shown *shown = op_data(call, sizeof(*shown));
@@ -329,58 +255,6 @@ static enum status run_show(struct op_call *call, struct diag *diag)
     return status;
 }
 
-/* Only sagas.confirm has a step. */
-static enum status step_once(struct op_call *call, struct diag *diag)
-{
-    const struct saga_step_subject subject = subject_of(call);
-    const char *step = op_text(call, "step");
-    const struct saga_step_request request = {
-        .order = step != NULL ? SAGA_STEP_CONFIRM : SAGA_STEP_RETRY,
-        .step = text_of(step)};
-
-    return saga_step_operate(&call->env, &subject, &request, &call->arena,
-                             op_data(call, sizeof(struct saga_step_receipt)),
-                             diag);
-}
-
-static enum status delete_once(struct op_call *call, struct diag *diag)
-{
-    struct deleted *deleted = op_data(call, sizeof(*deleted));
-    enum status status;
-
-    deleted->subject = subject_of(call);
-    status = saga_delete(&call->env, call->env.names, &deleted->subject,
-                         op_flag(call, "force"), &call->arena, &deleted->counts,
-                         diag);
-    call->missing = status == STATUS_FAILED;
-    return status;
-}
-
-/* A running host can deadlock with these transactions. They are not repeated
- * after a lost connection, because they may have committed. */
-static enum status repeat(enum status (*once)(struct op_call *, struct diag *),
-                          struct op_call *call, struct diag *diag)
-{
-    const int64_t end = clock_monotonic() + TRY_FOR_US;
-    enum status status;
-
-    do
-        status = once(call, diag);
-    while (status == STATUS_CONFLICT && !db_is_lock_timeout(diag) &&
-           clock_monotonic() < end);
-    return status;
-}
-
-static enum status run_step(struct op_call *call, struct diag *diag)
-{
-    return repeat(step_once, call, diag);
-}
-
-static enum status run_delete(struct op_call *call, struct diag *diag)
-{
-    return repeat(delete_once, call, diag);
-}
-
 const struct op op_sagas[] = {
     {.name = "sagas.list",
      .doc = "List sagas",
@@ -388,33 +262,12 @@ const struct op op_sagas[] = {
      .check = op_search_check,
      .run = op_list,
      .result = &page_type,
-     .subject = &sagas},
+     .subject = &op_sagas_subject},
     {.name = "sagas.show",
      .doc = "Show a saga with its state, steps and deadlines",
      .path = "/v1/sagas/{type}/{id}",
      .params = saga_params,
      .run = run_show,
      .result = &shown_type},
-    {.name = "sagas.retry",
-     .doc = "Resend the pending command or compensation",
-     .path = "/v1/sagas/{type}/{id}/retry",
-     .params = retry_params,
-     .needs = OP_WRITES | OP_DECLARATIONS,
-     .run = run_step,
-     .result = &request_type},
-    {.name = "sagas.confirm",
-     .doc = "Mark the pending command or compensation as done",
-     .path = "/v1/sagas/{type}/{id}/confirm",
-     .params = confirm_params,
-     .needs = OP_WRITES | OP_DECLARATIONS,
-     .run = run_step,
-     .result = &request_type},
-    {.name = "sagas.delete",
-     .doc = "Delete a saga with its steps and deadlines",
-     .path = "/v1/sagas/{type}/{id}/delete",
-     .params = delete_params,
-     .needs = OP_WRITES | OP_DECLARATIONS,
-     .run = run_delete,
-     .result = &deleted_type},
     {.name = NULL},
 };
