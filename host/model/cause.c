@@ -1,5 +1,6 @@
 #include "model/cause.h"
 
+#define WIDE_AT  6
 #define TAIL_AT  9
 #define CHECK_AT 13
 
@@ -60,6 +61,24 @@ bool cause_of_mark(const struct uuid *row, const struct uuid *context,
     if (!cause_is_marked(row, context))
         return false;
     *id = uuid_v5(installation, uuid_bytes(&digest));
+    return true;
+}
+
+struct uuid cause_widen(struct uuid row, const struct uuid *cause)
+{
+    row = with_tail(row, cause, WIDE_AT);
+    row.bytes[WIDE_AT] = (uint8_t)((row.bytes[WIDE_AT] & 0x0f) | 0x80);
+    return row;
+}
+
+bool cause_of_wide(const struct uuid *row, const struct uuid *context,
+                   struct uuid *id)
+{
+    const struct uuid bits = with_tail((struct uuid){{0}}, row, WIDE_AT);
+
+    if (row->bytes[WIDE_AT] >> 4 != 8)
+        return false;
+    *id = uuid_v5(context, uuid_bytes(&bits));
     return true;
 }
 

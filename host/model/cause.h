@@ -3,8 +3,9 @@
  * failover, the same cause makes the row again, with another id. The ids that
  * receivers see must stay the same, so they derive from the cause.
  *
- * A row's id remains an increasing UUIDv7. Its last 56 bits, which would be
- * random, are either a stamp or a mark. Stored rows depend on these forms.
+ * A row's id begins as a UUIDv7, and keeps its time. Its last 56 bits, which
+ * would be random, are usually a stamp or a mark. Stored rows depend on these
+ * forms.
  */
 #ifndef HOST_MODEL_CAUSE_H
 #define HOST_MODEL_CAUSE_H
@@ -28,6 +29,13 @@ bool cause_is_marked(const struct uuid *row, const struct uuid *context);
  * context and the bits. */
 bool cause_of_mark(const struct uuid *row, const struct uuid *context,
                    const struct uuid *installation, struct uuid *id);
+
+/** Replaces everything but the time with 74 bits of `cause`. The result has
+ * version 8, so it needs no check. */
+struct uuid cause_widen(struct uuid row, const struct uuid *cause);
+/** If the row has that form, sets *id from the context and those bits. */
+bool cause_of_wide(const struct uuid *row, const struct uuid *context,
+                   struct uuid *id);
 
 /** The last 56 bits for the id of event `number` of a cause: 48 from the cause,
  * and a check. Writers choose the ids of other events, whose bits may not be

@@ -22,7 +22,7 @@ local FIELDS = {
   { "saga", "type" }, "id", "state", { "started at", "begun_at" }, "completed at", "outcome",
   each("deadline", function(d) return ("%s, due at %s, %s"):format(d.name, d.due_at, d.status) end),
   each("association", function(a) return a.name .. "=" .. a.value .. (a.released and ", released" or "") end),
-  "data", "revision", "instance", "version",
+  "data", "revision", "instance", "id_namespace", "version",
 }
 
 ---@type moontide.print.Item[]

@@ -1,6 +1,7 @@
 #include "app/status/status_saga.h"
 
 #include "app/deploy/facts/removed_steps.h"
+#include "app/deploy/facts/step_order.h"
 #include "app/deploy/plan/undeclared.h"
 #include "app/status/status_word.h"
 #include "model/saga/saga_restart.h"
@@ -34,6 +35,29 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
+static enum status find_skipping(struct application *app,
+                                 const struct declaration *d,
+                                 struct status_report *report,
+                                 struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    struct state_table state;
+    const char *order = NULL;
+    enum status status = state_table_open(&state, app->db, app->catalog,
+                                          &app->settings->names, diag);
+
+    if (status == STATUS_OK)
+        status = manifest_read_entry(&state, d->name, SAGA_MOVED_KEY, &arena,
+                                     &order, diag);
+    if (status == STATUS_OK)
+        status = step_order_check(app, d, order, diag);
+    arena_free(&arena);
+    if (status != STATUS_REFUSED)
+        return status;
+    status_word_say(report, true, "%s", diag->message);
+    return STATUS_OK;
+}
+
 /* Uses this process's declarations; a running host may have loaded others. */
 static enum status find_undeclared(struct application *app,
                                    const struct status_request *request,
@@ -59,6 +83,8 @@ static enum status find_undeclared(struct application *app,
             status_word_say(report, true, "saga '%s': %s", d->name,
                             steps.suspended.data);
         saga_declared_free(&steps);
+        if (status == STATUS_OK && d->nsteps > 1)
+            status = find_skipping(app, d, report, diag);
     }
     return status;
 }

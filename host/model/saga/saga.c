@@ -5,6 +5,7 @@
 #include "model/handler_unit.h"
 #include "model/manifest_kind.h"
 #include "model/saga/saga_association_store.h"
+#include "model/saga/saga_correlation.h"
 #include "model/saga/saga_declared.h"
 #include "model/saga/saga_flow.h"
 #include "model/saga/saga_request.h"
@@ -38,7 +39,10 @@ static enum status check_steps(struct saga_batch *b, struct db *db,
                           steps.missing.data);
     b->has_suspended = steps.suspended.len > 0;
     saga_declared_free(&steps);
-    return status;
+    if (status == STATUS_OK && d->nsteps > 1)
+        status = saga_batch_open_state(b, diag);
+    return status == STATUS_OK ? saga_moved_read(&b->moved, &b->state, d, diag)
+                               : status;
 }
 
 static enum status saga_fits(void *self, struct db *db, struct diag *diag)
@@ -99,6 +103,8 @@ static enum status saga_begin(void *self, struct db *db,
     status = saga_association_load(&s->batch, db, units, count, diag);
     if (status == STATUS_OK)
         status = saga_batch_load(&s->batch, db, diag);
+    if (status == STATUS_OK)
+        status = saga_correlation_load(&s->batch, db, units, count, diag);
     if (status == STATUS_OK)
         status = load_suspended(&s->batch, units, count, diag);
     if (status != STATUS_OK)
@@ -191,7 +197,7 @@ static enum status work_event(void *arg, struct saga_batch *batch, size_t slot,
         handler->code, &call, &batch->arena, &parts, &count, failure);
 
     if (status == STATUS_OK && count > 0 &&
-        !saga_request_admit(batch, slot, unit))
+        !saga_request_admit(batch, slot, unit, &call))
         return STATUS_OK;
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         struct handler_saga saga = {

@@ -46,6 +46,7 @@ void saga_batch_free(struct saga_batch *b)
     mem_free(b->slots);
     arena_free(&b->arena);
     buffer_free(&b->json);
+    saga_moved_free(&b->moved);
 }
 
 /* --- the sagas of a transaction --------------------------------------------
@@ -185,22 +186,6 @@ const struct declaration *saga_batch_declaration(const struct saga_batch *b,
     return d;
 }
 
-struct uuid saga_batch_lineage(const struct saga_slot *s)
-{
-    return uuid_v5(&(struct uuid){{0}}, s->row.saga_id);
-}
-
-struct uuid saga_batch_id_space(const struct saga_batch *b,
-                                const struct saga_slot *s)
-{
-    const struct uuid context = saga_batch_lineage(s);
-    struct uuid space = s->row.id;
-
-    (void)cause_of_mark(&s->row.id, &context,
-                        &b->options.effects.typed.installation->id, &space);
-    return space;
-}
-
 struct uuid saga_batch_deadline_id(struct saga_batch *b, struct text name)
 {
     const struct uuid cause = effects_next_id(
@@ -213,12 +198,15 @@ struct uuid saga_batch_deadline_id(struct saga_batch *b, struct text name)
 void saga_batch_begin_instance(struct saga_batch *b, size_t slot)
 {
     struct saga_slot *s = &b->slots[slot];
-    const struct uuid context = saga_batch_lineage(s);
+    const struct uuid context = saga_instance_lineage(&s->row);
     const struct uuid cause = effects_next_id(
         b->effects, &(struct effect_series){.kind = "saga"});
+    const struct uuid id = uuid_v7(b->options.ids, clock_now(b->options.clock));
 
-    s->row.id = cause_mark(uuid_v7(b->options.ids, clock_now(b->options.clock)),
-                           &context, cause_bits(&cause));
+    /* The 32 bits of a mark repeat among the many instances of one saga id. A
+     * first instance keeps them, so that 0.5.0 derives the same ids. */
+    s->row.id = s->restarts > 0 ? cause_widen(id, &cause)
+                                : cause_mark(id, &context, cause_bits(&cause));
     s->row.version = saga_instance_version(&s->row.id);
     s->revision = b->options.declaration->state_revision;
     s->present = true;

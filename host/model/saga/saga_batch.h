@@ -19,6 +19,7 @@
 #include "model/saga/saga_association.h"
 #include "model/saga/saga_deadline.h"
 #include "model/saga/saga_instance.h"
+#include "model/saga/saga_moved.h"
 #include "model/saga/saga_step_store.h"
 #include "model/sql/sql_unit.h"
 #include "store/schema/state_table.h"
@@ -49,6 +50,7 @@ struct saga_slot {
     bool held;                   /* the script's slot holds `state` */
     bool dirty;                  /* the row has to be written */
     struct saga_steps *steps;    /* set for a present orchestrated saga */
+    struct text chain;           /* see model/saga/saga_correlation.h */
     int restarts;                /* instances that this batch has replaced */
     struct saga_instance former; /* the first of them, if it is `stored` */
     int64_t ignored, ignored_at; /* start events, and the last one's position */
@@ -64,7 +66,8 @@ struct saga_batch {
     struct handler_sql *sql;
     struct state_table state; /* see saga_batch_open_state */
     bool has_suspended;       /* some sagas await a suspended step */
-    bool revised;             /* states may have a revision above 0 */
+    struct saga_moved moved;
+    bool revised; /* states may have a revision above 0 */
 
     /* the current transaction */
     struct arena arena;
@@ -144,11 +147,6 @@ enum status saga_batch_finish(struct saga_batch *batch, struct db *db,
 const char *saga_batch_where(const struct saga_batch *batch, int64_t tag);
 void saga_batch_end(struct saga_batch *batch);
 
-/** An id that all instances with this saga id share. */
-struct uuid saga_batch_lineage(const struct saga_slot *slot);
-/** The namespace of the ids of an instance's commands; see model/cause.h. */
-struct uuid saga_batch_id_space(const struct saga_batch *batch,
-                                const struct saga_slot *slot);
 /** The row id for a deadline that the running unit sets. */
 struct uuid saga_batch_deadline_id(struct saga_batch *batch, struct text name);
 

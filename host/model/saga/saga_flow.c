@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/json_member.h"
+#include "model/saga/saga_correlation.h"
 #include "model/saga/saga_local.h"
 #include "model/saga/saga_note.h"
 #include "sql_statements.h"
@@ -23,7 +24,8 @@ struct flow {
     bool of_deadline;
     struct saga_steps *steps;
     struct saga_steps_turn turn;
-    size_t sent; /* number of turn.sends already sent */
+    size_t awaited; /* the step at which the unit began */
+    size_t sent;    /* number of turn.sends already sent */
 };
 
 static struct saga_slot *slot_of(const struct flow *f)
@@ -49,14 +51,15 @@ static struct saga_steps *make_steps(struct saga_batch *b,
         .nrules = d->nsteps,
         .retry = d->policy.retry,
         .instance = slot->row.id,
-        .space = saga_batch_id_space(b, slot),
+        .space = saga_instance_id_space(
+            &slot->row, &b->options.effects.typed.installation->id),
         .has_suspended = b->has_suspended,
         .arena = &b->arena,
     };
     if (d->restarts) {
         struct uuid *lineage = arena_alloc(&b->arena, sizeof(*lineage));
 
-        *lineage = saga_batch_lineage(slot);
+        *lineage = saga_instance_lineage(&slot->row);
         steps->lineage = lineage;
     }
     return steps;
@@ -68,7 +71,11 @@ static void begin(struct flow *f)
     const struct saga_slot *slot = slot_of(f);
     struct saga_batch *b = f->batch;
     const struct saga_steps *before = slot->steps;
+    const struct saga_step_row *row = before != NULL
+                                          ? saga_steps_awaited(before)
+                                          : NULL;
 
+    f->awaited = row != NULL ? row->step : SAGA_STEP_GONE;
     f->steps = make_steps(b, slot);
     f->steps->ended = slot->completed;
     f->steps->now = clock_now(b->options.clock);
@@ -96,7 +103,7 @@ enum status saga_flow_load(struct saga_batch *b, struct db *db,
             continue;
         slot->steps = make_steps(b, slot);
         owners[count++] = (struct saga_step_owner){slot->row.saga_id,
-                                                   slot->steps};
+                                                   slot->steps, &slot->chain};
     }
     return saga_step_store_load(&b->steps, db, owners, count, &b->arena, diag);
 }
@@ -182,7 +189,7 @@ enum status saga_flow_save(struct saga_batch *b, struct db *db, int64_t tag,
             log_step(b, slot, a);
         if (slot->dirty && slot->steps != NULL)
             owners[count++] = (struct saga_step_owner){slot->row.saga_id,
-                                                       slot->steps};
+                                                       slot->steps, NULL};
     }
     return saga_step_store_save(&b->steps, db, owners, count, b->options.ids,
                                 clock_now(b->options.clock), tag, &b->arena,
@@ -194,6 +201,9 @@ enum status saga_flow_save(struct saga_batch *b, struct db *db, int64_t tag,
 static enum status call_script(struct flow *f, struct handler_saga *saga,
                                struct failure *failure, struct diag *diag)
 {
+    if (saga_moved_admit(&f->batch->moved, f->steps, f->awaited, failure) !=
+        STATUS_OK)
+        return STATUS_FAILED;
     saga->part = f->part;
     saga->of_deadline = f->of_deadline;
     saga->steps = f->steps;
@@ -353,6 +363,7 @@ static enum status set_deadline(struct flow *f, bool relative, int64_t at_us,
     };
 
     row->changed = true;
+    slot_of(f)->chain = set.metadata;
     return saga_deadlines_set(f->batch->deadlines, &of, &set, &row->deadline_at,
                               diag);
 }
@@ -383,6 +394,9 @@ static enum status end(struct flow *f, struct failure *failure,
 
     if (f->turn.end == SAGA_STEPS_GOES_ON)
         return STATUS_OK;
+    if (saga_moved_admit(&f->batch->moved, f->steps, f->awaited, failure) !=
+        STATUS_OK)
+        return STATUS_FAILED;
     if (declaration_of(f)->reports_end)
         status = call_script(f, &saga, failure, diag);
     slot_of(f)->completed = true;
@@ -439,6 +453,9 @@ static void take_reply(struct flow *f, struct text type)
         f->turn.ignored = SAGA_STEPS_UNKNOWN_ID;
     else
         saga_steps_reply(f->steps, &reply, &f->turn);
+    if (f->turn.taken)
+        f->call->message = saga_correlation_inherit(f->call->message,
+                                                    slot_of(f)->chain, arena);
     if (!f->turn.taken && f->turn.ignored != NULL)
         saga_note_ignored(f->batch, f->call, type, f->turn.ignored);
 }

@@ -1,5 +1,6 @@
 #include "model/saga/saga_instance.h"
 
+#include "model/cause.h"
 #include "sql_statements.h"
 
 enum { INSERT_COLUMNS = 6, UPDATE_COLUMNS = 4, COMPLETE_COLUMNS = 5 };
@@ -92,6 +93,22 @@ enum status saga_instances_load(const struct saga_instances *instances,
 
 /* The top bits are cleared, so that incrementing the version cannot
  * overflow. */
+struct uuid saga_instance_lineage(const struct saga_instance *instance)
+{
+    return uuid_v5(&(struct uuid){{0}}, instance->saga_id);
+}
+
+struct uuid saga_instance_id_space(const struct saga_instance *instance,
+                                   const struct uuid *installation)
+{
+    const struct uuid context = saga_instance_lineage(instance);
+    struct uuid space = instance->id;
+
+    if (!cause_of_wide(&instance->id, &context, &space))
+        (void)cause_of_mark(&instance->id, &context, installation, &space);
+    return space;
+}
+
 int64_t saga_instance_version(const struct uuid *id)
 {
     uint64_t version = 0;

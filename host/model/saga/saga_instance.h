@@ -48,6 +48,12 @@ enum status saga_instances_load(const struct saga_instances *instances,
                                 size_t count, struct arena *arena,
                                 struct diag *diag) MUST_CHECK;
 
+/** An id that all instances with this saga id share. */
+struct uuid saga_instance_lineage(const struct saga_instance *instance);
+/** The namespace of the ids of an instance's commands; see model/cause.h. */
+struct uuid saga_instance_id_space(const struct saga_instance *instance,
+                                   const struct uuid *installation);
+
 /** The first version of a new instance: the random part of its id. */
 int64_t saga_instance_version(const struct uuid *id);
 

@@ -2,7 +2,7 @@
 
 #include "base/json_member.h"
 #include "engine/rows/deadline.h"
-#include "model/saga/saga_batch.h"
+#include "model/saga/saga_correlation.h"
 
 #define SEAL_AT    10 /* the digest replaces the last bytes of the id */
 #define SUFFIX_LEN (1 + UUID_TEXT_LEN)
@@ -10,6 +10,7 @@
 struct saga_request {
     struct text deadline; /* TEXT_NONE: the request is not pending */
     struct uuid instance;
+    struct text chain;
 };
 
 static struct uuid seal(struct text type, struct text saga_id, struct uuid id)
@@ -128,7 +129,9 @@ static enum status on_deadline(void *arg, size_t index, struct db_rows *row,
 
     (void)diag;
     batch->requests[loading->first + index] = (struct saga_request){
-        arena_copy(&batch->arena, db_get_text(row, 0)), db_get_uuid(row, 1)};
+        arena_copy(&batch->arena, db_get_text(row, 0)), db_get_uuid(row, 1),
+        db_is_null(row, 2) ? TEXT_NONE
+                           : arena_copy(&batch->arena, db_get_text(row, 2))};
     return STATUS_OK;
 }
 
@@ -139,9 +142,10 @@ enum status saga_request_load(struct saga_batch *batch, struct db *db,
     static const struct db_column columns[] = {
         {"id", DB_UUID, DB_KEY},
         {"name", DB_TEXT, DB_SET},
-        {"instance_id", DB_UUID, DB_SET}};
+        {"instance_id", DB_UUID, DB_SET},
+        {"metadata_json", DB_TEXT, DB_SET}};
     const struct db_table table = {
-        batch->options.names->table[TABLE_SAGA_DEADLINES], columns, 3, DB_HOST};
+        batch->options.names->table[TABLE_SAGA_DEADLINES], columns, 4, DB_HOST};
     struct text *ids = NULL;
     size_t nids = 0;
     struct loading loading = {batch, batch->request_ids.count};
@@ -170,7 +174,7 @@ enum status saga_request_load(struct saga_batch *batch, struct db *db,
 }
 
 bool saga_request_admit(struct saga_batch *batch, size_t slot,
-                        const struct unit *unit)
+                        const struct unit *unit, struct handler_call *call)
 {
     const struct saga_slot *s = &batch->slots[slot];
     const struct saga_deadline_of of = {s->row.saga_id, s->row.id,
@@ -190,6 +194,8 @@ bool saga_request_admit(struct saga_batch *batch, size_t slot,
         saga_deadlines_changed(batch->deadlines, of.saga_id, request->deadline))
         return request_of(batch, unit, of.saga_id).data == NULL;
     saga_deadlines_cancel(batch->deadlines, &of, request->deadline);
+    call->message = saga_correlation_inherit(call->message, request->chain,
+                                             &batch->arena);
     return true;
 }
 

@@ -32,10 +32,11 @@ enum status saga_request_load(struct saga_batch *batch, struct db *db,
                               const struct unit *units, size_t count,
                               struct diag *diag) MUST_CHECK;
 
-/** Ends the request that the unit replies to, if any. Returns false if the unit
- * is a late or repeated reply, which must be ignored. */
+/** Ends the request that the unit replies to, if any, and gives the call its
+ * correlation id. Returns false if the unit is a late or repeated reply, which
+ * must be ignored. */
 bool saga_request_admit(struct saga_batch *batch, size_t slot,
-                        const struct unit *unit);
+                        const struct unit *unit, struct handler_call *call);
 
 /** The name of a deadline's handler. */
 struct text saga_request_handler(const struct deadline *deadline);

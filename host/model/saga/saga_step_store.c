@@ -158,6 +158,8 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     };
     if (r->has_compensation_id)
         r->compensation_id = db_get_uuid(row, 6);
+    if (owner->chain != NULL && r->deadline_at != 0)
+        *owner->chain = text_or_none(load, row, 16);
     r->step = find_step(steps, r->name);
     known = saga_step_state_parse(state, &r->state);
     return check_row(load, owner, r, state, known, diag);
@@ -189,7 +191,7 @@ enum status saga_step_store_read(struct db *db, const struct catalog *catalog,
                                  struct text saga_type, struct text saga_id,
                                  struct saga_steps *steps, struct diag *diag)
 {
-    const struct saga_step_owner owner = {saga_id, steps};
+    const struct saga_step_owner owner = {saga_id, steps, NULL};
     struct load load = {saga_type, &owner, steps->arena};
     const struct db_value params[] = {db_text_value(saga_type),
                                       db_text_value(saga_id)};

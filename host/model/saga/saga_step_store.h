@@ -21,6 +21,8 @@ struct saga_step_store {
 struct saga_step_owner {
     struct text saga_id;
     struct saga_steps *steps;
+    struct text
+        *chain; /* a load sets it to the metadata of the step deadline */
 };
 
 /** All arguments are borrowed and must outlive `store`. */

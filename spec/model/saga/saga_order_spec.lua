@@ -88,6 +88,53 @@ dialect.each(function(database)
       assert.equal(1, #rig.host:emitted "order.Cancelled")
     end)
 
+    local function skipping()
+      return table.concat(rig.host:call("status").problems):match "1 active saga, for example 'O%-1', would skip"
+    end
+
+    it("waits instead of skipping a moved step, until the order is restored", function()
+      start("stock", "payment")
+      tell "order.Placed"
+      rig:script(order("payment", "stock"))
+      assert.equal(3, rig.app:moontide("plan").code)
+      rig:reopen()
+      rig:append("O-1", "stock.Reserved", { order = "O-1" })
+      rig:run()
+      rig.host:advance "1h"
+      for _, type in ipairs { "order.Placed", "payment.Authorized", "stock.Reserved" } do
+        rig:append("O-2", type, { order = "O-2" })
+      end
+      rig:run()
+      assert.equal("payment.Authorize stock.Reserve stock.Reserve", sent())
+      assert.equal(1, #rig.host:emitted "order.Completed")
+      assert.truthy(skipping())
+      declare("stock", "payment")
+      rig.host:advance "2h"
+      rig:run()
+      tell "payment.Authorized"
+      assert.equal(2, #rig.host:emitted "order.Completed")
+      assert.is_nil(skipping())
+    end)
+
+    it("does not skip a moved step when an operator confirms, but can still fail", function()
+      start("stock", "payment")
+      tell "order.Placed"
+      declare("payment", "stock")
+      rig.host:call("sagas.confirm", { type = "order", id = "O-1", step = "stock" })
+      rig:run()
+      assert.same({ "stock 1 SENT" }, steps())
+      tell "stock.Unavailable"
+      assert.same({ "stock 1 FAILED" }, steps())
+    end)
+
+    it("finds a moved step in the manifest of 0.5.0", function()
+      start("stock", "payment")
+      tell "order.Placed"
+      rig:query "DELETE FROM MOONTIDE_STATE WHERE state_key = 'step-order'"
+      declare("payment", "stock")
+      assert.truthy(skipping())
+    end)
+
     it("handles a late success once, although the earlier steps are no longer declared", function()
       start("payment", "stock")
       tell("order.Placed", "payment.Authorized")

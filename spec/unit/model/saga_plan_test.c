@@ -166,7 +166,8 @@ static void store_sagas(struct world *w)
     for (int i = 0; i < SAGAS; i++) {
         fill_saga(w, i);
         rows[i] = &w->sagas[i];
-        owners[i] = (struct saga_step_owner){w->saga_ids[i], &w->steps[i]};
+        owners[i] = (struct saga_step_owner){w->saga_ids[i], &w->steps[i],
+                                             NULL};
     }
     saga_instances_init(&instances, TYPE, &w->names, w->catalog);
     saga_step_store_init(&store, TYPE, &w->names, w->catalog);

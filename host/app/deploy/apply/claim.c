@@ -9,6 +9,7 @@
 #include "app/deploy/facts/removed_deadlines.h"
 #include "app/deploy/facts/removed_steps.h"
 #include "app/deploy/facts/runners.h"
+#include "app/deploy/facts/step_order.h"
 #include "app/deploy/facts/type_change.h"
 #include "app/rebuild/side_by_side.h"
 #include "engine/rows/checkpoint.h"
@@ -273,6 +274,18 @@ static enum status suspend_deadlines(struct claims *all,
     return manifest_put(&all->state, &all->manifest, &entry, diag);
 }
 
+static enum status record_steps(struct claims *all, const struct claim *claim,
+                                struct diag *diag)
+{
+    const struct state_row order = step_order_entry(
+        &all->manifest, claim->declaration, &all->arena);
+    enum status status = step_suspension_apply(all, claim, diag);
+
+    return status == STATUS_OK
+               ? manifest_put(&all->state, &all->manifest, &order, diag)
+               : status;
+}
+
 static enum status record_claim(struct claims *all, const struct claim *claim,
                                 struct diag *diag)
 {
@@ -294,7 +307,7 @@ static enum status record_claim(struct claims *all, const struct claim *claim,
     if (status == STATUS_OK)
         status = archived_reads_note(&all->state, d, diag);
     if (status == STATUS_OK && !claim->uneven && d->nsteps > 0)
-        status = step_suspension_apply(all, claim, diag);
+        status = record_steps(all, claim, diag);
     if (status == STATUS_OK && !claim->uneven && d->kind == DECLARATION_SAGA)
         status = suspend_deadlines(all, claim, diag);
     if (status != STATUS_OK || claim->uneven)

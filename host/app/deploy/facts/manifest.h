@@ -7,6 +7,7 @@
 #ifndef HOST_APP_DEPLOY_FACTS_MANIFEST_H
 #define HOST_APP_DEPLOY_FACTS_MANIFEST_H
 
+#include "model/manifest_list.h"
 #include "script/script.h"
 #include "store/schema/state_table.h"
 
@@ -74,14 +75,6 @@ enum status manifest_read_entry(const struct state_table *state,
 /** The value of MANIFEST_DESTINATION. */
 void manifest_destination(const struct publisher *publisher,
                           char out[DIGEST_LEN + 1]);
-
-/** Appends the names as a JSON array. */
-void manifest_list_write(const struct text *names, size_t count,
-                         struct buffer *json);
-
-/** Reads such an array into `arena`. Any other text gives no names. */
-const struct text *manifest_list_read(const char *json, struct arena *arena,
-                                      size_t *count);
 
 /** Writes one entry unless `stored` has it, in the caller's transaction. Does
  * nothing unless the table is writable. */

@@ -4,6 +4,7 @@
 #include "app/deploy/facts/formats.h"
 #include "app/deploy/facts/removed_deadlines.h"
 #include "app/deploy/facts/removed_steps.h"
+#include "app/deploy/facts/step_order.h"
 #include "app/deploy/plan/undeclared.h"
 #include "model/saga/saga_association_store.h"
 #include "model/saga/saga_table.h"
@@ -27,6 +28,20 @@ static enum status check_steps(const struct saga_names *s, struct diag *diag)
                  steps.suspended.data);
     saga_declared_free(&steps);
     return status;
+}
+
+/* `status` reports these sagas as a problem of their own. */
+static enum status check_order(const struct saga_names *s, struct diag *diag)
+{
+    struct plan *plan = s->plan;
+    const struct state_row order = step_order_entry(&plan->previous, s->stored,
+                                                    &plan->arena);
+
+    if (plan->for_status)
+        return STATUS_OK;
+    return plan_take(plan, CHANGE_STRANDED, s->name,
+                     step_order_check(plan->app, s->stored, order.value, diag),
+                     diag);
 }
 
 static bool accepts(const struct saga_names *s, const struct text *replies,
@@ -283,6 +298,8 @@ enum status saga_names_inspect(const struct saga_names *saga, struct diag *diag)
 {
     enum status status = check_steps(saga, diag);
 
+    if (status == STATUS_OK)
+        status = check_order(saga, diag);
     if (status == STATUS_OK)
         status = check_replies(saga, diag);
     if (status == STATUS_OK)

@@ -95,6 +95,8 @@ static void shown_members(struct result *r, const void *value)
     const struct shown *shown = value;
 
     saga_members(r, &shown->saga);
+    if (result_if(r, shown->steps.nrows > 0))
+        result_id(r, "id_namespace?", &shown->steps.space);
     result_document(r, "data|null", shown->saga.instance.state);
     if (result_if(r, shown->saga.instance.revision > 0))
         result_integer(r, "revision?", shown->saga.instance.revision);
@@ -252,6 +254,8 @@ static enum status run_show(struct op_call *call, struct diag *diag)
         shown->saga = list.items[0];
     shown->saga.type = subject.saga_type;
     shown->saga.instance = saga;
+    shown->steps.space = saga_instance_id_space(
+        &saga, &call->context.app->installation.id);
     return status;
 }
 

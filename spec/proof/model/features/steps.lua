@@ -24,8 +24,9 @@ local function show() return host:call("sagas.show", { type = "order", id = orde
 ---@param event_type string
 ---@param command_id string?
 local function give(event_type, command_id)
+  local chain = command_id == nil and order.chain or kit.maybe(order.chain) -- a reply need not echo it
   kit.append(order.id, event_type, { order = order.id },
-    { metadata = { command_id = command_id, causation_id = kit.maybe(command_id), correlation_id = order.chain } })
+    { metadata = { command_id = command_id, causation_id = kit.maybe(command_id), correlation_id = chain } })
 end
 
 --- Returns the row of a step's round in the history, after setting these members.
@@ -55,6 +56,8 @@ local function expect(command, round, resend, state)
   kit.same("the messages", { command }, kit.collect(sent, "type"))
   local id, kind = order.ids[command .. round] or sent[1].id, command == "Void" and "compensation" or "command"
   kit.same("only a resend repeats an id", resend > 0, used[id] == true)
+  kit.same("the id before its mark",
+    moontide.uuid(("%s/%s/%d"):format(STEP[command], kind, round), show().id_namespace):sub(1, 21), id:sub(1, 21))
   order.ids[command .. round], used[id] = id, true
   kit.has(command, { id = id, key = order.id, payload = { order = order.id }, resend = resend,
     correlation_id = order.chain }, sent[1])
