@@ -3,7 +3,7 @@ local kit = require "kit"
 
 local SCRIPT = [[
 local steps = {}
-for name in ($order):gmatch "." do
+for name in ("$order"):gmatch "." do
   steps[#steps + 1] = { name = name, to = "out", command = name, timeout = "30d", succeeds = name .. ".Done",
     compensate = false }
 end
