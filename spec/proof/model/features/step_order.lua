@@ -38,7 +38,9 @@ local function check()
   end
   local sent = {}
   host:advance "1h"
-  for _, message in ipairs(host:relay()) do sent[message.key] = (sent[message.key] or "") .. message.type end
+  for _, message in ipairs(host:relay { failures = true }) do
+    sent[message.key] = (sent[message.key] or "") .. message.type
+  end
   kit.same("the commands after " .. table.concat(orders, " "), expected, sent)
 end
 
