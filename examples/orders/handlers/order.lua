@@ -36,13 +36,22 @@ return moontide.aggregate "shop.order" {
       }) }
     end },
 
+    -- A customer can only ask, because the saga knows whether the parcel can still be stopped.
+    cancel = { args = { reason = t.text { max = 255, optional = true } }, run = function(order, args)
+      if order.state == "cancelled" then return {} end
+      if order.state ~= "open" then return moontide.reject("the order is " .. order.state) end
+      if order.cancel_requested then return {} end
+      return { moontide.event("order.CancelRequested", { order_id = order.id, reason = args.reason }) }
+    end },
+
     -- Only the saga ends an order. Otherwise an HTTP client could complete an unpaid one.
     complete = { internal = true, run = ends("completed", "order.Completed") },
-    cancel = { internal = true, run = ends("cancelled", "order.Cancelled") },
+    abort = { internal = true, run = ends("cancelled", "order.Cancelled") },
   },
 
   apply = {
     ["order.Placed"] = function(order) order.state = "open" end,
+    ["order.CancelRequested"] = function(order) order.cancel_requested = true end,
     ["order.Completed"] = function(order) order.state = "completed" end,
     ["order.Cancelled"] = function(order) order.state = "cancelled" end,
   },

@@ -1,15 +1,20 @@
 -- Pays, reserves, ships and confirms an order; what was done is undone when the
 -- carrier does not take the parcel. From then on it only goes forward.
+-- A customer can cancel until the carrier is asked.
 local moontide = require "moontide"
 
 return moontide.saga "order-fulfilment" {
   id = moontide.by "order_id",
   starts = { "order.Placed" },
+  cancels = { "order.CancelRequested" },
 
   on = {
     -- What later messages need of an answer is remembered here.
     ["payment.Authorized"] = function(saga, event)
       saga.state.authorization = event.payload.authorization
+    end,
+    ["order.CancelRequested"] = function(saga, event)
+      saga.state.reason = event.payload.reason or "the customer cancelled it"
     end,
   },
 
@@ -36,11 +41,18 @@ return moontide.saga "order-fulfilment" {
       message = function(saga) return { order_id = saga.id, customer = saga.state.customer } end },
   },
 
+  on_cancel_refused = function(saga, event, ctx)
+    if event then -- an operator's cancellation has no event
+      ctx:publish("mail", "mail.RefuseCancellation", { order_id = saga.id, customer = saga.state.customer })
+    end
+  end,
+
   on_end = function(saga, outcome, ctx)
     if outcome == "Completed" then
       ctx:dispatch("shop.order", saga.id, "complete", {})
     else
-      ctx:dispatch("shop.order", saga.id, "cancel", { reason = "it could not be paid, reserved or shipped" })
+      local reason = saga.state.reason or "it could not be paid, reserved or shipped"
+      ctx:dispatch("shop.order", saga.id, "abort", { reason = reason })
     end
   end,
 }

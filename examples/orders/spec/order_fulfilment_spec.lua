@@ -90,6 +90,26 @@ describe("the fulfilment of an order", function()
       assert.equal("cancelled", order_state(saga))
     end)
 
+    it("refunds and does not ship an order that the customer cancels in time", function()
+      saga:reply("payment.Authorized", { authorization = "A-7" })
+      host:command("shop.order", "O-1", "cancel", {})
+      host:run()
+      saga:reply("stock.Released"):reply "payment.Voided"
+      assert.published(saga, "payments", "payment.Void", { payload = { order_id = "O-1", authorization = "A-7" } })
+      assert.is_not.published(saga, "carrier", "shipment.Request")
+      assert.equal("cancelled", order_state(saga))
+    end)
+
+    it("ships, and tells the customer, if the carrier was asked before the cancellation", function()
+      saga:reply("payment.Authorized", { authorization = "A-7" }):reply "stock.Reserved"
+      host:command("shop.order", "O-1", "cancel", {})
+      host:run()
+      assert.published(saga, "mail", "mail.RefuseCancellation", { count = 1 })
+      saga:reply "shipment.Accepted"
+      assert.is_not.published(saga, "payments", "payment.Void")
+      assert.equal("completed", order_state(saga))
+    end)
+
     it("cancels when the payment times out, and voids it in case it succeeded", function()
       saga:advance "11m"
       assert.published(saga, "payments", "payment.Void", { count = 1 })

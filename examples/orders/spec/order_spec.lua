@@ -24,11 +24,19 @@ describe("an order", function()
     assert.matches("at most 255 characters", tostring(problem))
   end)
 
+  it("takes one request to cancel, and stays open", function()
+    testing.given(order, { placed }, "O-1"):when("cancel", { reason = "too slow" })
+      :emits(moontide.event("order.CancelRequested", { order_id = "O-1", reason = "too slow" }))
+      :when("cancel", {}):emits_nothing()
+      :when("complete", {}):emits(moontide.event("order.Completed", { order_id = "O-1" }))
+  end)
+
   it("is completed or cancelled, and repeating that changes nothing", function()
     testing.given(order, { placed }, "O-1"):when("complete", {})
       :emits(moontide.event("order.Completed", { order_id = "O-1" }))
-      :when("complete", {}):emits_nothing():when("cancel", {}):rejects "the order is completed"
-    testing.given(order, { placed }, "O-1"):when("cancel", { reason = "no stock" })
+      :when("complete", {}):emits_nothing():when("abort", {}):rejects "the order is completed"
+      :when("cancel", {}):rejects "the order is completed"
+    testing.given(order, { placed }, "O-1"):when("abort", { reason = "no stock" })
       :emits(moontide.event("order.Cancelled", { order_id = "O-1", reason = "no stock" }))
       :when("complete", {}):rejects "the order is cancelled"
     testing.given(order, {}, "O-1"):when("complete", {}):rejects "the order is new"

@@ -13,6 +13,8 @@ static const struct {
         "step", "timed out"},
     [NOTE_REPLY_IGNORED] = {"reply_ignored", LOG_WARN,
         "the reply", "was ignored"},
+    [NOTE_CANCEL_REFUSED] = {"cancel_refused", LOG_WARN,
+        "the cancellation by", "was refused"},
     [NOTE_DISPATCH_REJECTED] = {"dispatch_rejected", LOG_INFO,
         "the command", "was rejected"},
     [NOTE_LONG_CHAIN] = {"long_chain", LOG_WARN,

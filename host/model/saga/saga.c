@@ -61,8 +61,7 @@ static enum status saga_fits(void *self, struct db *db, struct diag *diag)
 static bool lacks_handler(const struct declaration *d,
                           const struct deadline *deadline)
 {
-    return deadline != NULL &&
-           !text_equal(deadline->name, TEXT_LITERAL(SAGA_FLOW_DEADLINE)) &&
+    return deadline != NULL && !saga_flow_owns(deadline->name) &&
            !saga_declared_has_deadline(d, saga_request_handler(deadline));
 }
 
@@ -269,8 +268,7 @@ static enum status work_deadline(void *arg, struct saga_batch *batch,
         return STATUS_OK;
     if (is_outdated(batch, s, deadline))
         return STATUS_OK;
-    if (d->nsteps > 0 &&
-        text_equal(deadline->name, TEXT_LITERAL(SAGA_FLOW_DEADLINE)))
+    if (d->nsteps > 0 && saga_flow_owns(deadline->name))
         return saga_flow_deadline(batch, slot, &call, unit->message->payload,
                                   failure, diag);
     if (s->completed)

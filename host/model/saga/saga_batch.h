@@ -23,6 +23,7 @@
 #include "model/saga/saga_step_store.h"
 #include "model/sql/sql_unit.h"
 #include "store/schema/state_table.h"
+#include "store/topic/topic.h"
 
 struct saga_batch_options {
     const struct declaration *declaration;
@@ -32,6 +33,7 @@ struct saga_batch_options {
     struct uuid_source *ids;
     const struct clock *clock;
     struct db *db;
+    const struct topics *topics;
     int partitions; /* 0: a UUID finds only its exact saga */
     struct effects_options effects;
     int64_t time_limit;    /* microseconds that queued statements may take */
@@ -54,7 +56,7 @@ struct saga_slot {
     int restarts;                /* instances that this batch has replaced */
     struct saga_instance former; /* the first of them, if it is `stored` */
     int64_t ignored, ignored_at; /* start events, and the last one's position */
-    struct saga_alert *alerts;   /* model/saga/saga_flow.c */
+    struct saga_alert *alerts;   /* model/saga/saga_alert.c */
 };
 
 struct saga_batch {

@@ -2,18 +2,12 @@
 
 #include "base/json.h"
 #include "base/json_member.h"
+#include "model/saga/saga_alert.h"
 #include "model/saga/saga_correlation.h"
+#include "model/saga/saga_fresh.h"
 #include "model/saga/saga_local.h"
 #include "model/saga/saga_note.h"
 #include "sql_statements.h"
-
-/* An alarm to log when the batch ends. */
-struct saga_alert {
-    struct saga_alert *next;
-    size_t slot;
-    struct saga_step_row row;
-    enum saga_steps_alarm alarm;
-};
 
 /* State of the current unit of work. */
 struct flow {
@@ -22,6 +16,8 @@ struct flow {
     struct handler_call *call;
     struct handler_part part;
     bool of_deadline;
+    struct text origin; /* if of_deadline; see saga_fresh_origin */
+    struct handler_order order;
     struct saga_steps *steps;
     struct saga_steps_turn turn;
     size_t awaited; /* the step at which the unit began */
@@ -108,71 +104,6 @@ enum status saga_flow_load(struct saga_batch *b, struct db *db,
     return saga_step_store_load(&b->steps, db, owners, count, &b->arena, diag);
 }
 
-/* --- alarms --------------------------------------------------------------- */
-
-static void keep_alerts(struct flow *f)
-{
-    struct saga_batch *b = f->batch;
-
-    for (size_t i = 0; i < f->turn.nalerts; i++) {
-        struct saga_alert *alert = arena_alloc(&b->arena, sizeof(*alert));
-
-        *alert = (struct saga_alert){
-            .next = slot_of(f)->alerts,
-            .slot = f->slot,
-            .row = f->steps->rows[f->turn.alerts[i].row],
-            .alarm = f->turn.alerts[i].alarm,
-        };
-        slot_of(f)->alerts = alert;
-    }
-    f->turn.nalerts = 0;
-}
-
-static void log_step(const struct saga_batch *b, const struct saga_slot *slot,
-                     const struct saga_alert *alert)
-{
-    const struct log_about about = {
-        .consumer = b->options.declaration->name,
-    };
-    struct text saga = slot->row.saga_id;
-    struct text step = alert->row.name;
-    bool back = alert->row.state == SAGA_STEP_STUCK;
-
-    switch (alert->alarm) {
-    case SAGA_STEPS_SILENT: /* see time_out */
-        break;
-    case SAGA_STEPS_DECLINED:
-        log_write(b->options.log, LOG_WARN, &about,
-                  "step '%.*s' of saga '%.*s' was declined (%.*s) and can no "
-                  "longer be undone: its command will be resent",
-                  TEXT_ARGS(step), TEXT_ARGS(saga),
-                  TEXT_ARGS(alert->row.reason));
-        break;
-    case SAGA_STEPS_STUCK:
-        log_write(b->options.log, LOG_ERROR, &about,
-                  "the %s of step '%.*s' of saga '%.*s' was sent %d times "
-                  "without a reply; resending continues; see `moontide sagas "
-                  "show`, retry and confirm",
-                  back ? "compensation" : "command", TEXT_ARGS(step),
-                  TEXT_ARGS(saga),
-                  back ? alert->row.compensation_sends : alert->row.sends);
-        break;
-    case SAGA_STEPS_REJECTED:
-        log_write(b->options.log, LOG_WARN, &about,
-                  "the compensation of step '%.*s' of saga '%.*s' was rejected "
-                  "(%.*s) and will be retried",
-                  TEXT_ARGS(step), TEXT_ARGS(saga),
-                  TEXT_ARGS(alert->row.reason));
-        break;
-    case SAGA_STEPS_BEYOND:
-        log_write(b->options.log, LOG_ERROR, &about,
-                  "step '%.*s' of saga '%.*s' succeeded after the saga was "
-                  "cancelled and has no compensation: undo it manually",
-                  TEXT_ARGS(step), TEXT_ARGS(saga));
-        break;
-    }
-}
-
 enum status saga_flow_save(struct saga_batch *b, struct db *db, int64_t tag,
                            struct diag *diag)
 {
@@ -184,12 +115,17 @@ enum status saga_flow_save(struct saga_batch *b, struct db *db, int64_t tag,
     owners = arena_alloc(&b->arena, b->nslots * sizeof(*owners) + 1);
     for (size_t i = 0; i < b->nslots; i++) {
         const struct saga_slot *slot = &b->slots[i];
+        enum status status;
 
-        for (const struct saga_alert *a = slot->alerts; a != NULL; a = a->next)
-            log_step(b, slot, a);
-        if (slot->dirty && slot->steps != NULL)
-            owners[count++] = (struct saga_step_owner){slot->row.saga_id,
-                                                       slot->steps, NULL};
+        saga_alerts_log(b, slot);
+        if (!slot->dirty || slot->steps == NULL)
+            continue;
+        status = saga_fresh_withdraw(db, b->options.catalog, slot->steps, tag,
+                                     diag);
+        if (status != STATUS_OK)
+            return status;
+        owners[count++] = (struct saga_step_owner){slot->row.saga_id,
+                                                   slot->steps, NULL};
     }
     return saga_step_store_save(&b->steps, db, owners, count, b->options.ids,
                                 clock_now(b->options.clock), tag, &b->arena,
@@ -206,6 +142,7 @@ static enum status call_script(struct flow *f, struct handler_saga *saga,
         return STATUS_FAILED;
     saga->part = f->part;
     saga->of_deadline = f->of_deadline;
+    saga->order = f->order;
     saga->steps = f->steps;
     return saga_batch_call(f->batch, f->slot, f->call, saga, failure, diag);
 }
@@ -288,7 +225,7 @@ static enum status run_local(struct flow *f, const struct saga_steps_send *send,
     if (status != STATUS_OK)
         return status;
     if (!send->again) /* a successful retry makes its alerts obsolete */
-        keep_alerts(f);
+        saga_alerts_keep(f->batch, slot_of(f), &f->turn);
     if (saga_steps_decided(f->steps, rejection, &f->turn))
         f->sent = 0;
     return STATUS_OK;
@@ -311,11 +248,20 @@ static enum status send(struct flow *f, const struct saga_steps_send *send,
         status = call_script(f, &saga, failure, diag);
     if (status != STATUS_OK)
         return status;
+    if (f->of_deadline && !send->again && !f->order.event_lost)
+        f->origin = TEXT_LITERAL("");
+    f->order.event_lost = false;
     if (row->deadline_at != 0) /* keep the message for a resend */
         row->message = saga.message;
     if (saga_steps_message(f->steps, send)->aggregate.data != NULL)
         return run_local(f, send, saga.message, failure, diag);
     return publish(f, send, saga.message, failure, diag);
+}
+
+static void write_step(struct buffer *out, struct text name)
+{
+    buffer_append_string(out, "{\"step\":");
+    json_write_string(out, name);
 }
 
 /* The payload that the list of deadlines shows for an awaited step. */
@@ -325,8 +271,7 @@ static struct text write_awaited(struct arena *arena,
     struct buffer out = BUFFER_EMPTY;
     struct text kept;
 
-    buffer_append_string(&out, "{\"step\":");
-    json_write_string(&out, row->name);
+    write_step(&out, row->name);
     buffer_printf(&out, ",\"round\":%d,\"state\":\"%s\"}", row->round,
                   saga_step_state_word(row->state));
     kept = arena_copy(arena, buffer_text(&out));
@@ -359,7 +304,10 @@ static enum status set_deadline(struct flow *f, bool relative, int64_t at_us,
         .relative = relative,
         .at_us = at_us,
         .payload = write_awaited(&f->batch->arena, row),
-        .metadata = outgoing_chain(f->call->message, &saga, &f->batch->arena),
+        .metadata = saga_fresh_keep_origin(
+            &f->batch->arena,
+            outgoing_chain(f->call->message, &saga, &f->batch->arena),
+            f->of_deadline ? f->origin : TEXT_NONE),
     };
 
     row->changed = true;
@@ -431,8 +379,42 @@ static enum status carry_out(struct flow *f, struct failure *failure,
         status = move_deadline(f, diag);
     if (status != STATUS_OK)
         return status;
-    keep_alerts(f);
+    saga_alerts_keep(f->batch, slot_of(f), &f->turn);
     return end(f, failure, diag);
+}
+
+/* Calls a handler of the event, and then carries out the turn. */
+static enum status handle(struct flow *f, enum handler_saga_function function,
+                          struct failure *failure, struct diag *diag)
+{
+    struct handler_saga saga = {.function = function};
+    enum status status = call_script(f, &saga, failure, diag);
+
+    return status == STATUS_OK ? carry_out(f, failure, diag) : status;
+}
+
+/* --- cancellation --------------------------------------------------------- */
+
+static bool cancels(const struct declaration *d, struct text type)
+{
+    for (size_t i = 0; i < d->ncancels; i++)
+        if (text_equal(d->cancels[i], type))
+            return true;
+    return false;
+}
+
+static enum status cancel(struct flow *f, struct text by,
+                          struct failure *failure, struct diag *diag)
+{
+    if (saga_steps_course(f->steps) == SAGA_STEPS_GIVEN_UP)
+        return STATUS_OK;
+    saga_steps_cancel(f->steps, by, &f->turn);
+    if (!f->turn.taken) {
+        saga_note_refusal(f->batch, f->call, by, f->steps->ended);
+        return handle(f, HANDLER_SAGA_REFUSED, failure, diag);
+    }
+    return f->of_deadline ? carry_out(f, failure, diag)
+                          : handle(f, HANDLER_SAGA_EVENT, failure, diag);
 }
 
 /* --- events --------------------------------------------------------------- */
@@ -472,9 +454,11 @@ enum status saga_flow_event(struct saga_batch *b, size_t slot,
     bool answers = saga_steps_of_type(d->steps, d->nsteps, type) !=
                    SAGA_STEP_GONE;
     struct flow f = {.batch = b, .slot = slot, .call = call, .part = *part};
-    struct handler_saga saga = {.function = HANDLER_SAGA_EVENT};
-    enum status status;
 
+    if (cancels(d, type)) {
+        begin(&f);
+        return cancel(&f, type, failure, diag);
+    }
     if (!begins && (d->starts[part->type] || (s->completed && !answers)))
         return STATUS_OK;
     if (begins)
@@ -486,8 +470,134 @@ enum status saga_flow_event(struct saga_batch *b, size_t slot,
         take_reply(&f, type);
     if (answers && !f.turn.taken)
         return f.turn.noted ? carry_out(&f, failure, diag) : STATUS_OK;
-    status = call_script(&f, &saga, failure, diag);
-    return status == STATUS_OK ? carry_out(&f, failure, diag) : status;
+    return handle(&f, HANDLER_SAGA_EVENT, failure, diag);
+}
+
+/* --- repairs -------------------------------------------------------------- */
+
+/* Makes the call's message the flow's event. If the message is split, the last
+ * part that can move the saga has led to the awaited message. */
+static enum status adopt_event(struct flow *f, struct failure *failure)
+{
+    const struct handler *handler = &f->batch->options.handler;
+    const struct declaration *d = declaration_of(f);
+    struct handler_part *parts;
+    size_t count;
+    enum status status;
+
+    f->call->key = slot_of(f)->row.saga_id;
+    status = handler->ops->saga_parts(handler->code, f->call, &f->batch->arena,
+                                      &parts, &count, failure);
+    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
+        const struct text type = d->types[parts[i].type];
+
+        if (f->of_deadline || cancels(d, type) || d->starts[parts[i].type] ||
+            saga_steps_of_type(d->steps, d->nsteps, type) != SAGA_STEP_GONE) {
+            f->part = parts[i];
+            f->of_deadline = f->order.event_lost = false;
+        }
+    }
+    return status;
+}
+
+/* The outbox knows the event too, in case the deadline was deleted or set again
+ * by a host of 0.5.0. */
+static enum status recall_event(struct flow *f,
+                                const struct saga_fresh_former *former,
+                                struct event_page *page,
+                                struct failure *failure, struct diag *diag)
+{
+    struct uuid id;
+    enum status status = STATUS_OK;
+
+    if (f->origin.data != NULL && f->origin.len == 0)
+        return STATUS_OK;
+    f->order.event_lost = true;
+    if (uuid_parse(f->origin, &id))
+        status = saga_fresh_find(f->batch, &id, page, f->call, diag);
+    if (status == STATUS_OK && former->has_cause)
+        status = saga_fresh_find(f->batch, &former->cause, page, f->call, diag);
+    return status == STATUS_OK && page->count > 0 ? adopt_event(f, failure)
+                                                  : status;
+}
+
+static enum status refresh(struct flow *f, bool force, struct failure *failure,
+                           struct diag *diag)
+{
+    const struct saga_batch_options *options = &f->batch->options;
+    const struct saga_step_row *row = saga_steps_awaited(f->steps);
+    struct event_page page = {.count = 0};
+    struct saga_fresh_former former;
+    enum status status = saga_fresh_inspect(options->db, options->catalog,
+                                            f->steps, &former, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    if (!former.undelivered && !force) {
+        failure_set(failure, true, "error", SAGA_FRESH_NEEDS_FORCE,
+                    TEXT_ARGS(row->name), TEXT_ARGS(slot_of(f)->row.saga_id));
+        return STATUS_FAILED;
+    }
+    status = recall_event(f, &former, &page, failure, diag);
+    if (status == STATUS_OK) {
+        saga_steps_refresh(f->steps, &f->turn);
+        status = carry_out(f, failure, diag);
+    }
+    f->call->message = f->order.deadline;
+    event_page_free(&page);
+    return status;
+}
+
+static enum status confirm_with(struct flow *f, struct text payload,
+                                struct failure *failure, struct diag *diag)
+{
+    const struct saga_step_row *row = saga_steps_awaited(f->steps);
+    const struct saga_step_message *awaited = saga_steps_declared(f->steps,
+                                                                  row);
+    struct message *reply = arena_alloc(&f->batch->arena, sizeof(*reply));
+
+    if (awaited->nsucceeds == 0) {
+        failure_set(failure, true, "error", SAGA_FLOW_NO_REPLY,
+                    TEXT_ARGS(row->name));
+        return STATUS_FAILED;
+    }
+    *reply = *f->call->message;
+    reply->type = awaited->succeeds[0];
+    reply->revision = 0;
+    reply->payload = payload;
+    while (!text_equal(declaration_of(f)->types[f->part.type], reply->type))
+        f->part.type++;
+    f->call->message = f->order.reply = reply;
+    f->of_deadline = false;
+    saga_steps_confirm(f->steps, row->name, &f->turn);
+    return handle(f, HANDLER_SAGA_EVENT, failure, diag);
+}
+
+static enum status repair(struct flow *f, struct text order,
+                          struct failure *failure, struct diag *diag)
+{
+    const struct saga_step_row *row = saga_steps_awaited(f->steps);
+    struct json_members members = outgoing_members(order);
+    struct buffer scratch = BUFFER_EMPTY;
+    struct text key, payload = TEXT_NONE;
+    struct json_value value;
+    struct uuid id;
+    bool force = false;
+
+    if (row == NULL ||
+        !uuid_parse(outgoing_member(&f->batch->arena, order, "message_id"),
+                    &id) ||
+        !uuid_equal(&id, saga_step_message_id(row)))
+        return STATUS_OK; /* a reply came first */
+    while (json_members_next(&members, &scratch, &key, &value)) {
+        force |= text_equal(key, TEXT_LITERAL("force"));
+        if (text_equal(key, TEXT_LITERAL("payload")))
+            payload = value.raw;
+    }
+    buffer_free(&scratch);
+    f->order.deadline = f->call->message;
+    return payload.data != NULL ? confirm_with(f, payload, failure, diag)
+                                : refresh(f, force, failure, diag);
 }
 
 /* --- deadlines ------------------------------------------------------------ */
@@ -504,6 +614,13 @@ static void time_out(struct flow *f)
     saga_steps_overdue(f->steps, &f->turn);
 }
 
+bool saga_flow_owns(struct text name)
+{
+    return text_equal(name, TEXT_LITERAL(SAGA_FLOW_DEADLINE)) ||
+           text_equal(name, TEXT_LITERAL(SAGA_FLOW_CANCEL)) ||
+           text_equal(name, TEXT_LITERAL(SAGA_FLOW_REPAIR));
+}
+
 enum status saga_flow_deadline(struct saga_batch *b, size_t slot,
                                struct handler_call *call, struct text order,
                                struct failure *failure, struct diag *diag)
@@ -513,14 +630,19 @@ enum status saga_flow_deadline(struct saga_batch *b, size_t slot,
         .slot = slot,
         .call = call,
         .of_deadline = true,
+        .origin = saga_fresh_origin(&b->arena, call->message->metadata),
     };
+    const struct text name = call->message->type;
+    const bool repairs = text_equal(name, TEXT_LITERAL(SAGA_FLOW_REPAIR));
     struct text what = outgoing_member(&b->arena, order, "operator");
     const struct saga_step_row *row;
 
     begin(&f);
+    if (text_equal(name, TEXT_LITERAL(SAGA_FLOW_CANCEL)))
+        return cancel(&f, SAGA_STEPS_OPERATOR, failure, diag);
     row = saga_steps_awaited(f.steps);
     if (row != NULL && row->step == SAGA_STEP_GONE &&
-        !text_equal(what, TEXT_LITERAL("confirm"))) {
+        (repairs || !text_equal(what, TEXT_LITERAL("confirm")))) {
         failure_set(failure, false, "held",
                     "only later scripts declare the step '" TEXT_FORMAT
                     "'; deploy them again",
@@ -528,6 +650,8 @@ enum status saga_flow_deadline(struct saga_batch *b, size_t slot,
         failure->waits = true;
         return STATUS_FAILED;
     }
+    if (repairs)
+        return repair(&f, order, failure, diag);
     if (text_equal(what, TEXT_LITERAL("retry")))
         saga_steps_retry(f.steps, &f.turn);
     else if (text_equal(what, TEXT_LITERAL("confirm")))
@@ -552,16 +676,16 @@ enum status saga_flow_stop_timeouts(struct db *db,
                                     const char *saga_type, struct text step,
                                     const char *reason, struct diag *diag)
 {
-    const struct saga_step_row row = {
-        .name = step, .round = 1, .state = SAGA_STEP_SENT};
-    struct arena arena = ARENA_EMPTY;
-    const struct db_value params[] = {
-        db_string(saga_type), db_text_value(write_awaited(&arena, &row)),
-        db_string(reason)};
-    enum status status = db_execute(
-        db, catalog_sql(catalog, SQL_SAGA_STEP_TIMEOUTS_STOP), params, 3, NULL,
-        diag);
+    struct buffer start = BUFFER_EMPTY;
+    enum status status;
 
-    arena_free(&arena);
+    write_step(&start, step);
+    status = db_execute(db, catalog_sql(catalog, SQL_SAGA_STEP_TIMEOUTS_STOP),
+                        (struct db_value[]){db_string(saga_type),
+                                            db_text_value(buffer_text(&start)),
+                                            db_string(reason),
+                                            db_string("\"SENT\"}")},
+                        4, NULL, diag);
+    buffer_free(&start);
     return status;
 }

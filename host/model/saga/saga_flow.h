@@ -13,6 +13,20 @@
 /** Name of the deadline for step timeouts. Scripts may not use its prefix. */
 #define SAGA_FLOW_DEADLINE DEADLINE_OF_HOST "step"
 
+/* Deadlines that hold an operator's order. Under the name above, a reply would
+ * replace the order, and a host of 0.5.0 would take it for a timeout. Under
+ * these names, that host finds no handler and changes nothing. */
+#define SAGA_FLOW_CANCEL DEADLINE_OF_HOST "cancel"
+/* A fresh retry, or a confirmation with a payload. */
+#define SAGA_FLOW_REPAIR DEADLINE_OF_HOST "repair"
+
+/** Takes the step's name. */
+#define SAGA_FLOW_NO_REPLY                                                     \
+    "step '%.*s' has no reply type, so confirm it without a payload"
+
+/** Whether saga_flow_deadline handles the deadlines with this name. */
+bool saga_flow_owns(struct text name);
+
 /** Reads the steps of the batch's instances, which must be loaded. */
 enum status saga_flow_load(struct saga_batch *batch, struct db *db,
                            struct diag *diag) MUST_CHECK;
@@ -32,8 +46,8 @@ enum status saga_flow_event(struct saga_batch *batch, size_t slot,
                             struct diag *diag) MUST_CHECK;
 
 /**
- * A unit of work: handles an existing saga's step deadline, which has expired
- * or was made due by an operator. `order` is its payload.
+ * A unit of work: handles an existing saga's step timeout or an operator's
+ * order. `order` is the deadline's payload.
  */
 enum status saga_flow_deadline(struct saga_batch *batch, size_t slot,
                                struct handler_call *call, struct text order,

@@ -26,3 +26,12 @@ void saga_note_timeout(struct saga_batch *b, const struct handler_call *call,
                          "undo this step"
                        : "the saga is cancelled");
 }
+
+void saga_note_refusal(struct saga_batch *b, const struct handler_call *call,
+                       struct text by, bool completed)
+{
+    effect_note(b->effects, NOTE_CANCEL_REFUSED, by,
+                "saga '%.*s' refused the cancellation by %.*s: it has %s",
+                TEXT_ARGS(call->key), TEXT_ARGS(by),
+                completed ? "completed" : "reached its pivot");
+}

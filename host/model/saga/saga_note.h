@@ -17,4 +17,9 @@ void saga_note_timeout(struct saga_batch *batch,
                        const struct handler_call *call, struct text step,
                        bool resent);
 
+/** A cancellation came too late. `by` is an event type or the operator. */
+void saga_note_refusal(struct saga_batch *batch,
+                       const struct handler_call *call, struct text by,
+                       bool completed);
+
 #endif

@@ -104,6 +104,15 @@ static size_t find_step(const struct saga_steps *steps, struct text name)
     return SAGA_STEP_GONE;
 }
 
+void saga_step_store_bind(struct saga_steps *steps,
+                          const struct saga_step_rule *rules, size_t nrules)
+{
+    steps->rules = rules;
+    steps->nrules = nrules;
+    for (size_t i = 0; i < steps->nrows; i++)
+        steps->rows[i].step = find_step(steps, steps->rows[i].name);
+}
+
 static enum status check_row(const struct load *load,
                              const struct saga_step_owner *owner,
                              const struct saga_step_row *row, struct text state,
@@ -162,6 +171,8 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
         *owner->chain = text_or_none(load, row, 16);
     r->step = find_step(steps, r->name);
     known = saga_step_state_parse(state, &r->state);
+    if (r->state == SAGA_STEP_SKIPPED && r->sends + r->compensation_sends > 0)
+        r->state = SAGA_STEP_REPLACED;
     return check_row(load, owner, r, state, known, diag);
 }
 
@@ -213,7 +224,9 @@ static void fill_changing(const struct saga_step_row *row, int64_t now_us,
                           struct db_value *v)
 {
     v[COLUMN_ID] = db_uuid(row->id);
-    v[COLUMN_STATE] = db_string(saga_step_state_word(row->state));
+    /* A host of 0.5.0 stops at an unknown state, and ignores SKIPPED. */
+    v[COLUMN_STATE] = db_string(saga_step_state_word(
+        row->state == SAGA_STEP_REPLACED ? SAGA_STEP_SKIPPED : row->state));
     v[COLUMN_COMPENSATION_ID] = row->has_compensation_id
                                     ? db_uuid(row->compensation_id)
                                     : db_null();

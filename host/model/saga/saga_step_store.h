@@ -50,6 +50,10 @@ enum status saga_step_store_read(struct db *db, const struct catalog *catalog,
                                  struct saga_steps *steps,
                                  struct diag *diag) MUST_CHECK;
 
+/** Relates the rows that saga_step_store_read has loaded to these rules. */
+void saga_step_store_bind(struct saga_steps *steps,
+                          const struct saga_step_rule *rules, size_t nrules);
+
 /**
  * Queues the new and changed rows, assigning ids and the time `now_us`. Sending
  * returns CONFLICT or UNIQUE if another transaction wrote them. `arena` holds

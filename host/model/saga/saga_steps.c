@@ -18,6 +18,7 @@ static const char *const words[SAGA_STEP_STATES] = {
     [SAGA_STEP_STUCK] = "STUCK",
     [SAGA_STEP_COMPENSATED] = "COMPENSATED",
     [SAGA_STEP_SKIPPED] = "SKIPPED",
+    [SAGA_STEP_REPLACED] = "REPLACED",
 };
 
 const char *saga_step_state_word(enum saga_step_state state)
@@ -70,6 +71,21 @@ static struct saga_step_row *newest(const struct saga_steps *steps, size_t step)
     return found;
 }
 
+/* The step's newest round with this command id, or else its newest round. The
+ * two differ only after a fresh retry. `id` may be NULL. */
+static struct saga_step_row *newest_of(const struct saga_steps *steps,
+                                       size_t step, const struct uuid *id)
+{
+    struct saga_step_row *found = NULL;
+
+    for (size_t i = 0; id != NULL && i < steps->nrows; i++)
+        if (steps->rows[i].step == step &&
+            uuid_equal(&steps->rows[i].command_id, id) &&
+            (found == NULL || steps->rows[i].round > found->round))
+            found = &steps->rows[i];
+    return found != NULL ? found : newest(steps, step);
+}
+
 static const struct saga_step_rule *rule_of(const struct saga_steps *steps,
                                             const struct saga_step_row *row)
 {
@@ -82,6 +98,29 @@ static const struct saga_step_rule *rule_of(const struct saga_steps *steps,
 static bool is_pivotal(const struct saga_step_rule *rule)
 {
     return rule->pivot || rule->retriable;
+}
+
+enum saga_steps_course saga_steps_course(const struct saga_steps *steps)
+{
+    bool late = saga_steps_awaited(steps) == NULL;
+
+    for (size_t i = 0; i < steps->nrows; i++) {
+        const struct saga_step_row *row = &steps->rows[i];
+
+        if (row->state == SAGA_STEP_FAILED ||
+            row->state == SAGA_STEP_TIMED_OUT || row->has_compensation_id)
+            return SAGA_STEPS_GIVEN_UP;
+        late |= row->state == SAGA_STEP_OVERDUE ||
+                (row->step != SAGA_STEP_GONE &&
+                 is_pivotal(rule_of(steps, row)));
+    }
+    return late ? SAGA_STEPS_TOO_LATE : SAGA_STEPS_CAN_CANCEL;
+}
+
+bool saga_step_is_marked(const struct saga_step_row *row)
+{
+    return row->state == SAGA_STEP_SENT &&
+           text_equal(row->reason, TEXT_LITERAL(SAGA_STEPS_CANCEL_MARK));
 }
 
 /* Appends a row. This may move the rows and invalidate pointers to them. */
@@ -243,7 +282,9 @@ bool saga_steps_are_open(const struct saga_steps *steps)
 {
     for (size_t i = 0; i < steps->nrows; i++)
         if (steps->rows[i].step != SAGA_STEP_GONE &&
-            !is_answered(newest(steps, steps->rows[i].step)))
+            steps->rows[i].state != SAGA_STEP_REPLACED &&
+            !is_answered(newest_of(steps, steps->rows[i].step,
+                                   &steps->rows[i].command_id)))
             return true;
     return saga_steps_awaited(steps) != NULL;
 }
@@ -263,6 +304,19 @@ static bool is_to_be_undone(const struct saga_steps *steps,
            row->step != SAGA_STEP_GONE && rule_of(steps, row)->compensated;
 }
 
+static void compensate(struct saga_steps *steps, struct saga_steps_turn *turn,
+                       struct saga_step_row *row)
+{
+    row->state = SAGA_STEP_COMPENSATING;
+    row->compensation_id = make_id(steps, row->name, "compensation",
+                                   row->round);
+    row->has_compensation_id = row->changed = true;
+    row->compensation_sends = 1;
+    row->compensation_sent_at = steps->now;
+    await(steps, turn, row, &rule_of(steps, row)->back, 0);
+    add_send(steps, turn, row, false);
+}
+
 /* Sends the next compensation, latest step first, unless one is pending. Ends
  * the saga if none is left. */
 static void go_back(struct saga_steps *steps, struct saga_steps_turn *turn)
@@ -279,13 +333,95 @@ static void go_back(struct saga_steps *steps, struct saga_steps_turn *turn)
         turn->end = steps->ended ? SAGA_STEPS_GOES_ON : SAGA_STEPS_CANCELLED;
         return;
     }
-    row->state = SAGA_STEP_COMPENSATING;
-    row->compensation_id = make_id(steps, row->name, "compensation",
-                                   row->round);
-    row->has_compensation_id = row->changed = true;
-    row->compensation_sends = 1;
-    row->compensation_sent_at = steps->now;
-    await(steps, turn, row, &rule_of(steps, row)->back, 0);
+    compensate(steps, turn, row);
+}
+
+/* --- cancellation and replacement ----------------------------------------- */
+
+void saga_steps_cancel(struct saga_steps *steps, struct text by,
+                       struct saga_steps_turn *turn)
+{
+    struct saga_step_row *row = saga_steps_awaited(steps);
+    struct buffer reason = BUFFER_EMPTY;
+
+    *turn = (struct saga_steps_turn){.taken = false};
+    if (saga_steps_course(steps) == SAGA_STEPS_CAN_CANCEL) {
+        buffer_printf(&reason, "cancelled by " TEXT_FORMAT, TEXT_ARGS(by));
+        settle(turn, row, SAGA_STEP_TIMED_OUT);
+        row->reason = arena_copy(steps->arena, buffer_text(&reason));
+        buffer_free(&reason);
+        go_back(steps, turn);
+    } else if (row != NULL && saga_step_is_marked(row)) {
+        row->reason = TEXT_NONE;
+        row->changed = true;
+    }
+}
+
+/* Returns true if a requested cancellation has become the turn. */
+static bool obey_mark(struct saga_steps *steps, struct saga_steps_turn *turn,
+                      const struct saga_step_row *row)
+{
+    if (!saga_step_is_marked(row))
+        return false;
+    saga_steps_cancel(steps, SAGA_STEPS_OPERATOR, turn);
+    return turn->taken;
+}
+
+/* The reason of a REPLACED row, which links it to its successor. */
+static struct text replaced_by(struct saga_steps *steps, int round)
+{
+    char text[48];
+
+    snprintf(text, sizeof(text), "replaced by round %d", round);
+    return arena_copy(steps->arena, text_of(text));
+}
+
+/* Continues the awaited row in a new round, and returns that round. The old row
+ * keeps its message id known, also to a host of 0.5.0. */
+static struct saga_step_row *replace(struct saga_steps *steps,
+                                     struct saga_steps_turn *turn,
+                                     struct saga_step_row *row)
+{
+    struct saga_step_row next = *row;
+
+    next.round = newest(steps, row->step)->round + 1;
+    next.answered_at = newest_of(steps, row->step, &row->command_id)
+                           ->answered_at;
+    settle(turn, row, SAGA_STEP_REPLACED);
+    row->reason = replaced_by(steps, next.round);
+    return add_row(steps, &next);
+}
+
+/* The round that a replaced compensation's confirmation counts for. */
+static struct saga_step_row *successor(struct saga_steps *steps,
+                                       struct saga_step_row *row)
+{
+    for (size_t i = 0; row->state == SAGA_STEP_REPLACED && i < steps->nrows;
+         i++)
+        if (steps->rows[i].step == row->step &&
+            text_equal(row->reason, replaced_by(steps, steps->rows[i].round)))
+            row = &steps->rows[i];
+    return row;
+}
+
+void saga_steps_refresh(struct saga_steps *steps, struct saga_steps_turn *turn)
+{
+    struct saga_step_row *row = saga_steps_awaited(steps);
+
+    *turn = (struct saga_steps_turn){.taken = false};
+    if (row == NULL || obey_mark(steps, turn, row))
+        return;
+    row = replace(steps, turn, row);
+    if (awaits_confirmation(row)) {
+        compensate(steps, turn, row);
+        return;
+    }
+    row->state = SAGA_STEP_SENT;
+    row->command_id = make_id(steps, row->name, "command", row->round);
+    row->sends = 1;
+    row->sent_at = steps->now;
+    row->reason = TEXT_NONE;
+    await(steps, turn, row, &rule_of(steps, row)->forward, 0);
     add_send(steps, turn, row, false);
 }
 
@@ -299,7 +435,7 @@ static void succeed_late(struct saga_steps *steps, struct saga_steps_turn *turn,
     struct saga_step_row made = {
         .name = before->name,
         .step = before->step,
-        .round = before->round + 1,
+        .round = newest(steps, before->step)->round + 1,
         .state = SAGA_STEP_SUCCEEDED,
         .command_id = before->command_id,
         .sent_at = before->sent_at,
@@ -307,6 +443,12 @@ static void succeed_late(struct saga_steps *steps, struct saga_steps_turn *turn,
     };
     const struct saga_step_row *row = add_row(steps, &made);
 
+    if (saga_steps_course(steps) != SAGA_STEPS_GIVEN_UP) {
+        /* A compensation could also undo the success that the saga needs. */
+        turn->noted = true;
+        add_alert(steps, turn, row, SAGA_STEPS_TWICE);
+        return;
+    }
     turn->taken = true;
     if (is_pivotal(rule_of(steps, row)))
         add_alert(steps, turn, row, SAGA_STEPS_BEYOND);
@@ -330,9 +472,21 @@ static size_t step_after(const struct saga_steps *steps,
 static void succeed(struct saga_steps *steps, struct saga_steps_turn *turn,
                     struct saga_step_row *row)
 {
+    if (row->state == SAGA_STEP_REPLACED &&
+        awaits_reply(newest(steps, row->step))) {
+        /* The former command has won, and its replacement is now the spare. */
+        const struct saga_step_row former = *row;
+
+        row = replace(steps, turn, newest(steps, row->step));
+        row->command_id = former.command_id;
+        row->sent_at = former.sent_at;
+        row->sends = former.sends;
+    }
     if (awaits_reply(row)) {
-        settle(turn, row, SAGA_STEP_SUCCEEDED);
         row->answered_at = steps->now;
+        if (obey_mark(steps, turn, row))
+            return;
+        settle(turn, row, SAGA_STEP_SUCCEEDED);
         row->reason = TEXT_NONE;
         go_on(steps, turn, step_after(steps, row));
     } else if (row->state == SAGA_STEP_FAILED || row->answered_at == 0) {
@@ -345,8 +499,9 @@ static void decline_late(struct saga_steps *steps, struct saga_steps_turn *turn,
 {
     struct buffer reason = BUFFER_EMPTY;
 
-    /* Only a restart needs to know. */
-    if (steps->lineage == NULL || is_answered(row))
+    /* Only a restart needs to know, or the operator who replaced a command. */
+    if ((steps->lineage == NULL && row->state != SAGA_STEP_REPLACED) ||
+        is_answered(row))
         return;
     buffer_append_text(&reason, row->reason);
     buffer_append_string(&reason, DECLINED_LATE);
@@ -490,8 +645,11 @@ void saga_steps_reply(struct saga_steps *steps,
     if (named == NULL && reply->cause != NULL)
         (void)knows(steps, reply->cause, &named);
     answer = answer_of(&steps->rules[step], reply->type);
-    row = answer != ANSWER_UNDONE                ? newest(steps, step)
-          : named != NULL && named->step == step ? named
+    row = answer != ANSWER_UNDONE
+              ? newest_of(steps, step,
+                          reply->command_id != NULL ? reply->command_id
+                                                    : reply->cause)
+          : named != NULL && named->step == step ? successor(steps, named)
                                                  : undone_row(steps, step);
     turn->ignored = why_unexpected(row, answer);
     if (row == NULL)
@@ -577,7 +735,7 @@ void saga_steps_overdue(struct saga_steps *steps, struct saga_steps_turn *turn)
     bool back;
 
     *turn = (struct saga_steps_turn){.taken = false};
-    if (row == NULL)
+    if (row == NULL || obey_mark(steps, turn, row))
         return;
     back = awaits_confirmation(row);
     if (!back && !is_pivotal(rule_of(steps, row))) {
@@ -603,7 +761,7 @@ void saga_steps_retry(struct saga_steps *steps, struct saga_steps_turn *turn)
     struct saga_step_row *row = saga_steps_awaited(steps);
 
     *turn = (struct saga_steps_turn){.taken = false};
-    if (row != NULL)
+    if (row != NULL && !obey_mark(steps, turn, row))
         send_again(steps, turn, row);
 }
 
@@ -628,4 +786,14 @@ saga_steps_message(const struct saga_steps *steps,
     const struct saga_step_rule *rule = rule_of(steps, &steps->rows[send->row]);
 
     return send->compensation ? &rule->back : &rule->forward;
+}
+
+const struct saga_step_message *
+saga_steps_declared(const struct saga_steps *steps,
+                    const struct saga_step_row *row)
+{
+    if (row->step == SAGA_STEP_GONE)
+        return NULL;
+    return row->has_compensation_id ? &rule_of(steps, row)->back
+                                    : &rule_of(steps, row)->forward;
 }

@@ -49,15 +49,16 @@ enum saga_step_state {
     SAGA_STEP_COMPENSATING, /* the compensation was sent */
     SAGA_STEP_STUCK,        /* the compensation was resent too often */
     SAGA_STEP_COMPENSATED,
-    SAGA_STEP_SKIPPED, /* `when` was false */
+    SAGA_STEP_SKIPPED,  /* `when` was false */
+    SAGA_STEP_REPLACED, /* a later round awaits the reply in its place */
 };
 
-#define SAGA_STEP_STATES 9
+#define SAGA_STEP_STATES 10
 
 /** The functions of a step: its command, its compensation and `when`. */
 #define SAGA_STEP_FUNCTIONS 3
 
-/** Returns the state's name as stored in the column, such as "SENT". */
+/** Returns the state's name, such as "SENT". */
 const char *saga_step_state_word(enum saga_step_state state);
 /** Returns false for an unknown word. */
 bool saga_step_state_parse(struct text word, enum saga_step_state *state);
@@ -67,7 +68,8 @@ bool saga_step_state_parse(struct text word, enum saga_step_state *state);
 
 /**
  * A row of SAGA_STEPS: one round of a step. Unset times are 0. Each round after
- * the first records a success that arrived when it was no longer awaited.
+ * the first records a success that arrived when it was no longer awaited, or
+ * continues a REPLACED round under another message id.
  */
 struct saga_step_row {
     struct uuid id;
@@ -118,6 +120,7 @@ enum saga_steps_alarm {
     SAGA_STEPS_STUCK,    /* the policy's resends are used up */
     SAGA_STEPS_BEYOND,   /* the pivot succeeded after compensation */
     SAGA_STEPS_REJECTED, /* a local compensation was rejected; retried */
+    SAGA_STEPS_TWICE,    /* a command and its replacement both succeeded */
 };
 
 struct saga_steps_alert {
@@ -197,6 +200,40 @@ void saga_steps_retry(struct saga_steps *steps, struct saga_steps_turn *turn);
 /** Treats the step's awaited message as done, on an operator's order. */
 void saga_steps_confirm(struct saga_steps *steps, struct text name,
                         struct saga_steps_turn *turn);
+
+/** Replaces the awaited message with a new one, on an operator's order. */
+void saga_steps_refresh(struct saga_steps *steps, struct saga_steps_turn *turn);
+
+enum saga_steps_course {
+    SAGA_STEPS_CAN_CANCEL,
+    SAGA_STEPS_GIVEN_UP, /* a step has failed, timed out or was cancelled */
+    SAGA_STEPS_TOO_LATE, /* the saga has reached its pivot or has completed */
+};
+
+enum saga_steps_course saga_steps_course(const struct saga_steps *steps);
+
+/** Treats the awaited command as timed out, if the saga can be cancelled. */
+void saga_steps_cancel(struct saga_steps *steps, struct text by,
+                       struct saga_steps_turn *turn);
+
+/** An operator's cancellation gives the SENT row this reason at once, so that
+ * no reply can carry the saga to its pivot before the order is carried out. */
+#define SAGA_STEPS_CANCEL_MARK "cancellation requested"
+#define SAGA_STEPS_OPERATOR    TEXT_LITERAL("an operator")
+
+bool saga_step_is_marked(const struct saga_step_row *row);
+
+/** The id of the row's latest message. */
+static inline const struct uuid *
+saga_step_message_id(const struct saga_step_row *row)
+{
+    return row->has_compensation_id ? &row->compensation_id : &row->command_id;
+}
+
+/** The declaration of the row's latest message, or NULL. */
+const struct saga_step_message *
+saga_steps_declared(const struct saga_steps *steps,
+                    const struct saga_step_row *row);
 
 /** The row whose command or compensation awaits a reply, or NULL. */
 struct saga_step_row *saga_steps_awaited(const struct saga_steps *steps);

@@ -10,7 +10,7 @@ from listeners import Listener
 from operations import Body, When
 from saga_sources import TwoSourceSaga
 from sagas import CancelDeadline, Complete, Saga, SetDeadline
-from steps import Command, SagaStep, StepSaga
+from steps import CANCEL, Command, SagaStep, StepSaga
 
 if TYPE_CHECKING:
     from generate import Generator
@@ -54,8 +54,10 @@ def step_saga(case: "Generator", actions: list[str]) -> None:
     roles += ["pivot", "retriable", "retriable"][:case.pick(0, 0, 1, 2, 3) if roles else 2]
     steps = tuple(saga_step(10 * number, role) for number, role in enumerate(roles, 1))
     replies = [kind for step in steps for kind in step.replies()]
-    handled = [0, 1, *(kind for kind in replies if case.chance(0.6))]
+    cancels = [CANCEL] * case.chance(0.5)
+    handled = [0, 1, *(kind for kind in replies + cancels if case.chance(0.6))]
     case.add(StepSaga(**case.reader(follows=False), steps=steps, on_end=body(),
+                      on_cancel_refused=body() if cancels else None,
                       handlers=tuple(Handler(kind, body()) for kind in handled),
                       deadlines=(Handler(0, body()),), table=case.table() if sql else None,
                       keeps_notes=False, unknown=case.pick("ignore", "ignore", "dead_letter")),
@@ -66,9 +68,11 @@ def step_saga(case: "Generator", actions: list[str]) -> None:
         kinds = [0, *(step.number for step in reached)]
         kinds[-1] += case.chance(0.5)
         kinds += [step.number + 2 for step in reversed(reached)]
+        if cancels:
+            kinds.insert(case.random.randint(1, len(kinds)), CANCEL)
         append_in_order(case, [(kind, key, case.pick(*case.values))
                                for kind in kinds if not kind or case.chance(0.85)])
-    case.appends([0, 1, *replies], 0, 12)
+    case.appends([0, 1, *replies, *cancels], 0, 12)
 
 
 def append_in_order(case: "Generator", events: list[tuple[int, str, int]]) -> None:

@@ -15,6 +15,7 @@ from state import Call, Data, Deadline, Message, World
 SUCCESS, FAILURE, CONFIRMATION = range(3)
 # The messages of the step deadline. A function sees no event, and uses 0 for its fields.
 TIMEOUT, RETRY, CONFIRM = (Message(kind, 0, 0) for kind in range(3))
+CANCEL = 2  # the kind of the events in `cancels`
 SECOND = 1 / 60
 AWAITS_REPLY = ("SENT", "OVERDUE")
 AWAITS_CONFIRMATION = ("COMPENSATING", "STUCK")
@@ -79,6 +80,7 @@ class SagaStep:
 class StepSaga(Saga):
     steps: tuple[SagaStep, ...]
     on_end: Body
+    on_cancel_refused: Body | None = None  # None: the saga has no `cancels`
 
     def start(self, world: World) -> "StepModel":
         return StepModel(self, world)
@@ -86,9 +88,10 @@ class StepSaga(Saga):
     def operations(self) -> Body:
         """The first two stand for the commands, which need a publisher and an aggregate."""
         return (effects.Publish(0), effects.Dispatch(False, 1, False), *super().operations(),
-                *self.on_end, *(item for step in self.steps
-                                for command in (step.command, step.compensation) if command
-                                for item in command.body))
+                *self.on_end, *(self.on_cancel_refused or ()),
+                *(item for step in self.steps
+                  for command in (step.command, step.compensation) if command
+                  for item in command.body))
 
     def is_valid(self) -> bool:
         roles = {step.role for step in self.steps}
@@ -96,7 +99,10 @@ class StepSaga(Saga):
                 and ("pivot" in roles or "retriable" not in roles))
 
     def saga_options(self) -> list[str]:
-        return [*super().saga_options(), function("on_end", "input", self.on_end),
+        cancels = [] if self.on_cancel_refused is None else [
+            f'cancels = "{self.source}.{CANCEL}",',
+            function("on_cancel_refused", '"refused"', self.on_cancel_refused)]
+        return [*super().saga_options(), function("on_end", "input", self.on_end), *cancels,
                 block("steps = {", [step.lua(self.source) for step in self.steps], "},")]
 
     def queries(self, version: int) -> Iterator[tuple[str, str]]:
@@ -250,9 +256,11 @@ class StepModel(SagaModel):
         super().__init__(saga, world)
         self.declaration = saga
         self.replies = {kind for step in saga.steps for kind in step.replies()}
+        self.cancels = set() if saga.on_cancel_refused is None else {CANCEL}
         self.own_bodies = self.bodies
         # Any event can reach any function, and fail with that function's classes.
-        self.bodies = dict.fromkeys(self.bodies.keys() | self.replies, saga.operations())
+        self.bodies = dict.fromkeys(self.bodies.keys() | self.replies | self.cancels,
+                                    saga.operations())
 
     def turn(self, key: str, message: Message, attempt: int, data: Data) -> Turn:
         return Turn(self.declaration,
@@ -263,6 +271,16 @@ class StepModel(SagaModel):
         if message.kind in self.replies:
             if (index := answered(data.rounds, message.kind)) is None:
                 return
+        elif message.kind in self.cancels:
+            if any(item.state not in ("SUCCEEDED", "SKIPPED", *AWAITS_REPLY)
+                   for item in data.rounds):
+                return
+            if data.ended or any(item.step.role != "plain" for item in data.rounds):
+                turn = self.turn(key, message, attempt, data)
+                turn.run("refused", self.declaration.on_cancel_refused or ())
+                self.keep(key, turn.result())
+                return
+            index = awaited(data.rounds)
         elif data.ended or message.kind == 0 and key in self.data:
             return
         if message.kind in self.own_bodies:
@@ -270,6 +288,8 @@ class StepModel(SagaModel):
         turn = self.turn(key, message, attempt, data)
         if message.kind == 0:
             turn.forward()
+        elif index is not None and message.kind in self.cancels:
+            turn.time_out(index)
         elif index is not None:
             turn.reply(index, message.kind % 10)
         self.keep(key, turn.result())

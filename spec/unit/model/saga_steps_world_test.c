@@ -1,6 +1,7 @@
 /* Orchestrated sagas with receivers that do and undo work, over a network that
  * delays, reorders and repeats but loses nothing. In the end, either all steps
- * have taken effect or none has. */
+ * have taken effect or none has, also if an operator cancels the saga. A fresh
+ * retry may add an effect, which must then be undone or reported. */
 #include "saga_steps_support.h"
 
 #include <setjmp.h>
@@ -10,8 +11,9 @@
 #include <cmocka.h>
 
 #define WALKS      20000
+#define OPERATED   10000 /* further walks, with an operator */
 #define FLIGHT_MAX 256
-#define IDS_MAX    32
+#define IDS_MAX    64
 
 /* A message in transit: a request to a receiver, or its answer. */
 struct letter {
@@ -35,7 +37,9 @@ struct world {
     struct record known[IDS_MAX];
     size_t nknown;
     int effects[RULES_MAX]; /* each step's net effect */
-    bool reported;          /* answers name their request */
+    int excess[RULES_MAX];  /* successes that were reported as unwanted */
+    bool cancelled;
+    bool reported; /* answers name their request */
     int64_t due_at;
     enum saga_steps_end end;
     size_t ends, timeouts, declines;
@@ -71,6 +75,10 @@ static void carry_out(struct world *world, const struct saga_steps_turn *turn)
                  .compensation = s->compensation,
              });
     }
+    for (size_t i = 0; i < turn->nalerts; i++)
+        world->excess[world->steps.rows[turn->alerts[i].row].step] +=
+            turn->alerts[i].alarm == SAGA_STEPS_TWICE ||
+            turn->alerts[i].alarm == SAGA_STEPS_BEYOND;
     if (turn->end != SAGA_STEPS_GOES_ON) {
         world->ends++;
         world->end = turn->end;
@@ -154,7 +162,27 @@ static void time_out(struct world *world)
     carry_out(world, &turn);
 }
 
-static void walk(struct world *world, uint64_t seed)
+/* Only replies that name their request can reveal a second success. */
+static void operate(struct world *world)
+{
+    struct saga_step_row *row = saga_steps_awaited(&world->steps);
+    struct saga_steps_turn turn = {.taken = false};
+    const bool possible = saga_steps_course(&world->steps) ==
+                          SAGA_STEPS_CAN_CANCEL;
+
+    if (world->reported && draw(world, 4) > 0) {
+        saga_steps_refresh(&world->steps, &turn);
+    } else {
+        world->cancelled |= possible;
+        if (possible && draw(world, 2) == 0)
+            row->reason = TEXT_LITERAL(SAGA_STEPS_CANCEL_MARK);
+        else
+            saga_steps_cancel(&world->steps, TEXT_LITERAL("a test"), &turn);
+    }
+    carry_out(world, &turn);
+}
+
+static void walk(struct world *world, uint64_t seed, int orders)
 {
     uint64_t odds, silences, limit;
     struct saga_steps_turn turn;
@@ -170,6 +198,8 @@ static void walk(struct world *world, uint64_t seed)
         if (world->due_at != 0 && silences > 0 && world->timeouts < limit &&
             draw(world, silences) == 0)
             time_out(world);
+        else if (orders > 0 && draw(world, 4) == 0 && orders-- > 0)
+            operate(world);
         else
             deliver(world, 6, odds);
     while (world->count > 0) /* what was delayed arrives in the end */
@@ -183,11 +213,15 @@ static void check(const struct world *world, uint64_t seed)
     if (world->ends != 1 || world->due_at != 0)
         fail_msg("walk %zu: %zu ends, due at %lld", (size_t)seed, world->ends,
                  (long long)world->due_at);
+    assert_false(done && world->cancelled);
     for (size_t i = 0; i < world->saga->count; i++) {
         const struct saga_step_rule *rule = &world->saga->rules[i];
+        const int excess = done || rule->pivot ? world->excess[i] : 0;
 
+        if (seed <= WALKS)
+            assert_int_equal(world->excess[i], 0);
         if ((done || rule->compensated || rule->pivot) &&
-            world->effects[i] != done)
+            world->effects[i] != done + excess)
             fail_msg("walk %zu: step %zu took effect %d times, the saga %s",
                      (size_t)seed, i, world->effects[i],
                      done ? "completed" : "was cancelled");
@@ -199,16 +233,16 @@ static void walk_all(const unsigned *kinds, size_t count)
     const struct saga saga = saga_of(kinds, count);
     size_t completed = 0, late = 0, declined = 0;
 
-    for (uint64_t seed = 1; seed <= WALKS; seed++) {
+    for (uint64_t seed = 1; seed <= WALKS + OPERATED; seed++) {
         struct world world = {.saga = &saga};
 
         world.steps = steps_of(&saga, &world.arena);
-        walk(&world, seed);
+        walk(&world, seed, seed > WALKS ? 4 : 0);
         check(&world, seed);
-        completed += world.end == SAGA_STEPS_COMPLETED;
-        declined += world.declines > 0;
+        completed += seed <= WALKS && world.end == SAGA_STEPS_COMPLETED;
+        declined += seed <= WALKS && world.declines > 0;
         for (size_t i = 0; i < world.steps.nrows; i++)
-            late += world.steps.rows[i].round > 1;
+            late += seed <= WALKS && world.steps.rows[i].round > 1;
         arena_free(&world.arena);
     }
     print_message("%d walks: %zu completed, %zu with a refusal, %zu late "

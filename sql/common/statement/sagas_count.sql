@@ -15,7 +15,7 @@ SELECT count(*)
                                WHEN o.state IN ('FAILED', 'TIMED_OUT') THEN 1 ELSE 0 END)
                  WHEN 2 THEN 'compensated' WHEN 1 THEN 'cancelled' ELSE 'completed' END
             FROM ${saga_steps_table} AS o
-           WHERE o.instance_id = i.id AND o.round = 1) END)
+           WHERE o.instance_id = i.id AND (o.round = 1 OR o.sends > 0)) END)
    AND (?7::text IS NULL OR @contains(i.saga_id, ?7) OR @contains(i.state_json, ?7))
    AND (?8::text IS NULL OR i.id >= ?8::text::uuid)
    AND (?9::text IS NULL OR i.id < ?9::text::uuid)

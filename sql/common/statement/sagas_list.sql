@@ -1,5 +1,5 @@
 -- Sagas for an operator. The outcome is not stored; it follows from the first
--- round of each step. At most one step awaits a reply.
+-- round of each step and its replacements. At most one step awaits a reply.
 -- ?1 saga type  ?2 saga id  ?3 whether it is active  ?4, ?5 a step has one of
 -- these states  ?6 outcome  ?7 text  ?8 lowest row id  ?9 row id limit
 -- (each NULL: any)
@@ -12,7 +12,7 @@ SELECT i.id, i.saga_type, i.saga_id, i.version, i.completed_at,
                                WHEN o.state IN ('FAILED', 'TIMED_OUT') THEN 1 ELSE 0 END)
                  WHEN 2 THEN 'compensated' WHEN 1 THEN 'cancelled' ELSE 'completed' END
             FROM ${saga_steps_table} AS o
-           WHERE o.instance_id = i.id AND o.round = 1) END,
+           WHERE o.instance_id = i.id AND (o.round = 1 OR o.sends > 0)) END,
        (SELECT min(p.step_name) FROM ${saga_steps_table} AS p
          WHERE p.instance_id = i.id
            AND p.state IN ('SENT', 'OVERDUE', 'COMPENSATING', 'STUCK')),
@@ -31,7 +31,7 @@ SELECT i.id, i.saga_type, i.saga_id, i.version, i.completed_at,
                                WHEN o.state IN ('FAILED', 'TIMED_OUT') THEN 1 ELSE 0 END)
                  WHEN 2 THEN 'compensated' WHEN 1 THEN 'cancelled' ELSE 'completed' END
             FROM ${saga_steps_table} AS o
-           WHERE o.instance_id = i.id AND o.round = 1) END)
+           WHERE o.instance_id = i.id AND (o.round = 1 OR o.sends > 0)) END)
    AND (?7::text IS NULL OR @contains(i.saga_id, ?7) OR @contains(i.state_json, ?7))
    AND (?8::text IS NULL OR i.id >= ?8::text::uuid)
    AND (?9::text IS NULL OR i.id < ?9::text::uuid)

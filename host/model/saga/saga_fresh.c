@@ -1,0 +1,117 @@
+#include "model/saga/saga_fresh.h"
+
+#include "base/json_member.h"
+#include "sql_statements.h"
+#include "store/topic/topic_lookup.h"
+
+#define ORIGIN "built_from"
+
+static bool is_local(const struct saga_steps *steps,
+                     const struct saga_step_row *row)
+{
+    const struct saga_step_message *message = saga_steps_declared(steps, row);
+
+    return message != NULL && message->aggregate.data != NULL;
+}
+
+static enum status take_former(void *arg, struct db_rows *row,
+                               struct diag *diag)
+{
+    struct saga_fresh_former *former = arg;
+
+    (void)diag;
+    former->undelivered = db_get_int64(row, 0) == 1;
+    former->has_cause = !db_is_null(row, 1);
+    if (former->has_cause)
+        former->cause = db_get_uuid(row, 1);
+    return STATUS_OK;
+}
+
+enum status saga_fresh_inspect(struct db *db, const struct catalog *catalog,
+                               const struct saga_steps *steps,
+                               struct saga_fresh_former *former,
+                               struct diag *diag)
+{
+    const struct saga_step_row *row = saga_steps_awaited(steps);
+    const struct db_value id = db_uuid(*saga_step_message_id(row));
+    enum status status;
+
+    /* A local command that is still awaited was rejected. */
+    *former = (struct saga_fresh_former){.undelivered = is_local(steps, row)};
+    if (former->undelivered)
+        return STATUS_OK;
+    status = db_rows_each(db, catalog_sql(catalog, SQL_SAGA_STEP_STAGED), &id,
+                          1, take_former, former, diag);
+    /* A resend erases the traces of earlier attempts. */
+    if ((row->has_compensation_id ? row->compensation_sends : row->sends) > 1)
+        former->undelivered = false;
+    return status;
+}
+
+enum status saga_fresh_withdraw(struct db *db, const struct catalog *catalog,
+                                const struct saga_steps *steps, int64_t tag,
+                                struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < steps->nrows; i++) {
+        const struct saga_step_row *row = &steps->rows[i];
+
+        if (row->state == SAGA_STEP_REPLACED && row->changed &&
+            !is_local(steps, row))
+            status = db_queue(
+                db, catalog_sql(catalog, SQL_SAGA_STEP_WITHDRAW),
+                (struct db_value[]){db_uuid(*saga_step_message_id(row))}, 1,
+                DB_ANY_ROWS, tag, diag);
+    }
+    return status;
+}
+
+struct text saga_fresh_origin(struct arena *arena, struct text metadata)
+{
+    const struct text kept = outgoing_member(arena, metadata, ORIGIN);
+
+    return kept.data != NULL ? kept
+                             : outgoing_member(arena, metadata, "causation_id");
+}
+
+struct text saga_fresh_keep_origin(struct arena *arena, struct text metadata,
+                                   struct text origin)
+{
+    struct buffer out = BUFFER_EMPTY;
+    bool first = false;
+
+    if (origin.data == NULL)
+        return metadata;
+    buffer_append(&out, metadata.data, metadata.len - 1);
+    json_member_text(&out, &first, ORIGIN, origin);
+    buffer_append_char(&out, '}');
+    metadata = arena_copy(arena, buffer_text(&out));
+    buffer_free(&out);
+    return metadata;
+}
+
+enum status saga_fresh_find(struct saga_batch *b, const struct uuid *id,
+                            struct event_page *page, struct handler_call *call,
+                            struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && page->count == 0 &&
+                       i < b->options.declaration->nsources;
+         i++) {
+        const struct declaration *d = declaration_source(b->options.declaration,
+                                                         i);
+        const struct event_filter filter = declaration_filter(d);
+        struct topic *topic = topics_find(b->options.topics, d->source);
+
+        if (topic != NULL)
+            status = topic_lookup(topic, b->options.db, &filter, id, page,
+                                  diag);
+        if (status == STATUS_OK && page->count > 0) {
+            call->declaration = d;
+            call->message = page->messages;
+        }
+    }
+    return status;
+}
