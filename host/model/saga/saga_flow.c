@@ -485,7 +485,6 @@ static enum status adopt_event(struct flow *f, struct failure *failure)
     size_t count;
     enum status status;
 
-    f->call->key = slot_of(f)->row.saga_id;
     status = handler->ops->saga_parts(handler->code, f->call, &f->batch->arena,
                                       &parts, &count, failure);
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
@@ -637,6 +636,7 @@ enum status saga_flow_deadline(struct saga_batch *b, size_t slot,
     struct text what = outgoing_member(&b->arena, order, "operator");
     const struct saga_step_row *row;
 
+    call->key = slot_of(&f)->row.saga_id;
     begin(&f);
     if (text_equal(name, TEXT_LITERAL(SAGA_FLOW_CANCEL)))
         return cancel(&f, SAGA_STEPS_OPERATOR, failure, diag);

@@ -60,6 +60,23 @@ dialect.each(function(database)
       return table.concat(list, ", ")
     end
 
+    it("logs why it is rejected, and takes new arguments from a fresh retry", function()
+      lock("T", true)
+      give "Booked"
+      give "Paid"
+      later()
+      later()
+      assert.matches("step 'note' of saga 'T' was rejected 3 times (locked)", rig:log(), 1, true)
+      assert.error_matches(function()
+        rig.host:call("sagas.confirm", { type = "trip", id = "T", step = "note", payload = '{"n":1}' })
+      end, "has no reply type")
+      rig:script((SCRIPT:gsub("retriable = true", '%0, id = id "U", message = function(_, e) return e.payload end')))
+      rig:reload()
+      rig.host:call("sagas.retry", { type = "trip", id = "T", fresh = true })
+      rig:run()
+      assert.equal("Taken room, Taken car, Taken U", done())
+    end)
+
     it("runs once, and is retried after the pivot until it is accepted", function()
       lock("T", true)
       give "Booked"

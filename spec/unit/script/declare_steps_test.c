@@ -105,6 +105,12 @@ static void every_wrong_step_is_named(void **state)
          "step \"a\": no publisher is called \"pp\"; add moontide.publisher "
          "\"pp\" { to = \"...\" } to a file's return value"},
         {"on = { ['a.B'] = run }, on_end = run", "on_end requires steps"},
+        {"on = { ['a.B'] = run }, cancels = 'a.C'", "cancels requires steps"},
+        {"steps = { " A " }, cancels = 'a.B'",
+         "\"a.B\" is in cancels and in starts; a cancellation needs its own "
+         "type"},
+        {"steps = { " A " }, cancels = '*'",
+         "cancels has \"*\"; name each type that cancels the saga"},
         {"steps = { " A " }, on_end = 1",
          "on_end is a number; it must be a function"},
         {"steps = { " A " }, deadlines = { ['moontide:x'] = run }",

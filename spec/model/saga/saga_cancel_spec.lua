@@ -1,0 +1,82 @@
+-- Tags: #wide
+local dialect = require "spec.support.dialect"
+local order_saga = require "spec.support.order_saga"
+
+dialect.each(function(database)
+  describe("cancelling a saga", function()
+    local order, rig
+
+    before_each(function()
+      order = order_saga(database)
+      rig = order.rig
+      order:give("Placed", nil, 7)
+    end)
+    after_each(function() rig:close() end)
+
+    local function refused(pattern, ...)
+      local done, problem = pcall(order.call, order, ...)
+      assert.is_false(done)
+      assert.matches(pattern, tostring(problem))
+    end
+
+    it("compensates once however often it is asked, and again after a late success", function()
+      order:give "Paid"
+      order:give("Stop", nil, 1)
+      order:give("Stop", nil, 2)
+      assert.equal(0, order:call("cancel").changed)
+      assert.equal("Pay Hold Free", order:sent())
+      order:give "FreeDone"
+      order:give "VoidDone"
+      order:give "Stop"
+      order:give "Held"
+      assert.equal("Void Free", order:sent())
+      local shown = order:call "show"
+      assert.same({ "compensated", 1, "cancelled by Stop" },
+        { shown.outcome, shown.data.Stop, shown.steps[2].failure_reason })
+      assert.same({}, rig.host:emitted "Refused")
+    end)
+
+    it("follows an operator's order, which survives later orders", function()
+      assert.equal(1, order:call("cancel").changed)
+      assert.equal(0, order:call("cancel").changed)
+      order:call("retry", { fresh = true })
+      order:call("confirm", { step = "pay" })
+      rig:run()
+      assert.equal("pay COMPENSATING", order:states())
+      assert.equal("Pay Void", order:sent())
+    end)
+
+    it("never sends the pivot after an operator's order was accepted", function()
+      order:give "Paid"
+      order:call "cancel"
+      order:give "Held"
+      order:give "Held"
+      assert.equal("Pay Hold Free", order:sent())
+      assert.equal("pay SUCCEEDED, hold COMPENSATING", order:states())
+    end)
+
+    it("is refused from the pivot on, and tells the script", function()
+      order:give "Paid"
+      order:give "Held"
+      refused("has reached its pivot", "cancel")
+      order:give "Stop"
+      assert.matches("saga 'O' refused the cancellation by Stop: it has reached its pivot", rig:log())
+      order:give "Shipped"
+      refused("has completed", "cancel")
+      order:give "Stop"
+      assert.equal(2, #rig.host:emitted "Refused")
+      assert.equal("Pay Hold Ship", order:sent())
+      assert.is_nil(order:call("show").data.Stop)
+    end)
+
+    it("is refused by the host if the operator has no scripts", function()
+      order:give "Paid"
+      order:give "Held"
+      rig:script "error 'broken'"
+      rig.app:ok("sagas", "cancel", "order", "O")
+      rig.host:advance "1m"
+      assert.equal("Pay Hold Ship", order:sent())
+      assert.same({ by = "operator" }, rig.host:emitted("Refused")[1].payload)
+    end)
+  end)
+end)
