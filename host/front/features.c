@@ -15,7 +15,7 @@
 extern const struct op op_dead_letter_groups[], op_dead_letters[], op_close[],
     op_sagas[], op_saga_actions[], op_declarations[], op_event_search[];
 extern const struct feature outbox_feature, inbox_feature, jobs_feature,
-    archive_feature, erasure_feature, query_feature;
+    archive_feature, erasure_feature, query_feature, notes_feature;
 
 static const struct feature core = {
     .ops = (const struct op *const[]){
@@ -26,14 +26,10 @@ static const struct feature core = {
         NULL}};
 
 /* The order is that of the tasks' steps, and of the parts of `status`. */
-const struct feature *const features_all[] = {&core,
-                                              &outbox_feature,
-                                              &inbox_feature,
-                                              &jobs_feature,
-                                              &archive_feature,
-                                              &erasure_feature,
-                                              &query_feature,
-                                              NULL};
+const struct feature *const features_all[] = {
+    &core,          &outbox_feature,  &inbox_feature,
+    &jobs_feature,  &archive_feature, &erasure_feature,
+    &query_feature, &notes_feature,   NULL};
 
 const struct op *features_op_at(size_t index)
 {

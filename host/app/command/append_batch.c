@@ -2,6 +2,7 @@
 
 #include "app/command/emit.h"
 #include "app/command/repeat.h"
+#include "app/note_store.h"
 #include "app/tries.h"
 #include "base/memory.h"
 #include "base/sizes.h"
@@ -119,6 +120,7 @@ static enum status write_once(void *arg, struct diag *diag)
             status = diag->status = STATUS_UNAVAILABLE;
     } else if (status == STATUS_OK) {
         w->batch->unknown = false;
+        note_store_save(w->app); /* those of synchronous listeners */
     }
     return status == STATUS_OK && only_repeats(w->batch)
                ? repeat_confirm(w->app, diag)

@@ -29,7 +29,7 @@ static const struct definition {
     [METRIC_HTTP_DURATION] = {"http_request_duration_seconds", "histogram",
         "route", NULL, "Duration of HTTP requests other than streams"},
     [METRIC_NOTES] = {"notes_total", "counter",
-        "consumer", "kind", "Incidents that stop nothing, such as step timeouts"},
+        "consumer", "note", "Incidents that stop nothing, such as step timeouts"},
     [METRIC_RELOADS] = {"reload_total", "counter",
         "result", NULL, "Script reloads"},
     [METRIC_WORKER_RESTARTS] = {"worker_restarts_total", "counter",

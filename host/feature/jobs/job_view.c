@@ -351,7 +351,7 @@ enum status job_view_counts(const struct typed_env *env,
             counts->items[counts->count++] = (struct job_count){
                 head->listener,   sum[JOB_PENDING], sum[JOB_SCHEDULED],
                 sum[JOB_RUNNING], sum[JOB_FAILED],  sum[JOB_BLOCKED],
-                oldest,           head->paused,     head->rate_at};
+                oldest,           head->paused,     head};
     }
     return status;
 }

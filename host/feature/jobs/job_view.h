@@ -29,7 +29,7 @@ struct job_count {
     int64_t
         oldest_at; /* creation time of the oldest job that could run, or 0 */
     bool paused;
-    int64_t rate_at; /* see struct job_head */
+    const struct job_head *head;
 };
 
 struct job_counts {

@@ -3,6 +3,7 @@
 #include "app/status/status_word.h"
 #include "app/typed_events.h"
 #include "feature/jobs/job_throttle.h"
+#include "feature/jobs/job_unattended.h"
 
 #include <inttypes.h>
 
@@ -30,12 +31,12 @@ static void note_wait(struct status_report *report, const struct typed_env *env,
     struct diag ignored;
     int64_t now;
 
-    if (count->rate_at == 0 ||
+    if (count->head->rate_at == 0 ||
         job_store_now(env, &now, &ignored) != STATUS_OK ||
-        job_throttle_wait(d, count->rate_at, now) == 0)
+        job_throttle_wait(d, count->head->rate_at, now) == 0)
         return;
     buffer_printf(&sentence, "listener '%s' starts no job for ", d->name);
-    status_word_age(&sentence, count->rate_at - now);
+    status_word_age(&sentence, count->head->rate_at - now);
     buffer_append_string(
         &sentence,
         ", because a service answered 429; `moontide "
@@ -70,6 +71,7 @@ static enum status read_all(void *self, const struct status_reading *reading,
             status_word_classify(report, "jobs_paused", count->listener, 0,
                                  NULL);
         }
+        job_unattended_check(reading, &env, count);
         note_wait(report, &env, count);
         add_problem(report, count->listener, count->failed, "failed",
                     "retry or delete");

@@ -5,6 +5,7 @@
 #include "app/optional_tables.h"
 #include "app/tries.h"
 #include "feature/outbox/outbox_retry.h"
+#include "feature/outbox/pause_warning.h"
 #include "feature/outbox/publisher_state.h"
 
 static const char *const statuses[] = {"pending", "processing", "published",
@@ -310,7 +311,16 @@ static enum status set_paused(struct op_call *call, bool paused,
 
 static enum status run_pause(struct op_call *call, struct diag *diag)
 {
-    return set_paused(call, true, diag);
+    const struct application *app = call->context.app;
+    struct buffer warning = BUFFER_EMPTY;
+    enum status status = set_paused(call, true, diag);
+
+    if (status == STATUS_OK)
+        pause_warning_write(app->script, op_text(call, "publisher"), &warning);
+    if (warning.len > 0)
+        log_write(&app->log, LOG_WARN, NULL, "%s", warning.data);
+    buffer_free(&warning);
+    return status;
 }
 
 static enum status run_resume(struct op_call *call, struct diag *diag)

@@ -5,6 +5,8 @@
 #include "app/status/status_json.h"
 #include "app/status/status_word.h"
 #include "feature/outbox/foreign_table.h"
+#include "feature/outbox/outbox_unattended.h"
+#include "feature/outbox/pause_warning.h"
 #include "feature/outbox/publisher_state.h"
 #include "feature/outbox/publishing.h"
 #include "sql_statements.h"
@@ -108,10 +110,33 @@ static enum status count_collection(const struct application *app,
     return status;
 }
 
-static void add_foreign(struct application *app,
+/* A pause and an outage have reports of their own. */
+static bool should_send(const struct publisher_states *states, const char *name)
+{
+    const struct publisher_state state = publisher_states_find(states, name);
+
+    return !state.paused && state.outage == NULL;
+}
+
+static void check_own(const struct status_reading *reading,
+                      const struct publisher *publisher,
+                      const struct publisher_states *states,
+                      struct status_outbox *own)
+{
+    const struct outbox_pending *backlog = entry_of(own, publisher->name,
+                                                    false);
+
+    if (backlog != NULL && publisher_use_relays(reading->app, publisher) &&
+        should_send(states, publisher->name))
+        outbox_unattended_check(reading, publisher, backlog);
+}
+
+static void add_foreign(const struct status_reading *reading,
                         const struct foreign_outbox *declared,
+                        const struct publisher_states *states,
                         struct status_outbox *own)
 {
+    struct application *app = reading->app;
     struct outbox_pending found = {.count = 0}, *entry;
     struct diag diag;
     enum status status;
@@ -127,6 +152,8 @@ static void add_foreign(struct application *app,
                         declared->title, diag.message);
     if (found.count + found.processing + found.parked == 0)
         return;
+    if (!app->stages_only && should_send(states, declared->publisher->name))
+        outbox_unattended_check_foreign(reading, declared, &found);
     entry = entry_of(own, declared->publisher->name, true);
     entry->count += found.count;
     entry->processing += found.processing;
@@ -153,7 +180,19 @@ static void add_foreign(struct application *app,
     }
 }
 
-static void add_state(const struct publisher_state *state,
+static void note_timeouts(const struct script *script, const char *publisher,
+                          struct status_report *report)
+{
+    struct buffer warning = BUFFER_EMPTY;
+
+    pause_warning_write(script, publisher, &warning);
+    if (warning.len > 0)
+        status_word_keep(report, false, &warning);
+    buffer_free(&warning);
+}
+
+static void add_state(const struct script *script,
+                      const struct publisher_state *state,
                       struct status_outbox *own)
 {
     bool failing = state->outage != NULL &&
@@ -181,6 +220,8 @@ static void add_state(const struct publisher_state *state,
                              state->paused ? "publisher_paused"
                                            : "publisher_unavailable",
                              state->name, entry->count, entry->error);
+    if (state->paused)
+        note_timeouts(script, state->name, own->report);
 }
 
 static enum status take_delayed(void *arg, struct db_rows *row,
@@ -239,9 +280,6 @@ static enum status read_rest(void *self, const struct status_reading *reading,
     if (publishers == NULL || publishers->count > 0)
         add_delayed(app, own);
     judge_own(app, script, own);
-    for (size_t i = 0; publishers != NULL && i < publishers->noutboxes; i++)
-        if (!publishing_skips(app, &publishers->outboxes[i]))
-            add_foreign(app, &publishers->outboxes[i], own);
     if (app->settings->outbox_relay ||
         (script != NULL && publisher_use_any(app, script)))
         status = schema_has_table(app->db, &app->settings->names,
@@ -253,10 +291,15 @@ static enum status read_rest(void *self, const struct status_reading *reading,
         status_word_say(own->report, true,
                         "the states of the publishers cannot be read: %s",
                         diag->message);
+    for (size_t i = 0; publishers != NULL && i < publishers->count; i++)
+        check_own(reading, &publishers->items[i], &states, own);
+    for (size_t i = 0; publishers != NULL && i < publishers->noutboxes; i++)
+        if (!publishing_skips(app, &publishers->outboxes[i]))
+            add_foreign(reading, &publishers->outboxes[i], &states, own);
     for (size_t i = 0; i < states.count; i++)
         if (publishers == NULL ||
             publishers_find(publishers, text_of(states.items[i].name)) != NULL)
-            add_state(&states.items[i], own);
+            add_state(script, &states.items[i], own);
     return STATUS_OK;
 }
 

@@ -6,6 +6,7 @@
 #include "engine/rows/deadline.h"
 #include "engine/rows/delivery_name.h"
 #include "model/cause.h"
+#include "model/effect/chain_watch.h"
 #include "model/effect/effect_note.h"
 #include "model/effect/effect_tally.h"
 #include "model/effect/read_ahead.h"
@@ -40,6 +41,7 @@ struct effects {
     size_t call_tally;
     struct buffer notes;
     size_t call_notes;
+    const struct message *cause; /* of the call, until the chain watch saw it */
 };
 
 struct effects *effects_new(const struct effects_options *options)
@@ -125,6 +127,7 @@ void effects_call_begin(struct effects *effects, size_t index,
     effects->call_typed = effects->ntyped;
     effects->call_tally = effects->tally.entries.len;
     effects->call_notes = effects->notes.len;
+    effects->cause = unit != NULL ? unit->message : NULL;
     effect_ids_begin(&effects->ids,
                      &(struct effect_cause){declaration, unit,
                                             effects->scope.delivery_id,
@@ -167,6 +170,15 @@ static void tally(struct effects *effects, const char *kind, struct text target)
 {
     if (effects->source != NULL && effects->options.metrics != NULL)
         effect_tally_add(&effects->tally, effects->source, kind, target);
+}
+
+static void watch_chain(struct effects *effects)
+{
+    if (effects->options.chains != NULL && effects->source != NULL &&
+        effects->cause != NULL)
+        chain_watch_see(effects->options.chains, effects->source,
+                        effects->cause);
+    effects->cause = NULL;
 }
 
 void effects_count(struct effects *effects)
@@ -258,6 +270,7 @@ enum status effects_emit(struct effects *effects,
     kept->payload = arena_copy(arena, event->payload);
     kept->metadata = arena_copy(arena, event->metadata);
     empty_lists_fix_events(effects->options.typed.types, kept, 1, arena);
+    watch_chain(effects);
     tally(effects, "topic", TEXT_LITERAL(TOPIC_EVENT_CAPTURE));
     return STATUS_OK;
 }
@@ -382,6 +395,7 @@ enum status effects_deliver(struct effects *effects, struct handler_sql *sql,
     size_t place = effects->ntyped, bad;
     enum status status = STATUS_OK;
 
+    watch_chain(effects);
     tally(effects, "event", event->message.type);
     if (typed_is_stored(env->types, event->type)) {
         add_typed(effects, event);
@@ -539,6 +553,8 @@ enum status effects_dispatch(struct effects *effects, struct handler_sql *sql,
     if (status == STATUS_OK)
         tally(effects, command->by_tags ? "decision" : "aggregate",
               command->aggregate);
+    if (status == STATUS_OK && !outcome->rejected)
+        watch_chain(effects);
     if (!done)
         status = handler_sql_other_done(sql, status, diag);
     if (status != STATUS_REFUSED || strcmp(diag->constraint, REFUSAL_TAGS) != 0)

@@ -8,6 +8,7 @@
 #include "engine/batch/pending_commit.h"
 #include "engine/recovery/recovery.h"
 #include "engine/step/checkpoint_cache.h"
+#include "model/effect/chain_watch.h"
 #include "run/host/host_parts.h"
 
 /* The first wait after a conflict or a lost connection. It is independent of
@@ -30,6 +31,8 @@ static void host_free(struct host *host)
     host_topics_free(host);
     host_wakeup_close(host);
     host_fill_forget(host);
+    chain_watch_free(host->app->chains);
+    host->app->chains = NULL;
     mem_free(host);
 }
 
@@ -75,6 +78,7 @@ enum status host_open(struct application *app,
     host->cleanup.scopes = CLEANUP_SCRIPTS |
                            (host->options.supervised ? 0 : CLEANUP_SHARED);
     host->cleanup.host = host;
+    app->chains = chain_watch_new();
     host_tasks_init(host);
     host->env = declared_consumer_env(app);
     host->env.pending_commit = &host->pending_commit;
