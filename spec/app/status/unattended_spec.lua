@@ -121,7 +121,8 @@ dialect.each(function(database)
   describe("messages", function()
     local function publish(options)
       declare(([[m.publisher "out" { %s }, m.listener "stage" { delivery = "sync", on = { Due = function(event, ctx)
-        ctx:publish("out", "Sent", event.payload, { key = "k", after = event.payload.n == "late" and "1h" or nil })
+        ctx:publish("out", "Sent", event.payload,
+          { ordering_key = "k", after = event.payload.n == "late" and "1h" or nil })
       end } }]]):format(options))
     end
 
@@ -174,10 +175,10 @@ dialect.each(function(database)
 
     it("of another program are a problem while no host relays them #slow", function()
       local sink = webhook(app)
-      sink:answer { a = 400 }
+      sink:answer { a = "hang" }
       app.db:command [[CREATE TABLE legacy (id BIGINT PRIMARY KEY, event_id CHAR(36), aggregate_type VARCHAR(9),
         aggregate_id INT, type VARCHAR(9), payload VARCHAR(99), created_at TIMESTAMP NULL, sent_at TIMESTAMP NULL)]]
-      declare(([[m.publisher "out" { to = %q, retry = { delay = "1h", max_delay = "1h" } },
+      declare(([[m.publisher "out" { to = %q, timeout = "1m" },
         m.outbox "shop" { table = "legacy", layout = "sent_at", to = "out" }]]):format(sink.url))
       app.db:execute [[INSERT INTO legacy VALUES
         (1, '0190f6a0-0000-7000-8000-000000000001', 'x', 1, 'T', '{"n":"a"}', '2020-01-01 10:00:00', NULL)]]

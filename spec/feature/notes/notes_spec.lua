@@ -156,7 +156,7 @@ dialect.each(function(database)
     it("is followed through jobs, commands and read models #slow", function()
       declare(WALLET .. TYPED .. [[
         m.listener "credit" { delivery = "deferred",
-          on = { Due = function(event, ctx) ctx:dispatch("wallet", "w", "credit", event.payload) end } },
+          on = { Due = function(event, ctx) ctx:dispatch("wallet", event.id, "credit", event.payload) end } },
         m.projection "last" { on = { Credited = function(_, event) return event.payload end } },
         m.listener "again" { source = "read-model:last", start = "beginning", on = {
           ["read-model.Changed"] = function(event, ctx)
