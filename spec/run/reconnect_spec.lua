@@ -57,6 +57,21 @@ dialect.only("postgres", function()
     assert.equal(4, app:append({ { type = "Other" } }).first_position)
   end)
 
+  it("raises the counter of read model topics before it uses it", function()
+    app:write("handlers/b.lua", [[return require("moontide").projection "copies" { source = "read-model:totals",
+      on = { ["read-model.Changed"] = function(state) state.seen = true end } }]])
+    local api = http.serve(app)
+    local function await_copy(id, count)
+      api:post("/v1/events", { http.added(id) })
+      outage.await(api.host, function() return server:value "SELECT count(*) FROM copies" == count end)
+    end
+    await_copy("a", "1")
+    server:value "SELECT setval('READ_MODEL_CAPTURE_POSITIONS', 1000)"
+    await_copy("b", "2")
+    server:value "SELECT setval('READ_MODEL_CAPTURE_POSITIONS', 500)"
+    await_copy("c", "3")
+  end)
+
   it("waits for the replicas before it acknowledges a repeated write", function()
     local api = http.serve(app)
     assert.equal(200, api:post("/v1/events", { EVENT }).code)

@@ -153,7 +153,7 @@ enum status counters_repair(struct db *db, const struct names *names,
         status = repair_counter(db, names, &COUNTERS[i], report, diag);
     if (status == STATUS_OK)
         status = repair_sequence(db, names, TABLE_READ_MODEL_RECORDS,
-                                 SQL_SCHEMA_TOPIC_COUNTER_RAISE, report, diag);
+                                 SQL_READ_MODEL_SEQUENCE_MEND, report, diag);
     if (status == STATUS_OK)
         status = repair_sequence(db, names, TABLE_JOB_REQUESTS,
                                  SQL_SCHEMA_REQUEST_COUNTER_RAISE, report,

@@ -85,6 +85,7 @@ static enum status queue_arrays(const struct read_model_writer *w,
         db_texts(metadata, count),   db_integers(depths, count),
         db_integers(deleted, count),
     };
+    enum status status;
 
     for (size_t i = 0; i < count; i++) {
         const struct read_model_message *m = &messages[i];
@@ -97,6 +98,11 @@ static enum status queue_arrays(const struct read_model_writer *w,
         depths[i] = m->cascade_depth;
         deleted[i] = m->deleted;
     }
+    /* The connection may lead to a logical replica by now. */
+    status = db_queue(db, catalog_sql(w->catalog, SQL_READ_MODEL_SEQUENCE_MEND),
+                      NULL, 0, DB_ANY_ROWS, 0, diag);
+    if (status != STATUS_OK)
+        return status;
     return db_queue(db, catalog_sql(w->catalog, SQL_READ_MODEL_APPEND), params,
                     9, (int64_t)count, 0, diag);
 }
