@@ -57,12 +57,12 @@ enum status declared_table_scratch(struct db *db, const struct names *names,
     return status;
 }
 
-enum status declared_table_create(struct application *app,
+enum status declared_table_create(struct db *db,
                                   const struct declaration *declaration,
                                   struct diag *diag)
 {
     const struct query_table table = table_of(declaration);
-    enum status status = query_table_create(app->db, &table, diag);
+    enum status status = query_table_create(db, &table, diag);
 
     mem_free((void *)table.fields);
     return status;

@@ -15,7 +15,7 @@ enum status declared_table_prepare(struct application *app,
                                    struct diag *diag) MUST_CHECK;
 
 /** Creates the query table. Call it inside db_begin_schema. */
-enum status declared_table_create(struct application *app,
+enum status declared_table_create(struct db *db,
                                   const struct declaration *declaration,
                                   struct diag *diag) MUST_CHECK;
 

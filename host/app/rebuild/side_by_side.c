@@ -156,7 +156,7 @@ static enum status create_as(struct request *r, const char *name,
         return shadow_tables_create(r->app, r->script, &copy, name,
                                     r->order->force, diag);
     copy.table = name;
-    return declared_table_create(r->app, &copy, diag);
+    return declared_table_create(r->app->db, &copy, diag);
 }
 
 static const char *live_table_of(const struct declaration *d)

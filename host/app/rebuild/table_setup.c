@@ -115,7 +115,7 @@ static enum status create_declared(struct work *w, const struct declaration *d,
         return tables_files_create(&w->files, d, diag);
     status = table_swap_exists(w->db, d->table, &exists, diag);
     if (status != STATUS_OK || exists ||
-        declared_table_create(w->setup->app, d, diag) == STATUS_OK)
+        declared_table_create(w->setup->app->db, d, diag) == STATUS_OK)
         return status;
     w->setup->failed = d;
     return diag_wrap(diag, "projection \"%s\": cannot create table \"%s\"",

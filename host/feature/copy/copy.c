@@ -4,6 +4,7 @@
 #include "app/rebuild/projection_rename.h"
 #include "app/running_hosts.h"
 #include "driver/db/url.h"
+#include "feature/copy/copy_forecast.h"
 #include "feature/copy/copy_rest.h"
 #include "sql_statements.h"
 #include "store/schema/fill.h"
@@ -327,6 +328,20 @@ static enum status transfer(struct copy *c, struct diag *diag)
                                : status;
 }
 
+static enum status try_values(struct copy *c, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < c->plan.count; i++) {
+        const struct copy_item *item = &c->plan.items[i];
+
+        if (item->like == TABLE_COUNT && !item->generated &&
+            item->table.count > 0)
+            status = copy_table_sum(&item->table, COPY_FROM, NULL, diag);
+    }
+    return status;
+}
+
 static enum status run(struct copy *c, struct db *db, struct diag *diag)
 {
     enum target target = TARGET_EMPTY;
@@ -335,6 +350,9 @@ static enum status run(struct copy *c, struct db *db, struct diag *diag)
                              ? copy_plan_read(&c->plan, COPY_TO, db, diag)
                              : STATUS_OK;
 
+    c->plan.rounds = c->rounds;
+    if (status == STATUS_OK && db != NULL)
+        status = copy_limit_server(db, &c->plan.arena, &c->plan.server, diag);
     if (status == STATUS_OK)
         status = inspect_source(c, diag);
     if (status == STATUS_OK && db != NULL)
@@ -348,10 +366,14 @@ static enum status run(struct copy *c, struct db *db, struct diag *diag)
                         "into a new database or schema",
                         db_url_shown(db), used);
     }
+    if (status == STATUS_OK && c->dry_run)
+        status = copy_forecast(c, db, diag);
     if (status == STATUS_OK)
         status = check_left(c, diag);
-    if (status != STATUS_OK || c->dry_run)
+    if (status != STATUS_OK)
         return status;
+    if (c->dry_run)
+        return try_values(c, diag);
     if (target == TARGET_UNFINISHED)
         status = empty_target(c, db, diag);
     if (status == STATUS_OK)

@@ -14,6 +14,7 @@ struct copy {
     struct application *to;   /* only loaded; its settings have `copying` */
     bool dry_run;
     bool leaves; /* it may leave tables and columns behind */
+    bool rounds; /* it may round values as the target does */
     struct copy_progress progress;
     /* Results. The caller frees the plan, also after a failure. */
     struct copy_plan plan;

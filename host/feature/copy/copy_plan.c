@@ -105,6 +105,15 @@ static void add(struct copy_plan *plan, const char *name, enum table_id like)
         .table.name[COPY_FROM] = table, .like = like};
 }
 
+static void add_generated(struct copy_plan *plan, const char *name)
+{
+    const size_t at = plan->count;
+
+    add(plan, name, TABLE_COUNT);
+    if (plan->count > at)
+        plan->items[at].generated = true;
+}
+
 static void leave(struct copy_plan *plan, const char *table, const char *column)
 {
     buffer_printf(&plan->left, "%s%s%s%s", plan->left.len > 0 ? ", " : "",
@@ -117,7 +126,7 @@ static void add_consumers(struct copy_plan *plan,
 {
     for (size_t i = 0; i < count; i++) {
         if (list[i].kind == DECLARATION_PROJECTION)
-            add(plan, list[i].table, TABLE_COUNT);
+            add_generated(plan, list[i].table);
         for (size_t t = 0; t < list[i].ntables; t++)
             add(plan, list[i].tables[t], TABLE_COUNT);
         for (size_t t = 0; t < list[i].nqualified_tables; t++)
@@ -137,8 +146,8 @@ static void add_declared(struct copy_plan *plan, struct application *to)
         const struct typed_layout *layout = env.types->items[i].layout;
 
         for (size_t t = 0; layout != NULL && t < layout->ntables; t++)
-            add(plan, typed_store_shape(&env, &layout->tables[t]).name,
-                TABLE_COUNT);
+            add_generated(plan,
+                          typed_store_shape(&env, &layout->tables[t]).name);
     }
 }
 
@@ -200,8 +209,27 @@ static void pair_columns(struct copy_plan *plan, struct copy_item *item,
             t->columns[t->count].cleared |= CLEARED[k].table == item->like &&
                                             strcasecmp(CLEARED[k].column,
                                                        name) == 0;
-        t->count++;
+        if (item->like == TABLE_COUNT && !item->generated)
+            t->columns[t->count].limit = copy_limit_of(&plan->server,
+                                                       other->declared);
+        t->columns[t->count++].may_round = plan->rounds;
     }
+}
+
+enum status copy_plan_pair_item(struct copy_plan *plan, struct copy_item *item,
+                                bool *exists, struct diag *diag)
+{
+    const struct copy_table *t = &item->table;
+    struct db_shape shapes[2];
+    enum status status = STATUS_OK;
+
+    *exists = t->name[COPY_TO] != NULL;
+    for (int side = 0; status == STATUS_OK && *exists && side < 2; side++)
+        status = db_describe_table(t->db[side], t->name[side], &plan->arena,
+                                   &shapes[side], exists, diag);
+    if (status == STATUS_OK && *exists)
+        pair_columns(plan, item, &shapes[COPY_FROM], &shapes[COPY_TO]);
+    return status;
 }
 
 static bool is_counter(enum table_id like)
@@ -219,19 +247,13 @@ enum status copy_plan_pair(struct copy_plan *plan, struct db *from,
     for (size_t i = 0; status == STATUS_OK && i < plan->count; i++) {
         struct copy_item item = plan->items[i];
         struct copy_table *t = &item.table;
-        struct db_shape shapes[2];
         bool exists;
 
         t->db[COPY_FROM] = from;
         t->db[COPY_TO] = to;
         t->name[COPY_TO] = copy_plan_find(plan, COPY_TO, t->name[COPY_FROM]);
-        exists = t->name[COPY_TO] != NULL;
-        for (int side = 0; status == STATUS_OK && exists && side < 2; side++)
-            status = db_describe_table(t->db[side], t->name[side], &plan->arena,
-                                       &shapes[side], &exists, diag);
-        if (status == STATUS_OK && exists)
-            pair_columns(plan, &item, &shapes[COPY_FROM], &shapes[COPY_TO]);
-        else if (!is_counter(item.like)) /* the target has a sequence */
+        status = copy_plan_pair_item(plan, &item, &exists, diag);
+        if (!exists && !is_counter(item.like)) /* the target has a sequence */
             leave(plan, t->name[COPY_FROM], NULL);
         if (t->count > 0)
             plan->items[kept++] = item;

@@ -21,6 +21,7 @@ struct copy_catalog {
 struct copy_item {
     struct copy_table table;
     enum table_id like; /* TABLE_COUNT for a table of the scripts */
+    bool generated;     /* from `fields`, so every value fits */
 };
 
 /** Starts as all zeros. */
@@ -29,7 +30,9 @@ struct copy_plan {
     struct copy_catalog catalogs[2]; /* by side */
     struct copy_item *items; /* a table follows those that it refers to */
     size_t count;
-    struct buffer left; /* the names of what stays behind, with commas */
+    struct buffer left;        /* the names of what stays behind, with commas */
+    struct copy_server server; /* the target */
+    bool rounds;               /* values in the tables of the scripts */
 };
 
 /** Reads a side's catalog, again if it was read before. */
@@ -47,6 +50,10 @@ void copy_plan_list(struct copy_plan *plan, struct application *to);
 /** Pairs the columns, once the target has the tables. */
 enum status copy_plan_pair(struct copy_plan *plan, struct db *from,
                            struct db *to, struct diag *diag) MUST_CHECK;
+
+/** Pairs the columns of one table, which has both connections and names. */
+enum status copy_plan_pair_item(struct copy_plan *plan, struct copy_item *item,
+                                bool *exists, struct diag *diag) MUST_CHECK;
 
 void copy_plan_free(struct copy_plan *plan);
 

@@ -67,7 +67,7 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     bool fits = true;
 
     for (size_t i = 0; i < s->table->count; i++) {
-        const struct copy_column *column = &s->table->columns[i];
+        struct copy_column *column = &s->table->columns[i];
 
         if (copy_value_read(column, s->side, row, i, s->arena, &s->values[i],
                             diag) == STATUS_OK)
@@ -91,6 +91,8 @@ static enum status scan(struct scan *s, struct diag *diag)
     enum status status;
 
     for (size_t i = 0; i < table->count; i++) {
+        if (s->side == COPY_FROM)
+            table->columns[i].rounded = 0;
         buffer_append_string(&text, i == 0 ? "SELECT " : ", ");
         db_print_name(db, table->columns[i].shape[s->side]->name, &text);
     }

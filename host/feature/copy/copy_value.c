@@ -202,15 +202,17 @@ static void settle(const struct copy_column *c, struct db_value *value,
                    struct arena *arena)
 {
     const struct db_shape_column *to = c->shape[COPY_TO];
+    const int scale = c->limit.kind == COPY_DIGITS  ? c->limit.scale
+                      : to->kind == DB_KIND_DECIMAL ? to->scale
+                                                    : 0;
     int64_t us;
 
     if (c->form == COPY_DATE && to->kind == DB_KIND_DATE &&
         value->type == DB_TEXT && parse_time(value->as.text, &us))
         value->as.text = arena_copy(arena,
                                     (struct text){value->as.text.data, 10});
-    if (value->type == DB_DOUBLE && to->kind == DB_KIND_DECIMAL &&
-        to->scale > 0) {
-        const double unit = pow(10, to->scale), units = value->as.number * unit;
+    if (value->type == DB_DOUBLE && scale > 0) {
+        const double unit = pow(10, scale), units = value->as.number * unit;
 
         if (fabs(units - round(units)) < 1e-4)
             value->as.number = round(units) / unit + 0.0;
@@ -254,19 +256,37 @@ static bool convert(const struct copy_column *c, enum copy_side side,
            fix_scale(value, c->shape[COPY_TO]->scale, arena);
 }
 
-enum status copy_value_read(const struct copy_column *column,
-                            enum copy_side side, struct db_rows *row,
-                            size_t index, struct arena *arena,
-                            struct db_value *value, struct diag *diag)
+enum status copy_value_read(struct copy_column *column, enum copy_side side,
+                            struct db_rows *row, size_t index,
+                            struct arena *arena, struct db_value *value,
+                            struct diag *diag)
 {
+    bool rounded;
+
     *value = column->cleared && side == COPY_FROM ? db_null()
                                                   : read_raw(row, index, arena);
     settle(column, value, arena);
-    if (value->type == DB_NULL || convert(column, side, value, arena))
+    if (value->type == DB_NULL)
         return STATUS_OK;
-    return diag_set(
-        diag, STATUS_INVALID, "the value of column %s does not fit the type %s",
-        column->shape[side]->name, column->shape[COPY_TO]->declared);
+    /* A double is rounded before it loses digits, and a time once it is parsed.
+     */
+    rounded = copy_limit_round(&column->limit, value, arena);
+    if (!convert(column, side, value, arena) ||
+        copy_limit_exceeds(&column->limit, value))
+        return diag_set(diag, STATUS_INVALID,
+                        "the value of column %s does not fit the type %s",
+                        column->shape[side]->name,
+                        column->shape[COPY_TO]->declared);
+    rounded |= copy_limit_round(&column->limit, value, arena);
+    if (!rounded || side == COPY_TO)
+        return STATUS_OK;
+    column->rounded++;
+    return column->may_round ? STATUS_OK
+                             : diag_set(diag, STATUS_INVALID,
+                                        "the type %s would round the value of "
+                                        "column %s; give --round to allow that",
+                                        column->shape[COPY_TO]->declared,
+                                        column->shape[side]->name);
 }
 
 uint64_t copy_value_hash(const struct copy_column *column,

@@ -7,6 +7,7 @@
 
 #include "driver/db/db.h"
 #include "driver/db/shape.h"
+#include "feature/copy/copy_limit.h"
 
 /* In the order of precedence: a column pair has the later of its two forms. */
 enum copy_form {
@@ -33,6 +34,9 @@ struct copy_column {
     bool scaled[2];    /* a decimal that is stored as a number of units */
     bool cleared;      /* the copy is NULL */
     enum db_type type; /* of the values for the target */
+    struct copy_limit limit;
+    bool may_round;
+    int64_t rounded; /* values, in the last scan of the source */
 };
 
 struct copy_column copy_value_column(const struct db_shape_column *from,
@@ -40,10 +44,9 @@ struct copy_column copy_value_column(const struct db_shape_column *from,
 
 /** Reads a value in the form in which the target takes it. Its text is in
  * `arena`. INVALID if it has no such form. */
-enum status copy_value_read(const struct copy_column *column,
-                            enum copy_side side, struct db_rows *row,
-                            size_t index, struct arena *arena,
-                            struct db_value *value,
+enum status copy_value_read(struct copy_column *column, enum copy_side side,
+                            struct db_rows *row, size_t index,
+                            struct arena *arena, struct db_value *value,
                             struct diag *diag) MUST_CHECK;
 
 uint64_t copy_value_hash(const struct copy_column *column,

@@ -45,6 +45,7 @@ static const struct cli_option copy_options[] = {
     {.name = "dry-run", .doc = "check and count, but copy nothing"},
     {.name = "leave-behind",
      .doc = "allow tables and columns that the target lacks"},
+    {.name = "round", .doc = "round values as the target's columns require"},
     {.name = NULL},
 };
 

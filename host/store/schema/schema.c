@@ -386,6 +386,24 @@ static void report_tables(struct db *db, const struct names *names,
 
 /* Upgrades, creates and seeds as `finding` requires, inside a write
  * transaction. It then updates `finding`. */
+/* MySQL commits each table at once, so the mark must precede the others. The
+ * first script creates the table of the version. */
+static enum status mark_copying(struct db *db, const struct names *names,
+                                struct diag *diag)
+{
+    const struct db_value mark[] = {db_integer(SCHEMA_VERSION_COPYING),
+                                    db_timestamp(clock_now(NULL))};
+    size_t count;
+    enum status status = fill_each(
+        catalog_scripts(db_dialect(db), &count)[0].text, names, apply_one, db,
+        diag);
+
+    return status == STATUS_OK
+               ? fill_execute(db, names, SQL_SCHEMA_VERSION_WRITE, mark, 2,
+                              diag)
+               : status;
+}
+
 static enum status mend(struct db *db, const struct schema_options *options,
                         struct finding *finding, struct buffer *report,
                         struct diag *diag)
@@ -397,6 +415,8 @@ static enum status mend(struct db *db, const struct schema_options *options,
 
     if (older)
         status = upgrade_run(db, names, finding->version, report, diag);
+    else if (options->copying)
+        status = mark_copying(db, names, diag);
     if (status == STATUS_OK && (older || finding->missing > 0)) {
         table_bits tables = older || finding->tables == 0 ? TABLES_ALL
                                                           : finding->absent;

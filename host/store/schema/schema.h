@@ -22,7 +22,7 @@ struct schema_options {
     const struct names *names;
     int partitions;      /* the configured partition count */
     bool create;         /* schema.create */
-    bool copying;        /* accept SCHEMA_VERSION_COPYING */
+    bool copying;        /* set and accept SCHEMA_VERSION_COPYING */
     table_bits optional; /* TABLE_BIT of each optional table that must exist */
     const struct log *log; /* for warnings about column types, or NULL */
 };

@@ -147,6 +147,15 @@ dialect.each(function(database)
       move(database, "--leave-behind")
     end)
 
+    it("finds a former column in a dry run #wide", function()
+      start(dialect.sqlite())
+      for _, name in ipairs { "orders", "notes" } do app.db:execute("ALTER TABLE " .. name .. " ADD old INTEGER") end
+      local target = empty(database)
+      local refusal = app:fails(3, "copy", "--to", target.url, "--dry-run")
+      assert.matches("orders.old", refusal)
+      assert.equal(refusal, app:fails(3, "copy", "--to", target.url))
+    end)
+
     it("carries the file of call keys", function()
       start(dialect.sqlite())
       assert.equal(0, app:exec("sqlite3", "moontide.db.calls.db", [[CREATE TABLE MOONTIDE_CALL_KEYS AS SELECT
@@ -191,11 +200,61 @@ dialect.each(function(database)
       assert.equal("2025-03-01 0.10", target:value "SELECT concat(d, ' ', n) FROM sums")
     end)
 
+    it("rounds on request, exactly as the server rounds the same handler's writes #wide", function()
+      local mysql = database.name == "mysql"
+      local function fill(kind)
+        app = application.new { database = kind, handlers = { ["a.lua"] = [[
+          return require("moontide").listener "taxes" { start = "beginning", tables = "taxes.sql", on = {
+            Sold = function(_, ctx)
+              for id = -1100, 1100 do
+                local at = ("2025-03-01 09:00:00.%06d"):format(id * 997 % 1000000)
+                ctx:upsert("taxes", { id = id }, { tax = id * 0.05 * 0.19, whole = id / 4, share = id / 3,
+                  tenth = 0.1, n = id / 2, at = at })
+              end
+            end } }]] } }
+        app:write("taxes.sql", ("CREATE TABLE IF NOT EXISTS taxes (id INTEGER PRIMARY KEY, tax DECIMAL(6, 2), \z
+          whole DECIMAL(4), share %s, tenth %s, n %s, at %s);"):format(unpack(mysql
+          and { "FLOAT", "FLOAT", "INTEGER", "DATETIME" } or { "REAL", "REAL", "FLOAT", "TIMESTAMP(2)" })))
+        app:append { { type = "Sold" } }
+        app:ok("run", "--until-idle")
+      end
+      local function rows(db)
+        return db:query "SELECT concat_ws(' ', id, tax, whole, share * 1e0, tenth, n, at) AS r FROM taxes ORDER BY id"
+      end
+      fill(database)
+      local native = rows(app.db)
+      app:close()
+      fill(dialect.sqlite())
+      local target = empty(database)
+      assert.matches("column %l+; give %-%-round", app:fails(1, "copy", "--to", target.url, "--dry-run"))
+      local predicted = app:json("copy", "--to", target.url, "--dry-run", "--round").rounded
+      assert.same({ table = "taxes", column = "whole", values = 1650 }, predicted[2])
+      assert.equal(mysql and 5 or 4, #predicted)
+      assert.same(predicted, app:json("copy", "--to", target.url, "--round").rounded)
+      assert.same({ 2201, native }, { #native, rows(target) })
+      assert.is_true(app:json("copy", "--to", target.url, "--round").repeated)
+    end)
+
+    if database.name == "mysql" then
+      it("keeps hosts away if it ends while it creates the tables #wide", function()
+        start(dialect.sqlite())
+        local target = empty(database)
+        -- A foreign key to a missing table makes the creation of that table fail.
+        target:execute "SET foreign_key_checks = 0; \z
+          CREATE TABLE obstacle (n INTEGER, FOREIGN KEY (n) REFERENCES SAGA_STEPS (absent))"
+        assert.matches("schema script", app:fails(1, "copy", "--to", target.url))
+        target:execute "DROP TABLE obstacle"
+        assert.matches("unfinished copy", app:fails(3, "run", "--until-idle", "--database", target.url))
+        app:ok("copy", "--to", target.url)
+      end)
+    end
+
     for what, row in pairs { ["too long"] = "'far too long', 1", rounded = "'far', 0.125", text = "'far', 'x'" } do
       it("names a row whose value is " .. what .. ", and no host starts until it is repeated", function()
         start(dialect.sqlite())
         local target = empty(database)
         app.db:execute(("INSERT INTO notes VALUES (%s)"):format(row))
+        assert.matches("table notes, row with id = 'far", app:fails(1, "copy", "--to", target.url, "--dry-run"))
         assert.matches("table notes, row with id = 'far", app:fails(1, "copy", "--to", target.url))
         assert.matches("unfinished copy", app:fails(3, "run", "--until-idle", "--database", target.url))
         app.db:execute "DELETE FROM notes WHERE id LIKE 'far%'"

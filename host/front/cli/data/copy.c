@@ -22,8 +22,43 @@ static void item_members(struct result *r, const void *value)
     result_integer(r, "rows", item->table.sum.rows);
 }
 
-static void print_json(struct cli *cli, const struct copy *copy)
+struct rounded {
+    const char *table, *column;
+    int64_t values;
+};
+
+static struct rounded *list_rounded(struct copy_plan *plan, size_t *count)
 {
+    struct rounded *list = NULL;
+
+    *count = 0;
+    for (size_t i = 0; i < plan->count; i++) {
+        const struct copy_table *t = &plan->items[i].table;
+
+        for (size_t k = 0; k < t->count; k++)
+            if (t->columns[k].rounded > 0) {
+                list = arena_grow(&plan->arena, list, *count, sizeof(*list));
+                list[(*count)++] = (struct rounded){
+                    t->name[COPY_FROM], t->columns[k].shape[COPY_FROM]->name,
+                    t->columns[k].rounded};
+            }
+    }
+    return list;
+}
+
+static void rounded_members(struct result *r, const void *value)
+{
+    const struct rounded *rounded = value;
+
+    result_string(r, "table", rounded->table);
+    result_string(r, "column", rounded->column);
+    result_integer(r, "values", rounded->values);
+}
+
+static void print_json(struct cli *cli, struct copy *copy)
+{
+    size_t count;
+    const struct rounded *rounded = list_rounded(&copy->plan, &count);
     struct buffer out = BUFFER_EMPTY;
     struct result r = result_begin(&out);
 
@@ -32,13 +67,17 @@ static void print_json(struct cli *cli, const struct copy *copy)
     result_list(&r, "tables", RESULT_OF(struct copy_item, item_members),
                 copy->plan.items, copy->plan.count);
     result_string(&r, "left_behind", copy->plan.left.data);
+    result_list(&r, "rounded", RESULT_OF(struct rounded, rounded_members),
+                rounded, count);
     result_end(&r);
     fprintf(cli->out, "%s\n", out.data);
     buffer_free(&out);
 }
 
-static void print_text(struct cli *cli, const struct copy *copy)
+static void print_text(struct cli *cli, struct copy *copy)
 {
+    size_t count;
+    const struct rounded *rounded = list_rounded(&copy->plan, &count);
     static const char *const headings[] = {"table", "rows", NULL};
     struct output_table table;
 
@@ -52,6 +91,9 @@ static void print_text(struct cli *cli, const struct copy *copy)
         output_cell_int64(&table, t->sum.rows);
     }
     output_table_end(&table, cli->out);
+    for (size_t i = 0; i < count; i++)
+        fprintf(cli->out, "rounded values in %s.%s: %lld\n", rounded[i].table,
+                rounded[i].column, (long long)rounded[i].values);
     if (copy->plan.left.len > 0)
         fprintf(cli->out, "left behind: %s\n", copy->plan.left.data);
     fputs(copy->repeated  ? "the target already is this copy\n"
@@ -69,6 +111,7 @@ static enum status run(struct cli *cli, struct application *from,
                         .to = &to,
                         .dry_run = cli_given(cli, "dry-run"),
                         .leaves = cli_given(cli, "leave-behind"),
+                        .rounds = cli_given(cli, "round"),
                         .progress = {show, &progress}};
     enum status status = application_load(target, APPLICATION_SCRIPTS,
                                           TEXT_NONE, &to, diag);
