@@ -67,6 +67,8 @@ struct event_type {
     bool extra_fields;                     /* undeclared members are allowed */
     size_t index;                          /* index in the list */
     const struct event_personal *personal; /* or NULL */
+    const struct event_correction *corrections; /* sorted by id */
+    size_t ncorrections;
 };
 
 /** Sorted by name. Owned by the script until it closes. */
@@ -75,6 +77,7 @@ struct event_types {
     size_t count;
     const struct declaration *listeners; /* of typed events; not consumers */
     size_t nlisteners;
+    bool has_corrections;
 };
 
 /** Finds a declared type, or returns NULL. */

@@ -274,6 +274,7 @@ struct handler_ops {
 struct handler {
     const struct handler_ops *ops;
     void *code; /* struct script */
+    const struct event_types *event_types;
 };
 
 #endif

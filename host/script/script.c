@@ -609,7 +609,7 @@ struct handler script_handler(struct script *script)
     const struct handler_ops *wrapper = script->state_options.inputs.wrapper;
 
     return (struct handler){wrapper != NULL ? wrapper : &handler_call_ops,
-                            script->code};
+                            script->code, script_event_types(script)};
 }
 
 void script_watch(struct script *script, struct attempt_slot *slot)

@@ -6,6 +6,7 @@
 -- stored revision that can be read), steps (functions; the first one leads from
 -- oldest to the next), into (sorted types of parts) and fields (of the payload,
 -- or nil; see take.fields).
+local corrections = require "moontide.declare_corrections"
 local personal = require "moontide.declare_personal"
 local strict = require "moontide.declare_strict"
 local tags = require "moontide.declare_tags"
@@ -18,7 +19,7 @@ local fail, describe, show = take.fail, take.describe, take.show
 local RESERVED = "read-model." -- of the messages that topics of read models have
 
 local KEYS = { "revision", "upcast", "into", "fields", "extra_fields", "store", "recorded", "table", "tags", "archive",
-  "personal" }
+  "personal", "corrections" }
 
 ---@param d table
 ---@param spec table
@@ -88,5 +89,6 @@ return function(d, spec)
   take_extra_fields(d, spec.extra_fields)
   tags.take(d, spec)
   personal.take(d, spec.personal)
+  corrections.take(d, spec.corrections)
   strict.event_types[d.name] = d
 end

@@ -100,8 +100,13 @@ return function(d, core, event_types, digests)
   for _, event_type in ipairs(d.types) do read[event_type] = true end
   reach.add_origins(read, event_types)
   for _, event_type in ipairs(event_types) do
-    local steps = event_type.upcast and (d.first_field or read["*"] or read[event_type.name])
-      and reach.upcasts({ upcast = relevant_steps(event_type, members) }, digest_of)
+    local upcast = event_type.upcast and (d.first_field or read["*"] or read[event_type.name])
+      and relevant_steps(event_type, members)
+    -- A step can move any corrected member into the key. An ignored event moves no other event.
+    local patches = {}
+    for _, correction in ipairs(event_type.corrections) do patches[#patches + 1] = correction.patch and correction end
+    local steps = upcast
+      and reach.upcasts({ upcast = upcast, corrections = patches }, digest_of, not next(upcast) and members or nil)
     if steps then core = native.sha256(("%s %q %s"):format(core, event_type.name, steps)):sub(1, 32) end
   end
   return core

@@ -5,6 +5,7 @@ if type(native) ~= "table" then
   native = require "moontide.core"
 end
 assert(name)
+local corrections = require "moontide.declare_corrections"
 local digest = require "moontide.declare_digest"
 
 local reach = {}
@@ -12,12 +13,14 @@ local reach = {}
 -- A projection's digest only causes a warning, so large tables must not slow down each load.
 local INPUT_MEMBERS = 2000
 
---- The steps of an event type as text, or nil if it has none.
+--- The steps and corrections of an event type as text, or nil if it has none.
 ---@param event_type table
 ---@param digest_of fun(step: function): string
+---@param members? table<string, true> leaves out the corrections that change none of these
 ---@return string?
-function reach.upcasts(event_type, digest_of)
-  local texts = {}
+function reach.upcasts(event_type, digest_of, members)
+  local corrected = corrections.text(event_type.corrections, members)
+  local texts = { corrected ~= "" and corrected or nil }
   for revision, step in pairs(event_type.upcast or {}) do
     texts[#texts + 1] = revision .. ":" .. (type(step) == "table" and native.json_encode(step) or digest_of(step))
   end

@@ -7,6 +7,7 @@ if type(native) ~= "table" then
   native = require "moontide.core"
 end
 assert(name)
+local corrections = require "moontide.declare_corrections"
 local digest = require "moontide.declare_digest"
 local spelling = require "moontide.declare_spelling"
 local take = require "moontide.declare_take"
@@ -233,7 +234,10 @@ local function paths_of(scope, d, tag, parts, wrapped)
     local list = wrapped and { members = native.array(members) } or native.array(members)
     paths[tostring(revision)] = not renamed and revision == known and list
       or table.concat({ table.concat(members, ","), steps_text(scope, d, math.min(revision, known - 1), known),
-        table.concat(sorted_keys(parts or {}), ";") }, " ")
+        table.concat(sorted_keys(parts or {}), ";") }, " ") .. corrections.text(d.corrections)
+    for _, member in ipairs(revision == known and members or {}) do
+      corrections.forbid(d, member, ('the database has indexed as the tag "%s"'):format(tag))
+    end
   end
   return native.json_encode(paths)
 end

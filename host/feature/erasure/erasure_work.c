@@ -163,8 +163,8 @@ enum status erasure_work_link(struct erasure_work *work,
             work->app->store, work->app->db, message->aggregate_type,
             message->aggregate_id, 0, 1, &work->arena, &read, &count, diag);
     if (status == STATUS_OK && count > 0) {
-        *first = (struct first_event){read->type, read->payload,
-                                      read->revision};
+        *first = (struct first_event){read->type, read->payload, read->revision,
+                                      read->id};
         message->first = first;
     }
     return status;

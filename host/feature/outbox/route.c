@@ -7,6 +7,7 @@
 #include "driver/net/headers.h"
 #include "engine/batch/pending_commit.h"
 #include "engine/step/step.h"
+#include "model/event_correction.h"
 
 #include <stdio.h>
 
@@ -202,7 +203,14 @@ static enum status map_unit(struct route *route, const struct unit *unit,
     struct handler_call call = call_of(route, unit);
 
     if (!route->declaration->maps) {
-        add_part(&mapping, unit->message, TEXT_NONE, 1);
+        struct message m = *unit->message;
+        const struct event_correction *correction = event_correction_find(
+            route->handler.event_types, m.type, &m.id);
+
+        m.payload = event_correction_apply(correction, m.payload,
+                                           &route->ledger.arena);
+        if (!event_correction_ignores(correction))
+            add_part(&mapping, &m, TEXT_NONE, 1);
         return STATUS_OK;
     }
     call.mapped = add_part;

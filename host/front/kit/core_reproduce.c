@@ -287,7 +287,7 @@ static int method_apply(lua_State *L)
         lua_pushvalue(L, 7);
         earlier = check_message(L);
         first = (struct first_event){earlier.type, earlier.payload,
-                                     earlier.revision};
+                                     earlier.revision, earlier.id};
         earlier.key = message.key;
         message.first = &first;
         message.previous = &earlier;

@@ -237,7 +237,8 @@ static struct first_event *link_firsts(struct message *messages, size_t count)
         int64_t first;
         bool added;
 
-        firsts[i] = (struct first_event){m->type, m->payload, m->revision};
+        firsts[i] = (struct first_event){m->type, m->payload, m->revision,
+                                         m->id};
         buffer_clear(&name);
         buffer_append_text(&name, m->aggregate_type);
         buffer_append_char(&name, '\0');

@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "engine/core/applier.h"
+#include "model/event_correction.h"
 #include "model/field_value.h"
 #include "script/call/association_call.h"
 #include "script/call/event.h"
@@ -211,7 +212,7 @@ static bool is_read_as_stored(const struct handler_code *code,
                                                      m->type);
 
     return type == NULL ||
-           (type->ninto == 0 &&
+           (type->ninto == 0 && type->ncorrections == 0 &&
             event_type_age(type, m->revision) == EVENT_CURRENT &&
             (call->declaration->first_field != NULL ||
              handler_code_find(code, call->declaration, m->type) !=
@@ -304,6 +305,7 @@ static enum status report_first(struct handler_code *code,
     }
     job->call = &call;
     job->needs_all = true;
+    job->first = first;
     status = handler_run(code, ENTRY_KEYS, job, NULL);
     job->call = own;
     return status == STATUS_OK && !job->has_member
@@ -348,6 +350,10 @@ enum status handler_keys_report(void *self, const struct handler_call *call,
     };
     struct text key = call->message->key;
 
+    if (code->set->event_types.has_corrections &&
+        event_correction_ignores(event_correction_find(
+            &code->set->event_types, call->message->type, &call->message->id)))
+        return STATUS_OK;
     if (d->own_key && report_forgotten(code, &job))
         return STATUS_OK;
     if (d->first_field != NULL)

@@ -95,6 +95,8 @@ void handler_parts_each(lua_State *L, struct handler_job *job, bool by_key,
     const bool supersedes = retracts && job->call->message->previous != NULL;
     int top = lua_gettop(L);
 
+    if (job->ignored)
+        return;
     if (supersedes)
         retract(L, job, by_key, fn);
     if (job->failed)

@@ -1,6 +1,7 @@
 #include "script/call/handler_run.h"
 
 #include "engine/core/attempt_slot.h"
+#include "model/event_correction.h"
 #include "model/saga/saga_steps.h"
 #include "script/call/decision_call.h"
 #include "script/call/event_renamed.h"
@@ -348,7 +349,7 @@ static enum status judge(struct handler_code *code, enum handler_entry entry,
                     text_equal(message->type,
                                TEXT_LITERAL(MESSAGE_FORGOTTEN)) ||
                     text_equal(message->type, TEXT_LITERAL(MESSAGE_CLOSED));
-    if (type == NULL)
+    if (type == NULL || job->ignored)
         return STATUS_OK;
     if (job->saga != NULL && job->saga->order.reply != NULL) {
         job->saga->order.reply->revision = type->revision;
@@ -459,8 +460,8 @@ static void frame_restore(struct handler_code *code, const struct frame *frame)
     limits_of(code->L)->caller = frame->caller;
 }
 
-enum status handler_run(struct handler_code *code, enum handler_entry entry,
-                        struct handler_job *job, struct diag *diag)
+static enum status run_job(struct handler_code *code, enum handler_entry entry,
+                           struct handler_job *job, struct diag *diag)
 {
     struct lua_failure failure;
     enum lua_outcome outcome;
@@ -527,6 +528,46 @@ enum status handler_run(struct handler_code *code, enum handler_entry entry,
     }
     frame_restore(code, &frame);
     return status;
+}
+
+static enum status run_corrected(struct handler_code *code,
+                                 enum handler_entry entry,
+                                 struct handler_job *job,
+                                 const struct event_correction *correction,
+                                 struct diag *diag)
+{
+    const struct handler_call *own = job->call;
+    struct handler_call call = *own;
+    struct message message = *own->message;
+    struct arena arena = ARENA_EMPTY;
+    enum status status;
+
+    message.payload = event_correction_apply(correction, message.payload,
+                                             &arena);
+    call.message = &message;
+    job->call = &call;
+    /* An ignored first event still gives the rest of its stream a key. */
+    job->ignored = event_correction_ignores(correction) && job->first == NULL;
+    status = run_job(code, entry, job, diag);
+    job->call = own;
+    arena_free(&arena);
+    return status;
+}
+
+enum status handler_run(struct handler_code *code, enum handler_entry entry,
+                        struct handler_job *job, struct diag *diag)
+{
+    const struct event_types *types = &code->set->event_types;
+    const struct message *m = job->call->message;
+    const struct event_correction *correction = NULL;
+
+    if (types->has_corrections && entry != ENTRY_COMMAND &&
+        !is_of_deadline(job))
+        correction = event_correction_find(
+            types, m->type, job->first != NULL ? &job->first->id : &m->id);
+    return correction != NULL
+               ? run_corrected(code, entry, job, correction, diag)
+               : run_job(code, entry, job, diag);
 }
 
 bool handler_run_fails_as_asked(struct handler_code *code,

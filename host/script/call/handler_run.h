@@ -38,6 +38,9 @@ struct handler_job {
     struct text type;
     /* the script declares the message's type */
     bool declared;
+    bool ignored; /* by a correction */
+    /* replaces the message in a key function of moontide.by_first */
+    const struct first_event *first;
     /* the message's type, if upcasting may split it */
     const struct event_type *splits;
     int part;    /* part number, from 1; 0: not split */

@@ -1,6 +1,7 @@
 #include "script/call/personal_call.h"
 
 #include "base/json.h"
+#include "model/event_correction.h"
 #include "script/call/event_check.h"
 #include "script/call/event_renamed.h"
 #include "script/call/upcast.h"
@@ -167,6 +168,10 @@ enum status personal_call_parts(struct handler_code *code,
     if (event_type_age(u.type, u.revision) != EVENT_OLDER)
         return diag_set(diag, STATUS_INVALID,
                         "the scripts cannot read this revision");
+    u.payload = event_correction_apply(
+        event_correction_find(&code->set->event_types, message->type,
+                              &message->id),
+        u.payload, arena);
     outcome = lua_call_run(code->state, run_upcast, &u, &failure);
     buffer_free(&u.json);
     if (outcome != LUA_CALL_OK)

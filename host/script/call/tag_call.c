@@ -1,5 +1,6 @@
 #include "script/call/tag_call.h"
 
+#include "model/event_correction.h"
 #include "model/tags/tag_values.h"
 #include "script/call/event_renamed.h"
 #include "script/call/upcast.h"
@@ -175,7 +176,11 @@ static enum status read_event(struct reading *r, const struct message *message,
     enum lua_outcome outcome;
     enum event_age age;
 
-    r->payload = message->payload;
+    /* An ignored event keeps its tags, so that an erasure finds it. */
+    r->payload = event_correction_apply(
+        event_correction_find(&code->set->event_types, message->type,
+                              &message->id),
+        message->payload, r->list.arena);
     r->revision = message->revision;
     handler_call_recover(code);
     r->type = event_types_find(&code->set->event_types, message->type);

@@ -1,5 +1,6 @@
 #include "script/declare/declare_event_type.h"
 
+#include "model/event_correction.h"
 #include "model/typed/typed_layout.h"
 #include "script/declare/declare_personal.h"
 #include "store/topic/message.h"
@@ -57,6 +58,26 @@ static void take_tags(const struct declare_build *b, struct event_type *type)
     type->tags = tags;
 }
 
+static void take_corrections(const struct declare_build *b,
+                             struct event_type *type)
+{
+    struct declare_build one = *b;
+    struct event_correction *list;
+
+    lua_getfield(b->L, b->at, "corrections");
+    type->ncorrections = lua_objlen(b->L, -1);
+    list = arena_alloc(b->set->arena, type->ncorrections * sizeof(*list) + 1);
+    for (size_t i = 0; i < type->ncorrections; i++) {
+        lua_rawgeti(b->L, -1, (int)i + 1);
+        one.at = lua_gettop(b->L);
+        (void)uuid_parse(declare_text(&one, "id"), &list[i].id);
+        list[i].patch = declare_text(&one, "patch");
+        lua_pop(b->L, 1);
+    }
+    lua_pop(b->L, 1);
+    type->corrections = list;
+}
+
 static void take_event_type(const struct declare_build *b,
                             struct event_type *type)
 {
@@ -69,6 +90,7 @@ static void take_event_type(const struct declare_build *b,
     type->extra_fields = declare_boolean(b, b->at, "extra_fields");
     type->into = declare_texts(b, "into", &type->ninto);
     take_tags(b, type);
+    take_corrections(b, type);
     type->personal = declare_personal(b);
     type->archives = declare_boolean(b, b->at, "archive");
     lua_getfield(b->L, b->at, "fields");
@@ -120,6 +142,8 @@ void declare_event_types(struct declare_build *b, int list)
         lua_pop(b->L, 1);
     }
     set->event_types = (struct event_types){.items = items, .count = count};
+    for (size_t i = 0; i < count; i++)
+        set->event_types.has_corrections |= items[i].ncorrections > 0;
 }
 
 static bool has_type(const struct declaration *d, struct text name)

@@ -53,9 +53,11 @@ static int64_t add_stream(struct first_events *cache,
 }
 
 static void fill(struct first_events *cache, struct first_event *event,
-                 struct text type, int revision, struct text payload)
+                 struct uuid id, struct text type, int revision,
+                 struct text payload)
 {
     *event = (struct first_event){
+        .id = id,
         .type = arena_copy(&cache->arena, type),
         .revision = revision,
         .payload = arena_copy(&cache->arena, payload)};
@@ -71,8 +73,8 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     lookup->rows++;
     lookup->bytes += payload.len;
     if (index != MAP_ABSENT)
-        fill(lookup->cache, lookup->cache->events[index], db_get_text(row, 1),
-             (int)db_get_int64(row, 2), payload);
+        fill(lookup->cache, lookup->cache->events[index], db_get_uuid(row, 4),
+             db_get_text(row, 1), (int)db_get_int64(row, 2), payload);
     return STATUS_OK;
 }
 
@@ -142,7 +144,7 @@ static size_t link_entries(struct first_events *cache, struct message *messages,
         if (index == MAP_ABSENT) {
             index = add_stream(cache, type, m->aggregate_id);
             if (m->sequence == 0) {
-                fill(cache, cache->events[index], m->type, m->revision,
+                fill(cache, cache->events[index], m->id, m->type, m->revision,
                      m->payload);
             } else {
                 if (type->wanted == NULL)

@@ -39,6 +39,7 @@
 struct first_event {
     struct text type, payload;
     int revision;
+    struct uuid id;
 };
 
 /** Slices live in the arena of the page (or the undelivered copy). */

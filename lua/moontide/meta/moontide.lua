@@ -648,6 +648,7 @@ function moontide.source(name) end
 ---@field revision? integer the newest revision; default 0
 ---@field upcast? table<integer, moontide.UpcastStep> keyed by the revision to convert from, without gaps
 ---@field into? string[] types of the parts that a step may split an event into
+---@field corrections? table<string, table|"ignore"> by the id of a stored event: the members to change when it is read
 ---@field fields? table<string, moontide.Type> payload fields, validated on append
 ---@field extra_fields? boolean allows undeclared members, also in nested records
 ---@field tags? table<integer|string, string|string[]> members or paths that decisions select by, also by tag name

@@ -3,7 +3,7 @@
 -- ?1 aggregate type  ?2 aggregate ids
 SELECT e.*
   FROM unnest(?2::text[]) AS ids (stream),
-       LATERAL (SELECT aggregate_id, event_type, event_revision, payload
+       LATERAL (SELECT aggregate_id, event_type, event_revision, payload, id
                   FROM ${event_store_table}
                  WHERE aggregate_type = ?1::text AND aggregate_id = ids.stream
                    AND sequence_no = 0
