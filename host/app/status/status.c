@@ -1,5 +1,6 @@
 #include "app/status/status.h"
 
+#include "app/status/status_activity.h"
 #include "app/status/status_compaction.h"
 #include "app/status/status_consumer.h"
 #include "app/status/status_deadlines.h"
@@ -251,6 +252,8 @@ enum status status_read(struct application *app,
     if (status == STATUS_OK && request->consumer != NULL &&
         report->nconsumers == 0)
         status = unknown_consumer(&reading, diag);
+    if (status == STATUS_OK)
+        status = status_activity_read(&reading, diag);
     if (status == STATUS_OK)
         status = status_plan_forecast(&reading, diag);
     if (status == STATUS_OK)

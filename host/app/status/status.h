@@ -55,6 +55,8 @@ struct status_owner {
     const char *host; /* "" if unknown */
     /* False: the lease has expired, and other instances will take over. */
     bool live;
+    int64_t heartbeat_at; /* by the database's clock; 0: unknown */
+    bool silent;          /* its heartbeat is overdue */
     int64_t *partitions;
     size_t npartitions;
 };
@@ -106,10 +108,11 @@ struct status_consumer {
     const char *tables; /* file of an SQL projection's tables, or NULL */
     struct status_owner *owners;
     size_t nowners;
-    const char *renamed_to; /* its name after a pending rename, or NULL */
-    bool table_in_use;      /* another session delays a change of its table */
-    bool abandoned;         /* see owner_each_abandoned */
-    const char *reserved;   /* why it may wait for an older host, or NULL */
+    const char *renamed_to;  /* its name after a pending rename, or NULL */
+    bool table_in_use;       /* another session delays a change of its table */
+    bool abandoned;          /* see owner_each_abandoned */
+    const char *reserved;    /* why it may wait for an older host, or NULL */
+    const char *lock_holder; /* the session that it waits for, or NULL */
     const char *table_problem; /* a sentence, or NULL */
     int64_t sagas;             /* active sagas of an undeclared consumer */
     int64_t epoch;
@@ -222,6 +225,8 @@ struct status_report {
     const char *wal_growth; /* WAL growth caused by another program, or NULL */
     struct status_consumer *consumers;
     size_t nconsumers;
+    struct activity *activity; /* app/activity.h */
+    size_t nactivity;
     struct status_compaction *compactions; /* by topic */
     size_t ncompactions;
     struct status_script *scripts; /* by host */

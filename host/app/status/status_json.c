@@ -1,5 +1,6 @@
 #include "app/status/status_json.h"
 
+#include "app/status/status_activity.h"
 #include "app/status/status_part.h"
 #include "base/memory.h"
 
@@ -318,6 +319,7 @@ static void report_members(struct result *r, const void *value)
     result_list(r, "consumers",
                 RESULT_AS("ConsumerStatus", *s->consumers, consumer_members),
                 s->consumers, s->nconsumers);
+    status_activity_members(r, s);
     result_list(r, "deadlines", RESULT_OF(*s->deadlines, deadlines_members),
                 s->deadlines, s->ndeadlines);
     parts_members(r, s, true);

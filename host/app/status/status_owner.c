@@ -41,6 +41,7 @@ static struct status_owner *owner_of(struct arena *arena,
     owner->host = db_is_null(row, 4) ? ""
                                      : arena_string(arena, db_get_text(row, 4));
     owner->live = db_get_bool(row, 5);
+    owner->heartbeat_at = db_is_null(row, 6) ? 0 : db_get_timestamp(row, 6);
     return owner;
 }
 
@@ -113,6 +114,25 @@ static enum status read_reservation(struct status_reading *reading,
     return STATUS_OK;
 }
 
+static enum status find_silent(const struct status_reading *reading,
+                               struct diag *diag)
+{
+    const struct status_report *report = reading->report;
+    const int64_t overdue_us = reading->app->settings->lease_heartbeat_us +
+                               CLOCK_SECOND;
+    int64_t now;
+    enum status status = db_clock(reading->app->db, &now, diag);
+
+    for (size_t c = 0; status == STATUS_OK && c < report->nconsumers; c++)
+        for (size_t i = 0; i < report->consumers[c].nowners; i++) {
+            struct status_owner *owner = &report->consumers[c].owners[i];
+
+            owner->silent = !owner->live ||
+                            now - owner->heartbeat_at > overdue_us;
+        }
+    return status;
+}
+
 enum status status_owners_read(struct status_reading *reading,
                                struct diag *diag)
 {
@@ -127,8 +147,9 @@ enum status status_owners_read(struct status_reading *reading,
                                       diag);
     if (status != STATUS_OK)
         return status;
-    return db_rows_each(app->db, catalog_sql(app->catalog, SQL_STATUS_OWNERS),
-                        NULL, 0, take, reading->report, diag);
+    status = db_rows_each(app->db, catalog_sql(app->catalog, SQL_STATUS_OWNERS),
+                          NULL, 0, take, reading->report, diag);
+    return status == STATUS_OK ? find_silent(reading, diag) : status;
 }
 
 bool status_owner_missing(const struct status_consumer *consumer)
@@ -147,4 +168,39 @@ bool status_owner_lives(const struct status_consumer *consumer)
         if (consumer->owners[i].live)
             return true;
     return false;
+}
+
+/* Whether some partition of the owner has not passed the oldest message. */
+static bool is_behind(const struct status_consumer *consumer,
+                      const struct status_owner *owner)
+{
+    const struct status_source *source = consumer->sources;
+
+    for (size_t i = 0; consumer->nsources == 1 && i < owner->npartitions; i++)
+        if ((size_t)owner->partitions[i] < source->npositions &&
+            source->positions[owner->partitions[i]] < consumer->lag_position)
+            return true;
+    return consumer->nsources != 1;
+}
+
+void status_owner_name(const struct status_consumer *consumer,
+                       struct buffer *out)
+{
+    bool silent = false;
+    const char *lead;
+
+    for (size_t i = 0; i < consumer->nowners; i++)
+        silent |= consumer->owners[i].silent;
+    lead = silent ? "; no heartbeat comes from"
+                  : "; the waiting partitions belong to";
+    for (size_t i = 0; i < consumer->nowners; i++) {
+        const struct status_owner *owner = &consumer->owners[i];
+
+        if (silent ? !owner->silent : !is_behind(consumer, owner))
+            continue;
+        buffer_printf(out, "%s instance %s", lead, owner->instance);
+        if (owner->host[0] != '\0')
+            buffer_printf(out, " on host '%s'", owner->host);
+        lead = ",";
+    }
 }

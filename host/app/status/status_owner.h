@@ -19,4 +19,8 @@ bool status_owner_missing(const struct status_consumer *consumer);
 /** Whether a live instance holds one of its leases. */
 bool status_owner_lives(const struct status_consumer *consumer);
 
+/** Appends a clause that names the instances which may cause a stall. */
+void status_owner_name(const struct status_consumer *consumer,
+                       struct buffer *out);
+
 #endif

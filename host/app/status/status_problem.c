@@ -363,7 +363,31 @@ static const char *stall_cause(const struct status_report *report,
                                 : "check that `moontide run` is running";
 }
 
-static void stall_problem(const struct status_report *report,
+/* The cause, with the session or host that is responsible. */
+static const char *stall_detail(struct status_report *report,
+                                const struct status_consumer *consumer)
+{
+    struct buffer text = BUFFER_EMPTY;
+    const char *detail;
+
+    if (consumer->lock_holder != NULL && status_owner_lives(consumer) &&
+        !status_owner_missing(consumer)) {
+        buffer_printf(
+            &text,
+            "it waits for a lock held by %s; end that session's transaction",
+            consumer->lock_holder);
+    } else {
+        buffer_append_string(&text, stall_cause(report, consumer));
+        if (!consumer->table_in_use && consumer->reserved == NULL &&
+            !consumer->abandoned)
+            status_owner_name(consumer, &text);
+    }
+    detail = arena_string(&report->arena, buffer_text(&text));
+    buffer_free(&text);
+    return detail;
+}
+
+static void stall_problem(struct status_report *report,
                           const struct status_consumer *consumer,
                           struct buffer *sentence)
 {
@@ -372,7 +396,7 @@ static void stall_problem(const struct status_report *report,
     buffer_printf(sentence,
                   " to apply and is not advancing from position %" PRId64
                   ": %s",
-                  consumer->position, stall_cause(report, consumer));
+                  consumer->position, stall_detail(report, consumer));
 }
 
 static void rising_problem(const struct status_report *report,
@@ -437,7 +461,7 @@ static bool has_grade(const struct status_request *request,
 }
 
 static void consumer_problem(const struct status_request *request,
-                             const struct status_report *report,
+                             struct status_report *report,
                              const struct status_consumer *consumer,
                              enum grade grade, struct buffer *sentence)
 {
@@ -521,7 +545,7 @@ static void classify(struct status_report *report,
         [GRADE_PAUSED] = {.kind = "paused"},
         [GRADE_STALLED] = {.kind = "stalled",
                            .count = consumer->lag,
-                           .error = stall_cause(report, consumer)},
+                           .error = stall_detail(report, consumer)},
         [GRADE_RISING] = {.kind = "lagging", .count = consumer->lag},
         [GRADE_UNDECLARED] = {.kind = "undeclared"},
     };

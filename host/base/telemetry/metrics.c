@@ -20,6 +20,12 @@ static const struct definition {
         "consumer", NULL, "Handler calls after a message's first attempt"},
     [METRIC_HANDLER_EFFECTS] = {"handler_effects_total", "counter",
         "consumer", "target", "Events, messages and commands that handlers wrote"},
+    [METRIC_CONSUMER_TIME] = {"consumer_seconds_total", "counter",
+        "consumer", "phase", "Time in Lua, the database, services, locks and the host"},
+    [METRIC_CONSUMER_ROUND_TRIPS] = {"consumer_round_trips_total", "counter",
+        "consumer", NULL, "Round trips to the database"},
+    [METRIC_CONSUMER_CONFLICTS] = {"consumer_conflicts_total", "counter",
+        "consumer", NULL, "Deadlocks, lock timeouts and concurrent changes"},
     [METRIC_OUTBOX_ATTEMPTS] = {"outbox_attempts_total", "counter",
         "publisher", "result", "Attempts to send a message"},
     [METRIC_OUTBOX_DURATION] = {"outbox_send_duration_seconds", "histogram",
@@ -197,7 +203,10 @@ void metrics_expose(const struct metrics *metrics, struct exposition *e)
             continue;
         }
         exposition_labels(e, d->label, series->name, d->detail, series->detail);
-        exposition_integer(e, "", series->value);
+        if (series->metric == METRIC_CONSUMER_TIME)
+            exposition_millionths(e, "", series->value);
+        else
+            exposition_integer(e, "", series->value);
     }
     exposition_metric(e, "metric_updates_dropped_total", "counter",
                       "Updates that exceeded the limit on series");

@@ -360,17 +360,20 @@ enum status db_lookup(struct db *db, const struct db_table *table,
     struct lookup_call call = {.fn = fn, .arg = arg, .db = db};
     bool along = db->driver->lookup_behind != NULL && nkeys > 0 &&
                  db->queue.count > 0;
+    enum meter_item phase;
     enum status status;
 
     diag = db_core_diag(db, diag);
     status = along ? db_core_clear(db, diag) : db_core_prepare(db, diag);
     if (status != STATUS_OK || nkeys == 0)
         return status;
+    phase = db_meter_begin(db);
     if (along)
         status = lookup_behind(db, table, keys, nkeys, &call, diag);
     else
         status = db->driver->lookup(db->session, table, keys, nkeys, lookup_row,
                                     &call, diag);
+    db_meter_end(db, phase, status, diag);
     return call.refused ? status : db_core_settle(db, status, diag);
 }
 

@@ -65,6 +65,7 @@ enum status db_commit_begin(struct db *db, struct diag *diag)
                         "the result of an earlier commit was never read");
     db->pending_commit.sent_at = clock_monotonic();
     db->pending_commit.ended_at = 0;
+    db->pending_commit.account = db->meter != NULL ? db->meter->account : NULL;
     if (!leave || !db->in_transaction) {
         status = db_commit(db, NULL, diag);
         if (status == STATUS_OK)
@@ -100,6 +101,9 @@ static void wait_for_answer(struct db *db)
 {
     struct db_pending_commit *pending_commit = &db->pending_commit;
     size_t failed = pending_commit->ntags;
+    struct meter_account *current = meter_switch(db->meter,
+                                                 pending_commit->account);
+    const enum meter_item phase = db_meter_begin(db);
 
     /* Use the commit's own time limit, not that of a script that started
      * since. */
@@ -109,6 +113,8 @@ static void wait_for_answer(struct db *db)
                              : clock_monotonic() + pending_commit->time);
     pending_commit->status = db->driver->answer(db->session, &failed,
                                                 &pending_commit->diag);
+    db_meter_end(db, phase, pending_commit->status, &pending_commit->diag);
+    meter_switch(db->meter, current);
     db->driver->deadline(db->session, db->deadline);
     pending_commit->answered = true;
     if (pending_commit->status == STATUS_OK)

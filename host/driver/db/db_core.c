@@ -102,11 +102,14 @@ enum status db_core_send(struct db *db, enum db_end end, struct diag *diag)
     const struct db_queued *items = db->queue.items;
     size_t count = db->queue.count;
     size_t failed = count;
+    enum meter_item phase;
     enum status status;
 
     if (count == 0 && end == DB_END_NONE)
         return STATUS_OK;
+    phase = db_meter_begin(db);
     status = db->driver->run(db->session, items, count, end, &failed, diag);
+    db_meter_end(db, phase, status, diag);
     db_core_sent(db, failed, status, diag);
     return db_core_settle(db, status, diag);
 }
@@ -132,6 +135,7 @@ enum status db_core_run(struct db *db, const struct db_sql *sql,
 {
     const bool along = db->driver->behind != NULL && db->queue.count > 0;
     struct db_lead lead = {db->queue.items, db->queue.count, db->queue.count};
+    enum meter_item phase;
     enum status status = along ? db_core_clear(db, diag)
                                : db_core_prepare(db, diag);
 
@@ -139,6 +143,7 @@ enum status db_core_run(struct db *db, const struct db_sql *sql,
         return status;
     if (!sql->reads)
         db_core_writes(db);
+    phase = db_meter_begin(db);
     if (along)
         status = db->driver->behind(db->session, &lead, sql, params, nparams,
                                     rows, affected, diag);
@@ -148,6 +153,7 @@ enum status db_core_run(struct db *db, const struct db_sql *sql,
     else
         status = db->driver->execute(db->session, sql, params, nparams,
                                      affected, diag);
+    db_meter_end(db, phase, status, diag);
     if (along)
         db_core_sent(db, lead.failed, status, diag);
     if (lead.failed == lead.count)

@@ -7,6 +7,7 @@
 #define HOST_DRIVER_DB_DB_CORE_H
 
 #include "base/buffer.h"
+#include "driver/db/db_meter.h"
 #include "driver/db/ddl_wait.h"
 #include "driver/db/driver.h"
 #include "driver/db/queue.h"
@@ -22,6 +23,7 @@ struct db_pending_commit {
     int64_t time;  /* wait limit, a duration in microseconds; 0: none */
     int64_t *tags; /* tags of the statements that were sent */
     size_t ntags, capacity;
+    struct meter_account *account; /* is charged for the wait; may be NULL */
 };
 
 struct db {
@@ -53,6 +55,11 @@ struct db {
     bool malformed;               /* result of db_take_malformed */
     enum db_origin query_origin;  /* of the latest query */
     int64_t failed_tag;
+
+    struct meter *meter; /* driver/db/db_meter.c */
+    int64_t metered_trips;
+    bool reading; /* a script's result is being timed */
+    enum meter_item before_reading;
 
     struct traits_entry *traits; /* driver/db/traits.c */
     struct ddl_wait ddl_wait;

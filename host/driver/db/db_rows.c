@@ -105,6 +105,24 @@ enum status db_rows_mismatch_error(struct db_rows *rows, struct diag *diag)
     return status;
 }
 
+/* A query may do its work while its rows are read. A script's result is timed
+ * as a whole, because a reading of the clock per row would cost too much. */
+static void begin_reading(struct db *db)
+{
+    if (db->query_origin == DB_HOST || db->reading)
+        return;
+    db->reading = true;
+    db->before_reading = db_meter_begin(db);
+}
+
+static void end_reading(struct db *db, enum status status,
+                        const struct diag *diag)
+{
+    if (db->reading)
+        db_meter_end(db, db->before_reading, status, diag);
+    db->reading = false;
+}
+
 enum status db_next(struct db_rows *rows, bool *more, struct diag *diag)
 {
     struct db *db = rows->db;
@@ -120,7 +138,10 @@ enum status db_next(struct db_rows *rows, bool *more, struct diag *diag)
     status = db_core_ready(db, diag);
     if (status != STATUS_OK)
         return status;
+    begin_reading(db);
     status = rows->driver->next(rows, more, diag);
+    if (status != STATUS_OK)
+        end_reading(db, status, diag);
     db_core_blame(db->query_origin, status, diag);
     return status == STATUS_OK ? STATUS_OK : db_core_settle(db, status, diag);
 }
@@ -136,6 +157,7 @@ void db_rows_close(struct db_rows *rows)
         (void)db_core_settle(rows->db,
                              db_rows_mismatch_error(rows, &rows->db->unseen),
                              &rows->db->unseen);
+    end_reading(rows->db, STATUS_OK, NULL);
     rows->driver->rows_close(rows);
 }
 

@@ -9,9 +9,15 @@ enum begin { BEGIN_READ, BEGIN_WRITE, BEGIN_OVERLAPPING, BEGIN_SCHEMA };
 static enum status driver_begin(struct db *db, enum begin what,
                                 struct diag *diag)
 {
-    if (what == BEGIN_SCHEMA && db->driver->begin_schema != NULL)
-        return db->driver->begin_schema(db->session, diag);
-    return db->driver->begin(db->session, what != BEGIN_READ, diag);
+    const enum meter_item phase = db_meter_begin(db);
+    enum status status = what == BEGIN_SCHEMA &&
+                                 db->driver->begin_schema != NULL
+                             ? db->driver->begin_schema(db->session, diag)
+                             : db->driver->begin(db->session,
+                                                 what != BEGIN_READ, diag);
+
+    db_meter_end(db, phase, status, diag);
+    return status;
 }
 
 static enum status begin(struct db *db, enum begin what, struct diag *diag)
@@ -66,10 +72,12 @@ void db_rollback(struct db *db)
     if (!db->in_transaction)
         return;
     if (!db->lost) {
+        const enum meter_item phase = db_meter_begin(db);
         struct diag why = {0};
 
         if (!db->driver->rollback(db->session, &why))
             db_core_lost(db, db->doomed ? &db->failure : &why);
+        db_meter_end(db, phase, STATUS_OK, NULL);
     }
     db_core_ended(db);
 }
@@ -94,11 +102,13 @@ typedef enum status (*savepoint_fn)(struct db_session *session, int depth,
 static enum status run_savepoint(struct db *db, savepoint_fn fn, int depth,
                                  struct diag *diag)
 {
+    const enum meter_item phase = db_meter_begin(db);
     enum status status;
 
     if (db->deadline != 0)
         db->driver->deadline(db->session, 0);
     status = fn(db->session, depth, diag);
+    db_meter_end(db, phase, status, diag);
     if (db->deadline != 0)
         db->driver->deadline(db->session, db->deadline);
     return status;

@@ -15,6 +15,7 @@
 #include "driver/db/traits.h"
 
 struct db_session;    /* defined by each driver */
+struct meter;         /* base/telemetry/meter.h */
 struct listener_kind; /* driver/db/listener_kind.h */
 
 /* Sets or releases a savepoint in the queue; only for a driver with `behind`.
@@ -163,6 +164,12 @@ struct db_driver {
      * It contacts no server. Optional: NULL if there are no such files. */
     void (*wal_growth)(struct db_session *session, struct buffer *out);
     int64_t (*round_trips)(const struct db_session *session);
+    /** The server's number for the session, or 0 if a pooler hides it.
+     * Optional: NULL without the statement lock_holder. */
+    int64_t (*session_id)(const struct db_session *session);
+    /** Optional: for a driver that waits for locks itself, and so can measure
+     * those waits. `meter` may be NULL. */
+    void (*meter)(struct db_session *session, struct meter *meter);
     void (*deadline)(struct db_session *session, int64_t at_us);
     /** Returns a statement that sets the lock wait limit for the open
      * transaction, or NULL if none is needed. Optional: NULL if the database

@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "base/memory.h"
+#include "base/telemetry/meter.h"
 #include "driver/net/connector_thread.h"
 #include "driver/net/curl_once.h"
 
@@ -383,8 +384,13 @@ const struct http_response *http_transfer_response(struct http_transfer *t,
         t->holder = NULL;
         curl_multi_wakeup(client->multi);
     }
-    while (wait && t->running)
+    while (wait && t->running) {
+        enum meter_item phase = meter_enter(client->options.meter,
+                                            METER_SERVICES);
+
         pthread_cond_wait(&client->changed, &client->mutex);
+        meter_enter(client->options.meter, phase);
+    }
     running = t->running;
     pthread_mutex_unlock(&client->mutex);
     return running ? NULL : &t->response;

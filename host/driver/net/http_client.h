@@ -46,6 +46,7 @@ struct http_options {
     void (*mock)(void *arg, const struct http_request *request,
                  struct http_response *response);
     void *mock_arg;
+    struct meter *meter; /* measures blocking waits; may be NULL */
 };
 
 struct http_client *http_client_new(const struct http_options *options);

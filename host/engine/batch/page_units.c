@@ -6,6 +6,7 @@
 #include "engine/batch/entries.h"
 #include "engine/batch/outcome.h"
 #include "engine/batch/units.h"
+#include "engine/core/observe.h"
 #include "engine/core/recorded.h"
 #include "store/topic/previous_messages.h"
 
@@ -15,6 +16,7 @@ struct key_sink {
     const struct poll *poll;
     const struct checkpoint_lock *lock;
     const struct recorded *recorded;
+    bool *counts; /* in consumer_batch.counts, until the first key; or NULL */
 };
 
 /* A message with an alias has one unit. A skip or a row at its position belongs
@@ -44,11 +46,15 @@ static void take_alias(const struct key_sink *sink, struct text alias,
 
 static void take_key(void *arg, struct text key)
 {
-    const struct key_sink *sink = arg;
+    struct key_sink *sink = arg;
     struct consumer *c = sink->consumer;
     int partition = hash_partition(key, c->env->partitions);
+    const bool polled = poll_has(sink->poll, partition);
 
-    if (!poll_has(sink->poll, partition))
+    if (sink->counts != NULL)
+        *sink->counts = polled;
+    sink->counts = NULL;
+    if (!polled)
         return;
     if (alias_is_used(c) && applier_is_alias(key)) {
         take_alias(sink, key, partition);
@@ -145,6 +151,20 @@ static enum status link_firsts(struct consumer *c, size_t index, size_t *linked,
     return status;
 }
 
+/* The initial consumer_batch.counts. A narrowed poll has counted its keyless
+ * messages already. */
+static bool *count_as_keyless(struct consumer *c, const struct poll *poll)
+{
+    bool *counts;
+
+    if (!c->options.own_key || poll->npartitions == (size_t)c->env->partitions)
+        return NULL;
+    counts = arena_alloc_zero(&c->arena, c->page.count * sizeof(*counts));
+    for (size_t i = 0; !poll->narrowed && i < c->page.count; i++)
+        counts[i] = observe_counts_keyless(c, poll, &c->page.messages[i]);
+    return counts;
+}
+
 enum status page_units(struct consumer *c, const struct poll *poll,
                        const struct checkpoint_lock *lock,
                        const struct recorded *recorded, int64_t *through,
@@ -161,6 +181,7 @@ enum status page_units(struct consumer *c, const struct poll *poll,
     enum status status;
 
     *through = c->page.through;
+    c->batch.counts = count_as_keyless(c, poll);
     if (c->options.filter.previous) {
         status = previous_messages_link_page(c->topic, c->env->db,
                                              c->page.messages, c->page.count,
@@ -202,6 +223,7 @@ enum status page_units(struct consumer *c, const struct poll *poll,
         if (status != STATUS_OK)
             return status;
         sink.message = m;
+        sink.counts = c->batch.counts != NULL ? &c->batch.counts[i] : NULL;
         status = c->applier.ops->keys(c->applier.self, m, 1, take_key, &sink,
                                       &failure);
         if (status == STATUS_FAILED) {

@@ -62,6 +62,7 @@ enum status pending_commit_send(struct consumer *c, const struct poll *poll,
         .owner = c,
         .stored = stored_at(c),
         .after = poll->after,
+        .handled = observe_page(c, poll, through),
         .page = c->page.count,
         .backlog = poll->mark - through,
         .sent = pending_commit->sent + 1,
@@ -85,7 +86,8 @@ enum status pending_commit_wait(struct pending_commit *pending_commit,
     pending_commit->owner = NULL;
     status = db_commit_end(c->env->db, NULL, diag);
     if (status == STATUS_OK) {
-        observe_applied(c, (int64_t)pending_commit->messages);
+        observe_passed(c, (int64_t)pending_commit->messages,
+                       pending_commit->handled);
         consumer_committed(c);
         consumer_adapt(c, pending_commit->page, db_commit_duration(c->env->db),
                        pending_commit->backlog);

@@ -24,6 +24,7 @@ struct pending_commit {
     int64_t stored;         /* `checkpoints.stored` before the batch */
     int64_t after;          /* `checkpoints.reached` before the batch */
     size_t messages;        /* messages that the batch applies */
+    int64_t handled;        /* see observe_page */
     size_t page;            /* number of messages in the batch's page */
     int64_t backlog;        /* positions left to read after the batch */
     int64_t sent;           /* commits so far */

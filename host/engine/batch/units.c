@@ -419,6 +419,9 @@ static enum status run_units(struct consumer *c, const struct units_run *run,
                              bool *repeat, struct diag *diag)
 {
     const struct unit *units = c->batch.units;
+    struct meter *meter = c->env->meter;
+    const enum meter_item phase = meter_enter(meter, METER_LUA);
+    struct meter_account *outer = meter_assign(meter, c->counters.account);
     enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && !*repeat && i < c->batch.nunits;
@@ -434,6 +437,8 @@ static enum status run_units(struct consumer *c, const struct units_run *run,
         if (units_time_is_up(c))
             c->batch.nunits = i + 1;
     }
+    meter_enter(meter, phase);
+    meter_assign(meter, outer);
     return status;
 }
 

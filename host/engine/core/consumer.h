@@ -34,8 +34,9 @@ struct consumer_env {
     const struct clock *clock;
     const struct log *log;
     struct telemetry telemetry;
-    bool keeps_traces; /* see engine/rows/failure_trace.h */
-    bool deploying;    /* this process is about to become the owner */
+    struct meter *meter; /* base/telemetry/meter.h; may be NULL */
+    bool keeps_traces;   /* see engine/rows/failure_trace.h */
+    bool deploying;      /* this process is about to become the owner */
     int partitions;
     size_t batch;       /* maximum messages per transaction */
     int64_t time_limit; /* per handler call, in microseconds */
@@ -240,6 +241,9 @@ struct consumer_batch {
     bool may_pipeline;
     bool per_unit; /* the next page starts with one savepoint per unit */
 
+    /* By message of the page: whether this batch counts it as handled. NULL:
+     * it counts all. See observe_page. */
+    bool *counts;
     struct unit *units;
     size_t nunits, units_capacity;
     struct undelivered_entry *entries; /* rows to record */
@@ -300,6 +304,7 @@ struct consumer_recovery {
 /** Totals since consumer_init. Written by observe.c, retry.c and fire.c. */
 struct consumer_counters {
     struct metrics_histogram durations; /* durations of handler calls */
+    struct meter_account *account;      /* borrowed; may be NULL */
     int64_t applied; /* messages passed by pages, and successful retries */
     /* Position of the latest keyless retry that was counted in `applied`. */
     int64_t retried;

@@ -2,6 +2,9 @@
 
 #include "base/telemetry/span.h"
 
+/* A larger batch is sampled for its busiest key. */
+#define KEY_SAMPLES 16
+
 static enum status apply_traced(struct consumer *c, const struct unit *unit,
                                 size_t index, enum apply_verdict *verdict,
                                 struct failure *failure, struct diag *diag)
@@ -78,11 +81,68 @@ void observe_flush(struct consumer *c)
     c->counters.durations = (struct metrics_histogram){.sum_us = 0};
 }
 
+void observe_attach(struct consumer *c, struct meter_account *account)
+{
+    c->counters.account = account;
+}
+
+static void sample_keys(struct consumer *c)
+{
+    const size_t count = c->batch.nunits;
+    const size_t stride = (count + KEY_SAMPLES - 1) / KEY_SAMPLES;
+
+    for (size_t at = 0; at < count; at += stride) {
+        const size_t width = count - at < stride ? count - at : stride;
+        /* A fixed offset would see only one of several keys that take turns. */
+        const uint64_t seed = (uint64_t)c->batch.units[at].message->position;
+        const uint64_t mixed = seed * seed * UINT64_C(0x9E3779B97F4A7C15) >> 32;
+        const struct unit *unit = &c->batch.units[at + mixed % width];
+
+        busy_keys_add(&c->counters.account->keys, unit->key,
+                      (struct busy_key){.messages = (int64_t)width,
+                                        .position = unit->message->position,
+                                        .partition = unit->partition});
+    }
+}
+
+bool observe_counts_keyless(const struct consumer *c, const struct poll *poll,
+                            const struct message *message)
+{
+    return poll_has(poll, (int)(message->position % c->env->partitions));
+}
+
+int64_t observe_page(struct consumer *c, const struct poll *poll,
+                     int64_t through)
+{
+    int64_t handled = poll->keyless;
+
+    if (c->counters.account != NULL)
+        sample_keys(c);
+    for (size_t i = 0;
+         i < c->page.count && c->page.messages[i].position <= through; i++)
+        handled += c->batch.counts == NULL || c->batch.counts[i];
+    return handled;
+}
+
+void observe_fired(struct consumer *c)
+{
+    c->counters.fired++;
+    if (c->counters.account != NULL)
+        c->counters.account->items[METER_MESSAGES]++;
+}
+
 void observe_applied(struct consumer *c, int64_t messages)
 {
+    observe_passed(c, messages, messages);
+}
+
+void observe_passed(struct consumer *c, int64_t messages, int64_t handled)
+{
+    if (c->counters.account != NULL)
+        c->counters.account->items[METER_MESSAGES] += handled;
     c->counters.applied += messages;
     metrics_add(c->env->telemetry.metrics, METRIC_EVENTS_HANDLED, c->name.name,
-                "", messages);
+                "", handled);
 }
 
 void observe_failed(struct consumer *c, const struct failure *failure)

@@ -1,5 +1,6 @@
 #include "engine/core/poll.h"
 
+#include "base/telemetry/meter.h"
 #include "store/source/source.h"
 #include "store/topic/events/archived_streams.h"
 
@@ -92,11 +93,14 @@ void poll_announce(struct consumer *consumer, const struct poll *poll,
 void poll_fetch(struct consumer *consumer, const struct poll *poll)
 {
     struct event_filter filter = poll_filter(consumer);
+    enum meter_item phase;
 
     if (!is_of_all(consumer, poll))
         return;
+    phase = meter_enter(consumer->env->meter, METER_DATABASE);
     event_page_fetch(consumer->topic, consumer->env->db, &filter,
                      &consumer->page);
+    meter_enter(consumer->env->meter, phase);
     if (consumer->page.fetched.limit > 0)
         page_cache_put(consumer->env->pages, consumer->topic, &filter,
                        consumer->page.fetched.after, &consumer->page);
@@ -125,12 +129,15 @@ static enum status read_shared(struct consumer *c,
                                const struct event_range *range,
                                struct diag *diag)
 {
+    enum meter_item phase;
     enum status status;
 
     if (page_cache_read(c->env->pages, c->topic, filter, range, &c->page))
         return STATUS_OK;
+    phase = meter_enter(c->env->meter, METER_DATABASE);
     status = event_page_read(c->topic, c->env->db, filter, range, &c->page,
                              diag);
+    meter_enter(c->env->meter, phase);
     if (status == STATUS_OK)
         page_cache_put(c->env->pages, c->topic, filter, range->after, &c->page);
     return status;
@@ -156,6 +163,7 @@ enum status poll_page(struct consumer *consumer, int64_t mark,
     poll->mark = mark;
     poll->npartitions = 0;
     poll->narrowed = false;
+    poll->keyless = 0;
     poll->partitions = arena_alloc(&consumer->arena,
                                    (size_t)reached->partitions *
                                        sizeof(*poll->partitions));

@@ -12,11 +12,12 @@ struct poll {
     int64_t *partitions; /* in the consumer's arena */
     size_t npartitions;
     int64_t after;
-    int64_t upto;  /* position of the next group of partitions */
-    int64_t mark;  /* the high-water mark that the caller passed */
-    bool waits;    /* no page yet, because the read from the source is still
-                      running */
-    bool narrowed; /* the partitions without a message were removed */
+    int64_t upto;    /* position of the next group of partitions */
+    int64_t mark;    /* the high-water mark that the caller passed */
+    bool waits;      /* no page yet, because the read from the source is still
+                        running */
+    bool narrowed;   /* the partitions without a message were removed */
+    int64_t keyless; /* if so, the messages without keys that it counts */
 };
 
 bool poll_has(const struct poll *poll, int partition);

@@ -477,7 +477,7 @@ static void batch_committed(struct consumer *c, const struct batch *batch)
         f->has_turn = false;
     for (size_t i = 0; i < batch->count; i++) {
         if (!batch->fails[i]) {
-            c->counters.fired++;
+            observe_fired(c);
             continue;
         }
         if (batch->failed[i].failure->waits)

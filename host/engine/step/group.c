@@ -23,12 +23,16 @@ static enum status begin_member(struct group *g, struct group_member *m,
                                 struct work *work, struct diag *diag)
 {
     struct consumer *c = m->consumer;
+    /* Only a key function takes noticeable time here. */
+    struct meter *meter = c->options.own_key ? c->env->meter : NULL;
+    struct meter_account *outer = meter_switch(meter, c->counters.account);
     enum status status;
 
     work->pass.lock = (struct checkpoint_lock){.epoch = c->row.epoch,
                                                .undelivered = c->retries.any};
     work->page = (struct page_batch){c, &m->poll, .pass = &work->pass};
     status = page_batch_begin(&work->page, diag);
+    meter_switch(meter, outer);
     if (g->pipelined)
         g->position = work->page.through;
     return status == STATUS_OK && work->page.through < g->position

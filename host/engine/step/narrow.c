@@ -4,6 +4,7 @@
 #include "base/sizes.h"
 #include "engine/batch/alias.h"
 #include "engine/batch/units.h"
+#include "engine/core/observe.h"
 
 /* To a program without the key function, a message for another partition looks
  * like lag. */
@@ -13,7 +14,8 @@
 struct targets {
     bool *has_message; /* by partition */
     int partitions;
-    bool keyless; /* the key function gave the last message no key */
+    bool keyless;    /* the key function gave the last message no key */
+    int64_t counted; /* see poll.keyless */
 };
 
 bool narrow_lags(const struct consumer *c)
@@ -60,7 +62,8 @@ static void add_target(void *arg, struct text key)
 }
 
 /* Returns false if a message has no known partition. */
-static bool find_targets(struct consumer *c, struct targets *targets)
+static bool find_targets(struct consumer *c, const struct poll *poll,
+                         struct targets *targets)
 {
     struct failure failure;
 
@@ -72,6 +75,8 @@ static bool find_targets(struct consumer *c, struct targets *targets)
             if (c->applier.ops->keys(c->applier.self, m, 1, add_target, targets,
                                      &failure) != STATUS_OK)
                 return false;
+            targets->counted += targets->keyless &&
+                                observe_counts_keyless(c, poll, m);
         } else if (message_is_unplaced(m) || m->partition < 0 ||
                    m->partition >= targets->partitions) {
             return false;
@@ -96,13 +101,14 @@ void narrow_poll(struct consumer *c, struct poll *poll)
         return;
     targets.has_message = arena_alloc_zero(&c->arena, size);
     units_set_slot(c, poll->after);
-    if (!find_targets(c, &targets))
+    if (!find_targets(c, poll, &targets))
         return;
     for (size_t i = 0; i < poll->npartitions; i++)
         if (targets.has_message[poll->partitions[i]])
             poll->partitions[kept++] = poll->partitions[i];
     poll->narrowed = kept < poll->npartitions;
     poll->npartitions = kept;
+    poll->keyless = poll->narrowed ? targets.counted : 0;
     if (poll->narrowed)
         c->live.narrowed_to = c->page.through;
 }

@@ -120,6 +120,7 @@ enum status page_batch_begin(struct page_batch *b, struct diag *diag)
     const struct poll *poll = b->poll;
     const struct checkpoint_lock *lock = &b->pass->lock;
     struct recorded *recorded = &b->recorded;
+    enum meter_item phase;
     enum status status = STATUS_OK;
 
     b->through = c->page.through;
@@ -138,7 +139,12 @@ enum status page_batch_begin(struct page_batch *b, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     c->batch.met_recorded = recorded_end_page(c, poll, recorded);
-    return page_units(c, poll, lock, recorded, &b->through, diag);
+    if (!c->options.own_key)
+        return page_units(c, poll, lock, recorded, &b->through, diag);
+    phase = meter_enter(c->env->meter, METER_LUA);
+    status = page_units(c, poll, lock, recorded, &b->through, diag);
+    meter_enter(c->env->meter, phase);
+    return status;
 }
 
 static enum status record(const struct page_batch *b, struct diag *diag)
@@ -218,7 +224,7 @@ void page_committed(struct consumer *c, const struct poll *poll,
     }
     for (size_t i = 0; i < c->page.count; i++)
         applied += c->page.messages[i].position <= through;
-    observe_applied(c, applied);
+    observe_passed(c, applied, observe_page(c, poll, through));
     c->batch.one_by_one -= c->page.count < c->batch.one_by_one
                                ? c->page.count
                                : c->batch.one_by_one;

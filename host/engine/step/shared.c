@@ -16,6 +16,10 @@
  * much. */
 #define SLOW_US (CLOCK_SECOND / 20)
 
+/* Beyond this, some member's writes are slow. Separate transactions stop them
+ * from delaying the other members' commits, and show whose writes they are. */
+#define SLOW_GROUP_US CLOCK_SECOND
+
 /* Shortest and longest time for which a consumer is excluded from shared
  * transactions. */
 #define ALONE_FIRST_US (CLOCK_SECOND / 20)
@@ -134,7 +138,7 @@ void shared_offer(struct shared *shared, struct consumer *c)
     if (member.applies && member.poll.npartitions == 0) {
         checkpoint_cache_pass(c, shared->mark->mark);
         c->live.applied_at = clock_monotonic();
-        observe_applied(c, (int64_t)c->page.count);
+        observe_passed(c, (int64_t)c->page.count, member.poll.keyless);
         return;
     }
     if (member.poll.npartitions == 0) {
@@ -153,7 +157,8 @@ static void stay_alone(struct consumer *c)
     c->live.alone_until = clock_monotonic() + backoff_next(&c->live.alone);
 }
 
-static void member_committed(const struct group_member *m, int64_t mark)
+static void member_committed(const struct group_member *m, int64_t mark,
+                             bool slow_group)
 {
     struct consumer *c = m->consumer;
 
@@ -165,7 +170,7 @@ static void member_committed(const struct group_member *m, int64_t mark)
     c->live.unsettled = m->applies && m->poll.npartitions < c->leases.count;
     c->checkpoints.saved_at = c->live.unsettled ? m->saved_at
                                                 : consumer_time(c->env);
-    if (m->took_us > SLOW_US)
+    if (m->took_us > SLOW_US || (slow_group && m->applies))
         stay_alone(c);
     else
         backoff_reset(&c->live.alone);
@@ -201,14 +206,45 @@ static void log_group(const struct group *g, enum status status,
                   kind, g->count > 1 ? "s" : "", (long long)g->position);
 }
 
+static struct meter_account *account_of(const struct group_member *m)
+{
+    return m->applies ? m->consumer->counters.account : NULL;
+}
+
+/* The members' statements travel together, so their time is divided equally. */
+static enum status run_metered(struct group *g, struct diag *diag)
+{
+    struct meter *meter = g->members->consumer->env->meter;
+    struct meter_account *account = NULL;
+    int64_t writers = 0;
+    enum status status;
+
+    if (meter == NULL)
+        return group_run(g, diag);
+    for (size_t i = 0; i < g->count; i++)
+        if (account_of(&g->members[i]) != NULL)
+            account = writers++ == 0 ? account_of(&g->members[i])
+                                     : &meter->shared;
+    meter_switch(meter, account);
+    status = group_run(g, diag);
+    meter_switch(meter, NULL);
+    for (size_t i = 0; account == &meter->shared && writers > 0; i++)
+        if (account_of(&g->members[i]) != NULL)
+            meter_share(meter, account_of(&g->members[i]), writers--);
+    return status;
+}
+
 static enum status run_group(struct group *g, bool *applied, struct diag *diag)
 {
+    const int64_t began = clock_monotonic();
     struct diag why = {.status = STATUS_OK};
     enum status status;
+    bool slow;
 
     for (size_t i = 0; i < g->count; i++)
         checkpoint_cache_begin_page(g->members[i].consumer);
-    status = group_run(g, &why);
+    status = run_metered(g, &why);
+    slow = g->count > 1 && clock_monotonic() - began > SLOW_GROUP_US;
     if (status == STATUS_OK && g->repeat)
         status = diag_set(&why, STATUS_FAILED,
                           "a page must be applied unit by unit");
@@ -217,7 +253,7 @@ static enum status run_group(struct group *g, bool *applied, struct diag *diag)
         const struct group_member *m = &g->members[i];
 
         if (status == STATUS_OK)
-            member_committed(m, g->position);
+            member_committed(m, g->position, slow);
         else
             member_failed(m, status);
         *applied |= m->applies && status == STATUS_OK;

@@ -202,7 +202,7 @@ static enum status next_page(struct consumer *c,
     if (poll.npartitions > 0)
         return apply_page(c, &poll, recovering, diag);
     c->live.applied_at = clock_monotonic();
-    observe_applied(c, (int64_t)c->page.count);
+    observe_passed(c, (int64_t)c->page.count, poll.keyless);
     return STATUS_OK;
 }
 

@@ -18,6 +18,7 @@
 struct deferred {
     const struct declaration *declaration;
     struct job_lane *lane;
+    struct meter_account *account; /* NULL until it is measured */
     struct job cursor;
     /* if not OK, the listener is stalled until the next upkeep */
     struct diag error;
@@ -173,9 +174,29 @@ static enum status upkeep(struct host_jobs *jobs, int64_t now,
     return job_store_heads(&jobs->env, &jobs->heads, diag);
 }
 
+static enum status step_metered(struct host *host, struct deferred *d,
+                                const struct job_head *head,
+                                struct job_progress *own, struct diag *diag)
+{
+    enum status status;
+
+    if (d->account == NULL)
+        d->account = host_meter_account(host, d->declaration->name, "");
+    if (d->account == NULL)
+        return job_lane_step(d->lane, head, own, diag);
+    meter_await_end(d->account);
+    meter_switch(host->env.meter, d->account);
+    status = job_lane_step(d->lane, head, own, diag);
+    meter_switch(host->env.meter, NULL);
+    d->account->items[METER_MESSAGES] += own->completed;
+    if (status == STATUS_OK && job_lane_has_jobs(d->lane))
+        meter_await(d->account, METER_SERVICES);
+    return status;
+}
+
 /* Steps one listener. It claims no job if its priority is less urgent than
  * *urgent, the priority of a listener that is working off its queue. */
-static enum status step_listener(struct host *host, const struct deferred *d,
+static enum status step_listener(struct host *host, struct deferred *d,
                                  struct job_head head, int *urgent,
                                  struct job_progress *total, struct diag *diag)
 {
@@ -184,7 +205,7 @@ static enum status step_listener(struct host *host, const struct deferred *d,
     enum status status;
 
     head.paused |= priority > *urgent;
-    status = job_lane_step(d->lane, &head, &own, diag);
+    status = step_metered(host, d, &head, &own, diag);
     metrics_add(host->app->telemetry.metrics, METRIC_EVENTS_HANDLED,
                 d->declaration->name, "", own.completed);
     if (own.worked && !head.paused)

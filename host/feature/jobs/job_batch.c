@@ -2,6 +2,7 @@
 
 #include "base/telemetry/span.h"
 #include "driver/db/db_cluster.h"
+#include "driver/db/db_meter.h"
 #include "feature/jobs/job_error.h"
 #include "feature/jobs/job_failing.h"
 #include "feature/jobs/job_rivals.h"
@@ -157,6 +158,8 @@ static enum status run_handler(struct pass *p, size_t i,
     struct message *message = (struct message *)p->units[i].message;
     struct task *task = p->tasks[i];
     struct span span = {.tracer = NULL};
+    struct meter *meter = db_meter(batch->env->db);
+    enum meter_item phase;
     enum status status;
 
     if (batch->tracer != NULL &&
@@ -164,8 +167,10 @@ static enum status run_handler(struct pass *p, size_t i,
                       traceparent_get(message->metadata)))
         message->span = span.traceparent;
     listener_set_scope(batch->listener, begin_run(p, task));
+    phase = meter_enter(meter, METER_LUA);
     status = p->applier.ops->apply(p->applier.self, batch->env->db, i, verdict,
                                    &p->failure, diag);
+    meter_enter(meter, phase);
     message->span = NULL;
     if (span.tracer == NULL)
         return status;

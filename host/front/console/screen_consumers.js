@@ -1,4 +1,5 @@
 import { action } from "./actions.js";
+import { activityPanels } from "./activity.js";
 import { get } from "./api.js";
 import { chart } from "./charts.js";
 import { errorText, failingLine, sourceLink } from "./code.js";
@@ -85,6 +86,7 @@ async function detail(name, declared, sample) {
       "Failed messages": failedOf(c),
     }, "tiles"),
     c.failed_messages > 0 && [await causes(name), await failingLine(c.last_error?.reason)],
+    activityPanels(status.activity),
     columns(chart("Positions per second", "consumer", name), chart("Lag in messages", "lag", name),
       chart("Failed messages", "failed", name)),
     declared && [await partitions(c), panel("Declaration", facts({
@@ -105,5 +107,6 @@ export function consumers({ query, sample, status, declarations }) {
     heading("Consumers", "Projections, listeners, sagas and routes"),
     filters("consumers", query, { search: "Part of a name", state: ["", "RUNNING", "PAUSED", "HALTED", "REBUILDING"] }),
     panel("Consumers", consumerTable(byUrgency(shown)), muted(plural(shown.length, "consumer"))),
+    activityPanels(status.activity?.filter((a) => a.consumer.includes(query.search ?? ""))),
   ];
 }

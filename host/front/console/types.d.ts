@@ -11,6 +11,12 @@ declare namespace Api {
     undelivered: Record<string, number>; failed_messages: number;
     last_error: { reason: string | null } | null;
   }
+  interface Activity {
+    consumer: string; messages: number; seconds: Record<string, number>; conflicts: number;
+    round_trips_per_message: number | null;
+    busiest_key: { key: string | null; percent: number; position: number } | null;
+    lock: { holder: string; seconds_ago: number } | null;
+  }
   interface Finding { kind: string; subject: string | null; count: number; error: string | null }
   interface Sample {
     at: string; topics: Record<string, number>; positions: Record<string, number>; lag: Record<string, number>;
@@ -24,6 +30,7 @@ declare namespace Api {
   }
   interface JobRequest { id: string; type: string; status: string; requested_at: string; last_error: string | null }
   interface Status {
+    activity?: Activity[];
     topics: { name: string; mark: number; end: number; held?: string }[];
     streams?: { aggregate: string; closed: number; archived: number }[];
     archives?: { file: string; state: string; streams: number }[];

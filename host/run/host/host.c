@@ -33,6 +33,7 @@ static void host_free(struct host *host)
     host_fill_forget(host);
     chain_watch_free(host->app->chains);
     host->app->chains = NULL;
+    host_meter_free(host);
     mem_free(host);
 }
 
@@ -174,6 +175,7 @@ static enum status refresh(struct host *host, enum status status,
         status = host_refresh_states(host, diag);
     if (status == STATUS_OK)
         status = host_tasks_refresh(host, diag);
+    host_meter_refresh(host, status == STATUS_OK);
     host_fill_forget(host);
     return status;
 }
@@ -202,7 +204,9 @@ static enum status step_consumers(struct host *host, enum status status,
 
         if (hosted->stalled)
             continue;
+        host_meter_begin(host, hosted);
         own = host_step_consumer(host, hosted, worked);
+        host_meter_end(host, hosted, own == STATUS_OK);
         own = host_handle_error(host, hosted, own,
                                 status == STATUS_OK ? diag : NULL);
         if (status == STATUS_OK)

@@ -14,6 +14,7 @@
 #include "run/host/host.h"
 #include "run/host/host_lease.h"
 #include "run/host/host_live.h"
+#include "run/host/host_meter.h"
 #include "run/host/host_rollback.h"
 #include "run/host/host_shadow.h"
 #include "run/host/host_tables.h"
@@ -91,6 +92,7 @@ struct host {
     struct host_tags tags;
     struct host_rollback rollback;
     struct host_shadow *shadow;
+    struct host_meter *meter; /* NULL until host_run */
     int wakeup; /* an eventfd; -1 until a background thread needs it */
     struct host_consumer *consumers;
     size_t nconsumers;

@@ -483,6 +483,12 @@ static void ddl_wait(struct db_session *session, int64_t until)
     session->ddl_until = until;
 }
 
+static int64_t session_id(const struct db_session *session)
+{
+    return session->handle != NULL ? (int64_t)mysql_thread_id(session->handle)
+                                   : 0;
+}
+
 static int64_t round_trips(const struct db_session *session)
 {
     return session->round_trips;
@@ -532,6 +538,7 @@ const struct db_driver db_mysql_driver = {
     .script = script,
     .now = now,
     .round_trips = round_trips,
+    .session_id = session_id,
     .deadline = set_deadline,
     .lock_wait = lock_wait,
     .ddl_blockers = DDL_BLOCKERS,

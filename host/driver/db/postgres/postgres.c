@@ -120,6 +120,11 @@ static void ddl_wait(struct db_session *session, int64_t until)
     session->ddl_until = until;
 }
 
+static int64_t session_id(const struct db_session *session)
+{
+    return session->pooled ? 0 : session->server_pid;
+}
+
 static int64_t round_trips(const struct db_session *session)
 {
     return session->round_trips;
@@ -330,6 +335,7 @@ const struct db_driver db_postgres_driver = {
     .script = postgres_statement_script,
     .now = now,
     .round_trips = round_trips,
+    .session_id = session_id,
     .deadline = set_deadline,
     .lock_wait = lock_wait,
     .ddl_blockers = DDL_BLOCKERS,

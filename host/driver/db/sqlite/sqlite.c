@@ -343,6 +343,11 @@ static enum status now(struct db_session *session, int64_t *now_us,
     return STATUS_OK;
 }
 
+static void set_meter(struct db_session *session, struct meter *meter)
+{
+    session->meter = meter;
+}
+
 static int64_t round_trips(const struct db_session *session)
 {
     return session->round_trips;
@@ -397,6 +402,7 @@ const struct db_driver db_sqlite_driver = {
     .now = now,
     .wal_growth = sqlite_file_wal_growth,
     .round_trips = round_trips,
+    .meter = set_meter,
     .deadline = set_deadline,
     .traits = &sqlite_traits,
     .alter_table = sqlite_shape_alter,

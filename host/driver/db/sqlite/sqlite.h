@@ -77,6 +77,7 @@ struct db_session {
     struct buffer text;       /* scratch space for building statements */
     struct buffer arrays;     /* JSON of array parameters */
     int64_t round_trips;
+    struct meter *meter; /* may be NULL */
 };
 
 /* --- sqlite.c ------------------------------------------------------------ */

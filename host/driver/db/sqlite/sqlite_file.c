@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "base/memory.h"
 #include "base/system.h"
+#include "base/telemetry/meter.h"
 #include "driver/db/sqlite/sqlite_decimal.h"
 
 #include <errno.h>
@@ -195,13 +196,16 @@ static int wait_for_lock(void *arg, int tries)
 {
     struct db_session *session = arg;
     int64_t now = clock_monotonic();
+    enum meter_item phase;
 
     if (tries == 0)
         session->busy_until = now + session->busy_timeout;
     if (now >= session->busy_until)
         return 0;
+    phase = meter_enter(session->meter, METER_LOCKS);
     system_sleep(tries < BUSY_QUICK_TRIES ? BUSY_RETRY_US
                                           : BUSY_LONG_TIMEOUT_US);
+    meter_enter(session->meter, phase);
     return 1;
 }
 

@@ -5,6 +5,7 @@
 #include "feature/inbox/status_inbox.h"
 #include "feature/jobs/status_jobs.h"
 #include "feature/outbox/status_outbox.h"
+#include "front/cli/operate/activity_print.h"
 #include "front/cli/operate/jobs.h"
 #include "front/cli/operate/schedules.h"
 #include "front/cli/output.h"
@@ -473,6 +474,7 @@ void status_print(const struct status_report *report, bool alone, bool color,
         print_consumers(out, color, report);
     else
         fputs("no consumers\n", out);
+    activity_print(out, color, report);
     print_deadlines(out, color, report);
     if (!alone) {
         print_pending(out, color, report);
