@@ -3,14 +3,19 @@
 #include "app/optional_tables.h"
 #include "app/running_hosts.h"
 #include "engine/rows/registry.h"
+#include "model/delivery_id.h"
 #include "store/topic/topic_mark.h"
+
+/* The time that hosts before 0.6.0 have to stop, or to return in a rollback. */
+#define UPGRADE_US (7 * 86400 * CLOCK_SECOND)
 
 static bool is_stored(const struct application *app)
 {
     const char *stored = installation_name(&app->installation,
                                            INSTALLATION_TIME, INT64_MAX);
 
-    return stored != NULL && strcmp(stored, app->settings->installation) == 0;
+    return app->settings->installation[0] == '\0' ||
+           (stored != NULL && strcmp(stored, app->settings->installation) == 0);
 }
 
 static void note_consumer(void *any, const struct consumer_row *row)
@@ -70,17 +75,40 @@ static enum status store(struct application *app,
                : status;
 }
 
+static bool lacks_causes(const struct application *app)
+{
+    return delivery_id_since(&app->installation) == INT64_MAX;
+}
+
+static enum status begin_causes(struct application *app,
+                                const struct state_table *state,
+                                struct diag *diag)
+{
+    bool has_run = false;
+    enum status status = registry_states(app->db, app->catalog, note_consumer,
+                                         &has_run, diag);
+
+    return status == STATUS_OK
+               ? installation_begin_name(
+                     &app->installation, state, "", DELIVERY_ID_SCOPE,
+                     has_run ? clock_now(&app->clock) + UPGRADE_US : 0, diag)
+               : status;
+}
+
 enum status installation_name_apply(struct application *app, struct diag *diag)
 {
     struct state_table state;
-    enum status status;
+    enum status status = STATUS_OK;
 
-    if (app->settings->installation[0] == '\0' || is_stored(app))
+    if (is_stored(app) && !lacks_causes(app))
         return STATUS_OK;
-    status = optional_tables_require(app, TABLE_BIT(TABLE_STATE), diag);
+    if (!is_stored(app))
+        status = optional_tables_require(app, TABLE_BIT(TABLE_STATE), diag);
     if (status == STATUS_OK)
         status = state_table_open(&state, app->db, app->catalog,
                                   &app->settings->names, diag);
+    if (status == STATUS_OK && is_stored(app) && !state.writable)
+        return STATUS_OK;
     /* Hosts that start together must agree on where the name begins. */
     if (status == STATUS_OK)
         status = db_begin_schema(app->db, diag);
@@ -88,6 +116,8 @@ enum status installation_name_apply(struct application *app, struct diag *diag)
         status = installation_read(&app->installation, &state, diag);
     if (status == STATUS_OK && !is_stored(app))
         status = store(app, &state, diag);
+    if (status == STATUS_OK && lacks_causes(app))
+        status = begin_causes(app, &state, diag);
     if (status == STATUS_OK)
         status = db_commit(app->db, NULL, diag);
     db_rollback(app->db);

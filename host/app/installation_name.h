@@ -1,12 +1,14 @@
 /*
- * Installation name -- stores the setting `installation` when a host starts.
+ * Installation name -- stores the setting `installation` when a host starts,
+ * and the time from which delivery ids derive from causes
+ * (model/delivery_id.h).
  */
 #ifndef HOST_APP_INSTALLATION_NAME_H
 #define HOST_APP_INSTALLATION_NAME_H
 
 #include "app/application.h"
 
-/** Does nothing if the setting is unset or already stored. BUSY while other
+/** Stores only what is missing. BUSY for a new name while other
  * hosts run, because they would give the same work other keys. */
 enum status installation_name_apply(struct application *app,
                                     struct diag *diag) MUST_CHECK;

@@ -6,6 +6,9 @@
 
 #define COUNTER_BITS 18
 #define COUNTER_MAX  ((UINT32_C(1) << COUNTER_BITS) - 1)
+/* Releases before 0.6.0 start in the lower half, so model/cause.c can tell
+ * their ids apart. */
+#define COUNTER_HIGH (UINT32_C(3) << (COUNTER_BITS - 2))
 #define POOL_WORDS   (sizeof((struct uuid_source *)NULL)->pool / sizeof(uint64_t))
 
 static uint64_t next_random(struct uuid_source *source)
@@ -33,7 +36,7 @@ struct uuid uuid_v7(struct uuid_source *source, int64_t now_us)
     if (now_ms > source->last_ms || source->counter == COUNTER_MAX) {
         source->last_ms = now_ms > source->last_ms ? now_ms
                                                    : source->last_ms + 1;
-        source->counter = next_random(source) & (COUNTER_MAX >> 1);
+        source->counter = COUNTER_HIGH | (next_random(source) & 0xfff);
     } else {
         source->counter++;
     }

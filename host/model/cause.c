@@ -112,3 +112,14 @@ struct uuid cause_of_event(const struct uuid *event)
                ? cause_of_stamp(event)
                : *event;
 }
+
+bool cause_is_recent_event(const struct uuid *event, int64_t since_us)
+{
+    const struct uuid cause = cause_of_event(event);
+    const bool counts_high = (event->bytes[6] & 0x0c) == 0x0c; /* base/uuid.c */
+    int64_t ms = 0;
+
+    for (size_t i = 0; i < WIDE_AT; i++)
+        ms = ms << 8 | event->bytes[i];
+    return !uuid_equal(&cause, event) && counts_high && ms >= since_us / 1000;
+}

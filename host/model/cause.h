@@ -44,5 +44,8 @@ uint64_t cause_event_tail(const struct uuid *cause, int64_t number);
 /** The stamp of an id with such a tail, and otherwise the id. A random id that
  * passes the check still has 48 bits of its own. */
 struct uuid cause_of_event(const struct uuid *event);
+/** Whether the id has such a tail, and 0.6.0 or later made it at or after this
+ * time. */
+bool cause_is_recent_event(const struct uuid *event, int64_t since_us);
 
 #endif

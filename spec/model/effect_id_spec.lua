@@ -65,7 +65,7 @@ describe("the ids that receivers see", function()
 
   it("are the same for the events of handlers and of a repeated command", function()
     app:write("handlers/b.lua", [[local m = require "moontide"
-      local function tell(event, ctx) ctx:publish("out", event.type, { key = event.key }) end
+      local function tell(event, ctx) ctx:publish("out", event.type, { key = event.key, id = ctx.delivery_id }) end
       return { m.aggregate "bill" { apply = { Billed = function() end },
           commands = { make = function() return { m.event "Billed", m.event "Billed" } end } },
         m.listener "chain" { start = "beginning", source = { "event-store", "event-capture" }, on = {
@@ -85,6 +85,33 @@ describe("the ids that receivers see", function()
     assert.equal(0, app:shell("rm -f moontide.db-wal moontide.db-shm && mv copy.db moontide.db").code)
     app:configure "batch = 1"
     assert.same(first, (work()))
+  end)
+
+  describe("as the delivery id of a caused event", function()
+    -- The events' ids end in the tail of a cause. The expected ids are those of 0.5.0.
+    local function delivery_id(event_id)
+      app:write("handlers/a.lua", [[local m = require "moontide"
+        return { m.publisher "out" { to = "stdout:" }, m.listener "call" { start = "beginning",
+          on = { Granted = function(_, ctx) ctx:publish("out", "Key", { ctx.delivery_id }) end } } }]])
+      app:append { { type = "Granted", id = event_id, metadata = '{"causation_id":"request"}' } }
+      app:ok("run", "--until-idle")
+      return app.db:query "SELECT payload FROM OUTBOX WHERE event_type = 'Key'"[1].payload:match "[%x-]+"
+    end
+    local function upgrade() app.db:execute "DELETE FROM MOONTIDE_STATE WHERE name = 'moontide:causes'" end
+
+    it("stay if 0.5.0 wrote the event", function()
+      assert.equal("59b1ba8d-cc94-8836-850c-3869098f0a38", delivery_id "0195f3a0-7c1e-7000-8012-3456789abca5")
+    end)
+
+    it("stay for an event from before an upgrade", function()
+      upgrade()
+      assert.equal("cf80c45b-5704-8c9d-bc7d-962fd1add3b2", delivery_id "0195f3a0-7c1e-7c00-8012-3456789abca5")
+    end)
+
+    it("derive from the cause long after an upgrade", function()
+      upgrade()
+      assert.not_equal("70ee6250-5978-854e-b285-28d46af50a0d", delivery_id "0f95f3a0-7c1e-7c00-8012-3456789abca5")
+    end)
   end)
 
   it("differ between installations", function()

@@ -15,6 +15,8 @@ static const struct {
         "the reply", "was ignored"},
     [NOTE_CANCEL_REFUSED] = {"cancel_refused", LOG_WARN,
         "the cancellation by", "was refused"},
+    [NOTE_START_IGNORED] = {"start_ignored", LOG_WARN,
+        "the start event", "was ignored during a step"},
     [NOTE_DISPATCH_REJECTED] = {"dispatch_rejected", LOG_INFO,
         "the command", "was rejected"},
     [NOTE_LONG_CHAIN] = {"long_chain", LOG_WARN,

@@ -76,13 +76,9 @@ struct uuid delivery_name_id(const struct delivery_of *d,
     return id_of(scratch);
 }
 
-struct uuid delivery_name_keep(const struct delivery_of *delivery)
+struct uuid delivery_name_keep(struct uuid id, int part)
 {
-    struct buffer scratch = BUFFER_EMPTY;
-    const struct uuid id = delivery_name_id(delivery, &scratch);
-
-    buffer_free(&scratch);
-    return with_version(id, KEPT_VERSION - delivery->part);
+    return with_version(id, KEPT_VERSION - part);
 }
 
 bool delivery_name_is_kept(struct uuid row)

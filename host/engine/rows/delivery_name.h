@@ -36,13 +36,13 @@ struct delivery_of {
     const char *source;
 };
 
-/** The value of ctx.delivery_id. */
+/** The id of a call, from the message's id; see model/delivery_id.h. */
 struct uuid delivery_name_id(const struct delivery_of *delivery,
                              struct buffer *scratch);
 
 /** An id for the undelivered row of part 0 or 1, through which the delivery
  * keeps its id when the row gets another key. See message.kept_id. */
-struct uuid delivery_name_keep(const struct delivery_of *delivery);
+struct uuid delivery_name_keep(struct uuid delivery_id, int part);
 
 /** Whether the id of an undelivered row is one of delivery_name_keep. */
 bool delivery_name_is_kept(struct uuid row);

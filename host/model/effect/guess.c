@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/map.h"
+#include "model/delivery_id.h"
 
 #define DEPTH_MAX 8
 
@@ -106,7 +107,7 @@ static void visit_delivery(struct search *s, const struct unit *unit)
 
     delivery.message = unit->message;
     delivery.key = delivery.key.data != NULL ? unit->key : TEXT_NONE;
-    id = delivery_name_id(&delivery, &s->scratch);
+    id = delivery_id_of(&delivery, &s->scratch);
     uuid_format(&id, text);
     s->visit(s, DELIVERY, TEXT_LITERAL(""), text_of(text));
 }

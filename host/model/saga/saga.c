@@ -8,6 +8,7 @@
 #include "model/saga/saga_correlation.h"
 #include "model/saga/saga_declared.h"
 #include "model/saga/saga_flow.h"
+#include "model/saga/saga_note.h"
 #include "model/saga/saga_request.h"
 #include "model/saga/saga_restart.h"
 #include "model/saga/saga_table.h"
@@ -206,6 +207,9 @@ static enum status work_event(void *arg, struct saga_batch *batch, size_t slot,
 
         if (d->starts[parts[i].type] && is_over(d, &batch->slots[slot]))
             status = saga_restart(batch, slot, unit->message, failure);
+        else if (d->starts[parts[i].type] && d->restarts &&
+                 batch->slots[slot].steps != NULL)
+            saga_note_start(batch, &call, d->types[parts[i].type]);
         if (status != STATUS_OK)
             break;
         if (d->nsteps > 0 &&

@@ -16,6 +16,17 @@ void saga_note_ignored(struct saga_batch *b, const struct handler_call *call,
                 named.len > 0 ? ", command_id " : "", TEXT_ARGS(named));
 }
 
+void saga_note_start(struct saga_batch *b, const struct handler_call *call,
+                     struct text type)
+{
+    effect_note(b->effects, NOTE_START_IGNORED, type,
+                "saga '%.*s' ignored the start event '%.*s' at position %lld, "
+                "because a step is still running; if runs can overlap, give "
+                "each its own saga id",
+                TEXT_ARGS(call->key), TEXT_ARGS(type),
+                (long long)call->message->position);
+}
+
 void saga_note_timeout(struct saga_batch *b, const struct handler_call *call,
                        struct text step, bool resent)
 {

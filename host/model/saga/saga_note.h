@@ -11,6 +11,10 @@ void saga_note_ignored(struct saga_batch *batch,
                        const struct handler_call *call, struct text type,
                        const char *why);
 
+/** The call's message cannot restart the saga, which is still active. */
+void saga_note_start(struct saga_batch *batch, const struct handler_call *call,
+                     struct text type);
+
 /** The step's command got no reply in time. `resent` is false if the saga is
  * compensated instead. */
 void saga_note_timeout(struct saga_batch *batch,

@@ -2,6 +2,7 @@
 
 #include "base/hash.h"
 #include "engine/rows/delivery_name.h"
+#include "model/delivery_id.h"
 #include "model/effect/effect_note.h"
 #include "model/effect/effects.h"
 #include "model/effect/read_ahead.h"
@@ -575,7 +576,7 @@ void ctx_effect_push_delivery_id(struct handler_code *code, lua_State *L)
     }
     delivery = delivery_of_call(code);
     given = effects_scope(call->effects)->delivery_id;
-    id = given != NULL ? *given : delivery_name_id(&delivery, &code->scratch);
+    id = given != NULL ? *given : delivery_id_of(&delivery, &code->scratch);
     uuid_format(&id, text);
     lua_pushlstring(L, text, UUID_TEXT_LEN);
 }

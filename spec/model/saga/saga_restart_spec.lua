@@ -91,6 +91,21 @@ dialect.each(function(database)
       end)
     end
 
+    for _, restart in ipairs { true, false } do
+      it(("is %s during a step with restart = %s"):format(restart and "reported" or "a duplicate", restart), function()
+        local script = ORDER:format "return true":gsub("(restart = )true", "%1" .. tostring(restart))
+        rig = kit.start(database, script)
+        local function warns(...)
+          for _, type in ipairs { ... } do rig:append("A", type, {}) end
+          return rig.app:moontide("run", "--until-idle").err:find "level=warn[^\n]*ignored the start event" ~= nil
+        end
+        assert.is_false(warns("Placed", "Paid", "Shipped", "Placed"))
+        rig:append_all { { "B", "Placed", {} }, { "B", "Placed", {} } }
+        assert.equal(restart, warns())
+        assert.equal(restart, rig.app:moontide("status").out:find "'Placed' was ignored during a step" ~= nil)
+      end)
+    end
+
     it("is kept as a dead letter during a compensation", function()
       rig = kit.start(database, ORDER:format "return true")
       give("Placed", "Paid", "Lost", "Placed", "Voided")

@@ -3,13 +3,15 @@
 #include "base/hash.h"
 #include "engine/rows/delivery_name.h"
 #include "engine/rows/undelivered.h"
+#include "model/delivery_id.h"
 #include "model/handler_unit.h"
 #include "store/topic/event_page.h"
 
 struct rekey {
     const struct key_change *change;
-    struct delivery_of delivery; /* without its message, key and part */
-    struct arena arena;          /* of one row */
+    struct delivery_of delivery;      /* without its message, key and part */
+    struct installation installation; /* the application's may be outdated */
+    struct arena arena;               /* of one row */
     struct text key;
     size_t nkeys;
 };
@@ -74,14 +76,17 @@ static enum status rekey_row(struct rekey *r, const struct declaration *d,
         const struct event_type *type = event_types_find(
             script_event_types(r->change->script), message.type);
         struct delivery_of delivery = r->delivery;
+        struct buffer scratch = BUFFER_EMPTY;
 
-        delivery.installation = &app->installation;
+        delivery.installation = &r->installation;
         delivery.source = d->source;
         delivery.message = &message;
         delivery.key = row->key;
         delivery.part = type != NULL && type->ninto > 0 &&
                         message.revision < type->revision;
-        uuid = delivery_name_keep(&delivery);
+        uuid = delivery_name_keep(delivery_id_of(&delivery, &scratch),
+                                  delivery.part);
+        buffer_free(&scratch);
     }
     uuid_format(&uuid, id);
     status = undelivered_rekey(
@@ -140,12 +145,15 @@ enum status undelivered_rekey_all(const struct key_change *change,
 
     if (name.len > 0)
         r.delivery.name.name = name.data;
+    if (status == STATUS_OK)
+        status = installation_read(&r.installation, state, diag);
     if (status == STATUS_OK && d->kind == DECLARATION_LISTENER)
         status = delivery_name_load_keyed(state, former->owner.consumer_id,
                                           &r.delivery.keyed, diag);
     for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
         status = rekey_source(&r, declaration_source(d, i), diag);
     arena_free(&r.arena);
+    installation_free(&r.installation);
     buffer_free(&name);
     return status;
 }

@@ -51,6 +51,7 @@ local function deploy()
     names = kit.shuffled(names)
   end
   order = table.concat(names)
+  if order == orders[#orders] then return end
   orders[#orders + 1] = order
   kit.script(SCRIPT, { order = order })
   if #kit.collect(sagas, would_skip) == 0 then return host:reload() end
