@@ -485,6 +485,8 @@ static enum status adopt_event(struct flow *f, struct failure *failure)
     size_t count;
     enum status status;
 
+    f->call->message = saga_correlation_inherit(
+        f->call->message, f->order.deadline->metadata, &f->batch->arena);
     status = handler->ops->saga_parts(handler->code, f->call, &f->batch->arena,
                                       &parts, &count, failure);
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {

@@ -59,7 +59,8 @@ static const struct saga_step_row *first_round(const struct saga_steps *steps,
                                                size_t step)
 {
     for (size_t i = 0; i < steps->nrows; i++)
-        if (steps->rows[i].step == step && steps->rows[i].round == 1)
+        if (steps->rows[i].step == step &&
+            steps->rows[i].state != SAGA_STEP_REPLACED)
             return &steps->rows[i];
     return NULL;
 }

@@ -25,6 +25,7 @@ dialect.each(function(database)
       local former = order.last
       order:call("retry", { fresh = true, force = true })
       assert.equal(former.type, order:sent())
+      assert.equal(former.correlation_id, order.last.correlation_id)
       assert.is_not.equal(former.id, order.last.id)
       return former, order.last
     end
@@ -86,7 +87,8 @@ dialect.each(function(database)
       order = order_saga(database, { source = '{ "read-model:seen", "event-capture" }', more = [[
         moontide.projection "seen" { key = moontide.by "order", topic = true, fields = { n = t.integer() },
           on = { Never = function() end } },
-        moontide.listener "relay" { on = { Begun = function(e, ctx) ctx:emit("Placed", e.payload) end } }]] })
+        moontide.listener "relay" { start = "beginning",
+          on = { Begun = function(e, ctx) ctx:emit("Placed", e.payload) end } }]] })
       rig = order.rig
       order:give("Begun", nil, 4)
       assert.equal(4, select(2, replace()).payload.n)

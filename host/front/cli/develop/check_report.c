@@ -69,6 +69,8 @@ static void saga_members(struct result *r, const struct declaration *saga)
         if (saga->starts[i])
             names[count++] = saga->types[i];
     result_texts(r, "starts", names, count);
+    if (saga->ncancels > 0)
+        result_texts(r, "cancels", saga->cancels, saga->ncancels);
     result_string(r, "unknown", declaration_unknown_word(saga->unknown));
     result_texts(r, "deadlines", saga->deadlines, saga->ndeadlines);
     for (size_t i = 0; i < saga->nsteps; i++) {
