@@ -13,7 +13,7 @@ local function step(name, command, success, back)
       message = message } }
 end
 return { moontide.publisher "out" { to = "stdout:" },
-  moontide.saga "order" { id = moontide.by "order", starts = { "Placed" }, cancels = { "Stop" },
+  moontide.saga "order" { id = moontide.by "order", starts = { "$start" }, cancels = { "Stop" },
     on = { Paid = note, Stop = note }, retry = { attempts = 1 }, source = $source,
     steps = { step("pay", "Pay", "Paid", "Void"), step("hold", "Hold", "Held", "Free"),
       step("ship", "Ship", "Shipped") },
@@ -23,7 +23,8 @@ return { moontide.publisher "out" { to = "stdout:" },
 ---@param parts table<string, string | integer>?
 ---@return string
 local function script(parts)
-  local usual = { n = "event and event.payload.n", version = 1, source = '"event-store"', more = "" }
+  local usual = { n = "event and event.payload.n", version = 1, source = '"event-store"', more = "",
+    start = "Placed" }
   return (SCRIPT:gsub("%$(%a+)", function(name) return parts and parts[name] or usual[name] end))
 end
 

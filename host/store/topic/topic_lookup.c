@@ -13,7 +13,8 @@ enum status topic_lookup(struct topic *topic, struct db *db,
                                          : topic->kind->shared
                                              ? SQL_READ_MODEL_POSITION_OF
                                              : SQL_CAPTURE_POSITION_OF;
-    const struct db_value param = db_uuid(*id);
+    const struct db_value params[] = {db_uuid(*id),
+                                      db_text_value(text_of(topic->label))};
     struct event_range range = {.limit = 1, .byte_limit = 1};
     bool found = false;
     enum status status = STATUS_OK;
@@ -25,8 +26,9 @@ enum status topic_lookup(struct topic *topic, struct db *db,
 
         status = topic_statement(topic, i, statement, &text, &sql, diag);
         if (status == STATUS_OK)
-            status = db_query_int64(db, &sql, &param, 1, &range.upto, &found,
-                                    diag);
+            status = db_query_int64(db, &sql, params,
+                                    topic->kind->shared ? 2 : 1, &range.upto,
+                                    &found, diag);
         buffer_free(&text);
     }
     if (status != STATUS_OK || !found)

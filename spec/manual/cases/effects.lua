@@ -243,6 +243,18 @@ cases["saga-steps: Saga steps"] = function(case, code)
   assert.emitted(host, "order.Cancelled", { payload = { order_id = "O-2" } })
 end
 
+cases["saga-repair: Cancelling"] = function(case, code)
+  local host = case:open(code)
+  for _, id in ipairs { "O-1", "O-2" } do
+    case:give("order", id, "order.Placed", { order_id = id })
+    if id == "O-2" then case:give("order", id, "payment.Authorized", { order_id = id }) end
+    case:give("order", id, "order.CancelRequested", { order_id = id })
+  end
+  assert.published(host, "payments", "payment.Void", { key = "O-1" })
+  assert.published(host, "payments", "payment.Void", { count = 1 })
+  assert.published(host, "mail", "mail.RefuseCancellation", { payload = { order_id = "O-2" } })
+end
+
 cases["saga-steps: Local aggregates"] = function(case, code)
   local host = case:open(([[return {
     moontide.aggregate "hotel.room" { apply = { ["*"] = function() end }, commands = {

@@ -34,7 +34,7 @@ dialect.each(function(database)
       assert.same({ "compensated", 1, "cancelled by Stop" },
         { shown.outcome, shown.data.Stop, shown.steps[2].failure_reason })
       assert.same({}, rig.host:emitted "Refused")
-      assert.matches("cancelled by Stop", rig.app:ok("check").out)
+      assert.matches("cancelled by:? Stop", (rig.app:ok "check"))
     end)
 
     it("follows an operator's order, which survives later orders", function()

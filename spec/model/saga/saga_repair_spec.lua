@@ -82,17 +82,18 @@ dialect.each(function(database)
       assert.same({ "Ship", 3 }, { order:sent(), order.last.payload.n })
     end)
 
-    it("finds an event among several kinds of sources", function()
-      rig:close()
-      order = order_saga(database, { source = '{ "read-model:seen", "event-capture" }', more = [[
-        moontide.projection "seen" { key = moontide.by "order", topic = true, fields = { n = t.integer() },
-          on = { Never = function() end } },
-        moontide.listener "relay" { start = "beginning",
-          on = { Begun = function(e, ctx) ctx:emit("Placed", e.payload) end } }]] })
-      rig = order.rig
-      order:give("Begun", nil, 4)
-      assert.equal(4, select(2, replace()).payload.n)
-    end)
+    for start, n in pairs { Placed = 4, ["read-model.Changed"] = 5 } do
+      it(("finds the event %s among several sources"):format(start), function()
+        rig:close()
+        order = order_saga(database, { start = start, source = '{ "read-model:seen", "event-capture" }', more = [[
+          moontide.projection "seen" { topic = true, on = { Begun = function() return { order = "O", n = 5 } end } },
+          moontide.listener "relay" { start = "beginning",
+            on = { Begun = function(e, ctx) ctx:emit("Placed", e.payload) end } }]] })
+        rig = order.rig
+        order:give("Begun", nil, 4)
+        assert.equal(n, select(2, replace()).payload.n)
+      end)
+    end
 
     it("accepts the former id, reports a second success, and undoes both if the saga fails", function()
       local former, fresh = replace()
