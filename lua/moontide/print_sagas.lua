@@ -18,18 +18,47 @@ local function each(label, describe)
   end }
 end
 
+local DONE = { retry = "resent", fresh = "replaced", confirm = "confirmed", cancel = "cancelled the saga during" }
+
+---@param saga table
+---@return string[]
+local function operator_lines(saga)
+  local lines = {}
+  for _, step in ipairs(saga.steps) do
+    for _, item in ipairs(step.operator or {}) do
+      lines[#lines + 1] = ("%s %s the %s of step '%s'"):format(item.at, DONE[item.action],
+        item.compensation and "compensation" or "command", step.step)
+    end
+  end
+  table.sort(lines)
+  return lines
+end
+
 local FIELDS = {
   { "saga", "type" }, "id", "state", { "started at", "begun_at" }, "completed at", "outcome",
   each("deadline", function(d) return ("%s, due at %s, %s"):format(d.name, d.due_at, d.status) end),
   each("association", function(a) return a.name .. "=" .. a.value .. (a.released and ", released" or "") end),
-  "data", "revision", "instance", "id_namespace", "version",
+  { "operator", operator_lines }, "data", "revision", "instance", "id_namespace", "version",
 }
+
+--- A confirmation must not look like a reply.
+---@param member string
+---@param compensation boolean
+---@return fun(step: table): string?
+local function reply_time(member, compensation)
+  return function(step)
+    for _, item in ipairs(step.operator or {}) do
+      if item.action == "confirm" and item.compensation == compensation then return "by an operator" end
+    end
+    return step[member]
+  end
+end
 
 ---@type moontide.print.Item[]
 local STEP_COLUMNS = {
   "step", ">round", "state", { ">sends", function(step) return step.sends + step.compensation_sends end }, "sent at",
-  { "answered", "answered_at" }, { "compensated", "compensated_at" }, { "reply due at", "deadline_at" },
-  { "reason", "failure_reason" },
+  { "answered", reply_time("answered_at", false) }, { "compensated", reply_time("compensated_at", true) },
+  { "reply due at", "deadline_at" }, { "reason", "failure_reason" },
 }
 
 ---@param outcome string

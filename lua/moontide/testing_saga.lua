@@ -448,7 +448,7 @@ end
 function Saga:history()
   local saga = shown(self)
   return stored.pick(saga and saga.steps or {},
-    "step round state command_id compensation_id sends compensation_sends deadline_at reason=failure_reason")
+    "step round state command_id compensation_id sends compensation_sends deadline_at reason=failure_reason operator")
 end
 
 --- next_due(): when its next deadline or the next timeout of a step is, as RFC

@@ -15,7 +15,7 @@ ffi.cdef [[
 local ORDER = [[
 local moontide = require "moontide"
 local saga = moontide.saga "order" { id = %(id)s, starts = { "order.Placed" },
-  retry = { attempts = 3, delay = "1m", jitter = 0 }, on_error = "halt",
+  retry = { attempts = 3, delay = "1m", jitter = 0 }, on_error = "halt", %(more)s
   steps = {
     { name = "payment", to = "bank", command = "payment.Authorize", timeout = "10m",
       message = function(saga, event) %(message)s return { order_id = saga.id, amount = event.payload.total } end,
@@ -63,7 +63,7 @@ dialect.each(function(database)
     end)
 
     local function order(changes)
-      local parts = { id = 'moontide.by "order_id"', when = "nil", message = "", back = "", on_end = "" }
+      local parts = { id = 'moontide.by "order_id"', when = "nil", message = "", back = "", on_end = "", more = "" }
       for name, text in pairs(changes or {}) do parts[name] = text end
       app:write("handlers/order.lua", (ORDER:gsub("%%%((.-)%)s", parts)))
       return dofile(app.path .. "/handlers/order.lua")[1]
@@ -164,6 +164,17 @@ dialect.each(function(database)
       assert.same({ 'step "stock" is answered twice, and step "stock" is forced to run' },
         testing.walk_failures(saga, { start = placed, only = 'step "stock" is answered twice' }))
       assert.equal(2, #testing.walk_failures(saga, { start = placed, only = 'step "shipment" is declined' }))
+    end)
+
+    it("cancels at each step, and expects a refusal from the pivot on #wide", function()
+      local outcomes = { completed = 0, cancelled = 0 }
+      testing.walk_failures(order { more = 'cancels = "order.Dropped",' }, { start = placed, only = "order.Dropped",
+        check = function(_, outcome) outcomes[outcome] = outcomes[outcome] + 1 end })
+      assert.same({ completed = 9, cancelled = 11 }, outcomes)
+      local saga = order { more = 'cancels = "Drop", on_cancel_refused = function(_, e) error(e.payload.why) end,' }
+      for _, only in ipairs { 'Drop arrives during step "shipment"', "Drop arrives after the end" } do
+        assert.matches(only .. ": .*too dear", problem(saga, { only = only, replies = { Drop = { why = "too dear" } } }))
+      end
     end)
 
     it("describes the arguments that it expects", function()

@@ -9,6 +9,7 @@ import { deadlineList } from "./screen_deadlines.js";
 import { badge, buttons, empty, heading, link, muted, namesOf, panel, table, tone } from "./widgets.js";
 
 const AWAITING = ["SENT", "OVERDUE", "COMPENSATING", "STUCK"];
+const DONE = { retry: "resent", fresh: "replaced", confirm: "confirmed", cancel: "cancelled the saga during" };
 
 /** A pending compensation or a missing reply matters more than the outcome. @param {Api.Saga} saga */
 const sagaBadge = ({ state, outcome, step_state: step }) => badge(step && step !== "SENT" ? step : outcome ?? state);
@@ -62,6 +63,8 @@ function timeline({ type, id, steps }, rules) {
         rule && muted(`to ${rule.publisher ?? rule.aggregate}`, rule.pivot && " · pivot"),
         step.round > 1 && muted(`round ${step.round}`)),
       spansOf(step, rule).map(bar), errorText(step.failure_reason),
+      step.operator?.map((done) =>
+        h("p", {}, `An operator ${DONE[done.action]} the ${done.compensation ? "compensation" : "command"} `, muted(time(done.at)))),
       AWAITING.includes(step.state) && buttons(repairs({ type, id }, step),
         step.deadline_at && muted("times out ", time(step.deadline_at))));
   }

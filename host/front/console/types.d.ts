@@ -99,6 +99,7 @@ declare namespace Api {
     step: string; round: number; state: string; sends: number; compensation_sends: number;
     failure_reason: string | null; deadline_at: string | null; sent_at: string | null; answered_at: string | null;
     compensation_sent_at: string | null; compensated_at: string | null;
+    operator?: { action: "retry" | "fresh" | "confirm" | "cancel"; compensation: boolean; at: string }[];
   }
   interface Deadline {
     id: string; saga_type: string; saga_id: string; name: string; due_at: string; status: string;

@@ -1,5 +1,7 @@
 #include "model/saga/saga_alert.h"
 
+#include "model/saga/saga_step_action.h"
+
 struct saga_alert {
     struct saga_alert *next;
     struct saga_step_row row;
@@ -90,6 +92,9 @@ static void log_step(const struct saga_batch *b, const struct saga_slot *slot,
 
 void saga_alerts_log(const struct saga_batch *b, const struct saga_slot *slot)
 {
+    if (slot->steps != NULL)
+        saga_step_action_log(slot->steps, b->options.log,
+                             b->options.declaration->name, slot->row.saga_id);
     for (const struct saga_alert *a = slot->alerts; a != NULL; a = a->next)
         log_step(b, slot, a);
 }

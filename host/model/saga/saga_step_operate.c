@@ -6,6 +6,7 @@
 #include "engine/rows/deadline.h"
 #include "model/saga/saga_flow.h"
 #include "model/saga/saga_fresh.h"
+#include "model/saga/saga_step_action.h"
 #include "model/saga/saga_step_store.h"
 #include "sql_statements.h"
 
@@ -255,6 +256,14 @@ static enum status write_deadline(struct order *o, struct diag *diag)
     return refuse(o, "was deleted concurrently", diag);
 }
 
+static struct text marked_reason(const struct order *o)
+{
+    struct saga_step_row row = o->receipt->row;
+
+    row.reason = TEXT_LITERAL(SAGA_STEPS_CANCEL_MARK);
+    return saga_step_action_column(&row, o->steps.arena);
+}
+
 /* Every order replaces an earlier repair. A repeated cancellation is stored
  * again, which revives one that has failed. */
 static enum status store_order(struct order *o, struct diag *diag)
@@ -265,7 +274,7 @@ static enum status store_order(struct order *o, struct diag *diag)
                                       db_texts(&o->subject->saga_id, 1),
                                       db_texts(&name, 1)};
     const struct db_value mark[] = {db_uuid(o->receipt->row.id),
-                                    db_string(SAGA_STEPS_CANCEL_MARK)};
+                                    db_text_value(marked_reason(o))};
     enum status status;
 
     if (cancels && saga_steps_course(&o->steps) == SAGA_STEPS_GIVEN_UP)

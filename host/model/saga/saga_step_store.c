@@ -1,6 +1,7 @@
 #include "model/saga/saga_step_store.h"
 
 #include "model/saga/saga_declared.h"
+#include "model/saga/saga_step_action.h"
 #include "sql_statements.h"
 
 #include <string.h>
@@ -169,6 +170,7 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
         r->compensation_id = db_get_uuid(row, 6);
     if (owner->chain != NULL && r->deadline_at != 0)
         *owner->chain = text_or_none(load, row, 16);
+    saga_step_action_load(r, load->arena);
     r->step = find_step(steps, r->name);
     known = saga_step_state_parse(state, &r->state);
     if (r->state == SAGA_STEP_SKIPPED && r->sends + r->compensation_sends > 0)
@@ -221,7 +223,7 @@ static struct db_value time_value(int64_t at)
 }
 
 static void fill_changing(const struct saga_step_row *row, int64_t now_us,
-                          struct db_value *v)
+                          struct arena *arena, struct db_value *v)
 {
     v[COLUMN_ID] = db_uuid(row->id);
     /* A host of 0.5.0 stops at an unknown state, and ignores SKIPPED. */
@@ -234,7 +236,7 @@ static void fill_changing(const struct saga_step_row *row, int64_t now_us,
     v[COLUMN_COMPENSATION_SENDS] = db_integer(row->compensation_sends);
     v[COLUMN_MESSAGE] = db_text_value(row->message);
     v[COLUMN_DEADLINE_AT] = time_value(row->deadline_at);
-    v[COLUMN_REASON] = db_text_value(row->reason);
+    v[COLUMN_REASON] = db_text_value(saga_step_action_column(row, arena));
     v[COLUMN_ANSWERED_AT] = time_value(row->answered_at);
     v[COLUMN_COMPENSATION_SENT_AT] = time_value(row->compensation_sent_at);
     v[COLUMN_COMPENSATED_AT] = time_value(row->compensated_at);
@@ -246,7 +248,7 @@ static void fill_made(const struct saga_step_store *store,
                       const struct saga_step_row *row, int64_t now_us,
                       struct db_value *v)
 {
-    fill_changing(row, now_us, v);
+    fill_changing(row, now_us, owner->steps->arena, v);
     v[COLUMN_INSTANCE] = db_uuid(owner->steps->instance);
     v[COLUMN_SAGA_TYPE] = db_text_value(store->saga_type);
     v[COLUMN_SAGA_ID] = db_text_value(owner->saga_id);
@@ -297,7 +299,7 @@ enum status saga_step_store_save(const struct saga_step_store *store,
                 fill_made(store, &owners[i], row, now_us, made);
                 made += INSERT_COLUMNS;
             } else if (row->changed) {
-                fill_changing(row, now_us, changed);
+                fill_changing(row, now_us, arena, changed);
                 changed += UPDATE_COLUMNS;
             }
         }

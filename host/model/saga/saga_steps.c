@@ -3,6 +3,7 @@
 #include "base/buffer.h"
 #include "base/clock.h"
 #include "model/cause.h"
+#include "model/saga/saga_step_action.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -347,6 +348,8 @@ void saga_steps_cancel(struct saga_steps *steps, struct text by,
     *turn = (struct saga_steps_turn){.taken = false};
     if (saga_steps_course(steps) == SAGA_STEPS_CAN_CANCEL) {
         buffer_printf(&reason, "cancelled by " TEXT_FORMAT, TEXT_ARGS(by));
+        if (text_equal(by, SAGA_STEPS_OPERATOR))
+            saga_step_action_add(steps, row, SAGA_ACTION_CANCEL);
         settle(turn, row, SAGA_STEP_TIMED_OUT);
         row->reason = arena_copy(steps->arena, buffer_text(&reason));
         buffer_free(&reason);
@@ -384,6 +387,7 @@ static struct saga_step_row *replace(struct saga_steps *steps,
 {
     struct saga_step_row next = *row;
 
+    next.nactions = 0;
     next.round = newest(steps, row->step)->round + 1;
     next.answered_at = newest_of(steps, row->step, &row->command_id)
                            ->answered_at;
@@ -411,6 +415,7 @@ void saga_steps_refresh(struct saga_steps *steps, struct saga_steps_turn *turn)
     *turn = (struct saga_steps_turn){.taken = false};
     if (row == NULL || obey_mark(steps, turn, row))
         return;
+    saga_step_action_add(steps, row, SAGA_ACTION_FRESH);
     row = replace(steps, turn, row);
     if (awaits_confirmation(row)) {
         compensate(steps, turn, row);
@@ -761,8 +766,10 @@ void saga_steps_retry(struct saga_steps *steps, struct saga_steps_turn *turn)
     struct saga_step_row *row = saga_steps_awaited(steps);
 
     *turn = (struct saga_steps_turn){.taken = false};
-    if (row != NULL && !obey_mark(steps, turn, row))
-        send_again(steps, turn, row);
+    if (row == NULL || obey_mark(steps, turn, row))
+        return;
+    saga_step_action_add(steps, row, SAGA_ACTION_RETRY);
+    send_again(steps, turn, row);
 }
 
 void saga_steps_confirm(struct saga_steps *steps, struct text name,
@@ -773,6 +780,7 @@ void saga_steps_confirm(struct saga_steps *steps, struct text name,
     *turn = (struct saga_steps_turn){.taken = false};
     if (row == NULL || !text_equal(row->name, name))
         return;
+    saga_step_action_add(steps, row, SAGA_ACTION_CONFIRM);
     if (awaits_reply(row))
         succeed(steps, turn, row);
     else

@@ -86,6 +86,8 @@ struct saga_step_row {
     struct text reason;  /* why it failed, or NULL */
     int64_t deadline_at, sent_at, answered_at;
     int64_t compensation_sent_at, compensated_at;
+    const struct saga_step_action *actions; /* an operator's, oldest first */
+    size_t nactions;
     bool made, changed; /* created or changed since loading */
 };
 

@@ -51,6 +51,41 @@ dialect.each(function(database)
       assert.same({ 0, 0, 0 }, (counts(0, "retry", "--state=stuck")))
     end)
 
+    it("cancels the other sagas if one is refused, and each only once", function()
+      assert.same({ 2, 1, 1 }, (counts(3, "cancel", "--all", "--dry-run")))
+      assert.equal("SENT", show("B").step_state)
+      local found, result = counts(3, "cancel", "--all")
+      assert.same({ { 2, 1, 1 }, "A" }, { found, result.refusals[1].id })
+      assert.same({ "SENT", "COMPENSATING", "COMPENSATING" },
+        { show("A").step_state, show("B").step_state, show("D").step_state })
+      assert.same({ 0, 3, 1 }, (counts(3, "cancel", "--all")))
+      assert.matches("nothing changed", rig.app:ok("sagas", "cancel", "order", "B"))
+    end)
+
+    it("shows and logs what an operator did, and keeps it apart from the reason", function()
+      rig:reopen { log = { level = "info" } }
+      for _, action in ipairs { "retry", "retry", "cancel", "retry", "confirm" } do
+        rig.host:call("sagas." .. action, { type = "order", id = "B", step = action == "confirm" and "pay" or nil })
+        show "B"
+      end
+      local step, done = show("B").steps[1], {}
+      for i, item in ipairs(step.operator) do done[i] = item.action .. (item.compensation and " back" or "") end
+      assert.same({ "retry", "cancel", "retry back", "confirm back" }, done)
+      assert.equal("cancelled by an operator", step.failure_reason)
+      assert.matches("confirmed the compensation of step 'pay'.*Z +by an operator",
+        rig.app:ok("sagas", "show", "order", "B"))
+      assert.matches("saga 'B': an operator confirmed the compensation of step 'pay'", rig:log())
+      assert.equal(1, select(2, rig:log():gsub("an operator cancelled", "")))
+    end)
+
+    it("makes room for an action beside the longest reason", function()
+      rig.host:call("sagas.cancel", { type = "order", id = "D" })
+      show "D"
+      rig:query("UPDATE SAGA_STEPS SET failure_reason = ? WHERE saga_id = 'D'", ("é"):rep(1000))
+      rig.host:call("sagas.confirm", { type = "order", id = "D", step = "pay" })
+      assert.matches("é%.%.%.$", show("D").steps[1].failure_reason)
+    end)
+
     it("deletes active sagas only with --force, and nothing in a dry run", function()
       assert.equal(rig.app:ok("sagas", "--state=completed"),
         rig.app:expect(3, "sagas", "delete", "--all", "--dry-run").out)
@@ -102,10 +137,24 @@ dialect.each(function(database)
       assert.equal("ABCD", ids())
     end)
 
+    it("records no confirmation if the reply came first", function()
+      rig.app:ok("sagas", "confirm", "order", "B", "pay")
+      rig:append("B", "Paid")
+      rig:run()
+      assert.is_nil(show("B").steps[1].operator)
+    end)
+
     it("offers the actions to saga tests", function()
       local saga = testing.saga(dofile(rig.app.path .. "/handlers/spec.lua")[1], { host = rig.host })
       assert.equal(2, saga:start(moontide.event "Placed"):retry():history()[1].sends)
-      assert.ended(saga:confirm("pay"):confirm "ship")
+      saga:relay()
+      assert.error_matches(function() saga:retry { fresh = true } end, "force")
+      local history = saga:retry({ fresh = true, force = true }):confirm("pay", { receipt = "R-1" }):history()
+      assert.same({ "fresh", "confirm" }, { history[1].operator[2].action, history[2].operator[1].action })
+      assert.is_nil(history[2].reason)
+      assert.saga_state(saga, { receipt = "R-1" })
+      assert.error_matches(function() saga:cancel() end, "pivot")
+      assert.ended(saga:confirm("ship", {}))
     end)
   end)
 end)

@@ -64,4 +64,30 @@ await scenario("unusual ids and every topic can be opened", async (t) => {
   assert.deepEqual((await host.get("sagas")).sagas.map(({ id }) => id), [".", "..", "O-1"]);
 });
 
+await scenario("sagas can be repaired, and cancelled together", async (t) => {
+  const { page } = t, host = await shop(t), dialog = page.getByRole("dialog");
+  await host.append([placed("O-1", "tea"), placed("O-2", "tea")]);
+  await until(async () => (await host.get("sagas")).total === 2);
+  await host.open("sagas", { type: "order-fulfilment", id: "O-1" });
+  await press(page, "Send fresh");
+  await dialog.getByRole("checkbox").check();
+  await press(dialog, "Send fresh");
+  await see(page, "An operator replaced the command");
+  await press(page, "Confirm");
+  await dialog.getByLabel("Payload").fill("{");
+  await press(dialog, "Confirm");
+  await press(dialog, "Close");
+  await dialog.getByLabel("Payload").fill('{"order_id":"O-1","authorization":"A-7"}');
+  await press(dialog, "Confirm");
+  await see(page, "An operator confirmed the command");
+  await confirm(page, "Cancel saga");
+  await see(page, "Cancel saga: 1 changed");
+  await host.open("sagas");
+  await press(page, "Delete all");
+  await see(dialog, "2 sagas cannot be changed");
+  await press(dialog, "Close");
+  await confirm(page, "Cancel all");
+  await see(page, "Cancel all: 1 changed");
+});
+
 await browser.close();

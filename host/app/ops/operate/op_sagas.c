@@ -4,6 +4,7 @@
 #include "app/optional_tables.h"
 #include "model/saga/saga_association_store.h"
 #include "model/saga/saga_revision.h"
+#include "model/saga/saga_step_action.h"
 #include "model/saga/saga_step_operate.h"
 
 #include <inttypes.h>
@@ -60,6 +61,15 @@ static void association_members(struct result *r, const void *value)
     result_bool(r, "released", item->released);
 }
 
+static void action_members(struct result *r, const void *value)
+{
+    const struct saga_step_action *action = value;
+
+    result_string(r, "action", saga_step_action_word(action));
+    result_bool(r, "compensation", action->compensation);
+    result_time(r, "at", action->at);
+}
+
 static void step_members(struct result *r, const void *value)
 {
     const struct saga_step_row *row = value;
@@ -78,6 +88,10 @@ static void step_members(struct result *r, const void *value)
     result_time(r, "answered_at|null", row->answered_at);
     result_time(r, "compensation_sent_at|null", row->compensation_sent_at);
     result_time(r, "compensated_at|null", row->compensated_at);
+    if (result_if(r, row->nactions > 0))
+        result_list(r, "operator?",
+                    RESULT_OF(struct saga_step_action, action_members),
+                    row->actions, row->nactions);
 }
 
 static const struct result_type saga_type = RESULT(NULL, struct saga_listed,
