@@ -1,5 +1,14 @@
 #include "driver/db/postgres/postgres.h"
 
+#include "base/clock.h"
+
+#include <poll.h>
+
+/* A cancel request needs a new connection, which costs more than reading this
+ * many rows, or than waiting this long for them. */
+#define DRAIN_ROWS 1000
+#define DRAIN_US   (CLOCK_SECOND / 100)
+
 /* Switches command `nread` to single-row mode. */
 static bool begin(struct db_session *session)
 {
@@ -130,18 +139,31 @@ enum status postgres_stream_next(struct db_session *session, PGresult **row,
     return stop(session, status, diag);
 }
 
+static bool arrives_by(struct db_session *session, int64_t until)
+{
+    while (PQisBusy(session->conn))
+        if (clock_monotonic() >= until ||
+            postgres_probe_poll(PQsocket(session->conn), POLLIN, until) <= 0 ||
+            PQconsumeInput(session->conn) == 0)
+            return false;
+    return true;
+}
+
 void postgres_stream_drain(struct db_session *session)
 {
+    const int64_t until = clock_monotonic() + DRAIN_US;
+    /* A script that hit a limit may leave an endless result. */
+    bool may_cancel = session->streaming &&
+                      session->commands[session->nread].origin >= DB_SCRIPT;
     struct diag diag;
 
-    /* Cancel a script's query instead of reading it to the end: a script that
-     * hit a limit may leave an endless result. */
-    if (session->streaming &&
-        session->commands[session->nread].origin >= DB_SCRIPT)
-        postgres_wait_cancel(session);
-    while (session->streaming) {
+    for (size_t rows = 0; session->streaming; rows++) {
         PGresult *row;
 
+        if (may_cancel && (rows == DRAIN_ROWS || !arrives_by(session, until))) {
+            postgres_wait_cancel(session);
+            may_cancel = false;
+        }
         if (postgres_stream_next(session, &row, &diag) != STATUS_OK)
             return;
         PQclear(row);
