@@ -54,7 +54,7 @@ dialect.each(function(database)
 
     local function start(url)
       -- a file size limit must not kill the process
-      host = app:start("run", "--database", url or app.db.url, { before = "trap '' XFSZ" })
+      host = app:start("run", "--database", url or app.db.url)
       applied(2)
     end
 

@@ -115,6 +115,7 @@ int main(int argc, char **argv)
     cli.out = stdout;
     cli.err = stderr;
     signal(SIGPIPE, SIG_IGN); /* a closed pipe is a write error */
+    signal(SIGXFSZ, SIG_IGN); /* and so is a limit on file size */
     cli.color_out = color_wanted(STDOUT_FILENO);
     cli.color_err = color_wanted(STDERR_FILENO);
     cli.terminal_out = isatty(STDOUT_FILENO) == 1;

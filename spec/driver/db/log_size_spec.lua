@@ -62,6 +62,13 @@ dialect.only("sqlite", function(database)
       assert.is_true(size() < 2 * LIMIT, size() .. " bytes")
     end)
 
+    it("that reaches the limit on file size ends a run with a message", function()
+      app:append { {} }
+      local result = app:shell "ulimit -f 8; $MOONTIDE run --until-idle"
+      assert.equal(69, result.code, result.err)
+      assert.matches("ulimit -f", result.err, 1, true)
+    end)
+
     for name, workers in pairs { ["with a supervisor"] = 1, ["in one process"] = 0 } do
       it("that another program's transaction keeps large is reported, and truncated "
         .. "when that ends, " .. name, function()

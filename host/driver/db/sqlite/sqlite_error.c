@@ -26,8 +26,8 @@ static const struct {
     {SQLITE_CANTOPEN,
      "the file cannot be opened; check that it and its folder exist and that "
      "the user of this process may read and write them"},
-    {SQLITE_IOERR,
-     "reading or writing the file failed; check the disk and the system log"},
+    {SQLITE_IOERR, "reading or writing the file failed; check the disk and the "
+                   "system log, and the limit on file size (ulimit -f)"},
     {SQLITE_NOMEM, "there is not enough memory"},
     {SQLITE_PERM, "access to the file was refused; check its permissions"},
     {SQLITE_NOLFS, "the file is too large for this system"},
