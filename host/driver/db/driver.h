@@ -14,6 +14,8 @@
 #include "driver/db/shape.h"
 #include "driver/db/traits.h"
 
+#include <stdatomic.h>
+
 struct db_session;    /* defined by each driver */
 struct meter;         /* base/telemetry/meter.h */
 struct listener_kind; /* driver/db/listener_kind.h */
@@ -171,6 +173,9 @@ struct db_driver {
      * those waits. `meter` may be NULL. */
     void (*meter)(struct db_session *session, struct meter *meter);
     void (*deadline)(struct db_session *session, int64_t at_us);
+    /** Both are optional; see driver/db/db_long_read.h. */
+    void (*watch)(struct db_session *session, const atomic_bool *abandoned);
+    int64_t (*wal_percent)(struct db_session *session, bool trim);
     /** Returns a statement that sets the lock wait limit for the open
      * transaction, or NULL if none is needed. Optional: NULL if the database
      * has no row locks. */
@@ -254,6 +259,9 @@ enum status db_rows_mismatch_error(struct db_rows *rows, struct diag *diag);
 
 #define DRIVER_PROBE_INTERVAL_US INT64_C(1000000)
 #define DRIVER_PROBE_SOONEST_US  (DRIVER_PROBE_INTERVAL_US / 4)
+
+/** How often a waiting driver reads the flag of db_long_read_watch. */
+#define DRIVER_WATCH_US INT64_C(100000)
 
 /** Returns how often to probe a silent server. Under a deadline (0: none), a
  * hung server must be detected early, or the delay would be blamed on the

@@ -5,10 +5,12 @@
 #ifndef HOST_FRONT_HTTP_ADMISSION_H
 #define HOST_FRONT_HTTP_ADMISSION_H
 
+#include "front/http/pool.h"
 #include "front/http/routes.h"
 
 enum admin_class {
     ADMIN_CLASS_WAITING, /* streams, and reads that wait for a position */
+    ADMIN_CLASS_QUERY,
     ADMIN_CLASS_APPLICATION,
     ADMIN_CLASS_INSPECT,
     ADMIN_CLASS_OPERATE,
@@ -24,11 +26,11 @@ struct admin_admission {
 
 enum admin_class admin_admission_class(const struct admin_request *request);
 
-/** Counts the request, or answers with 503 and returns false. `locked` is the
- * number of admitted writes that wait for a lock; the pool limits those. */
+/** Counts the request, or answers with 503 and returns false. Other application
+ * requests displace queued queries from `pool`. */
 bool admin_admission_enter(struct admin_admission *admission,
                            struct admin_request *request,
-                           enum admin_class class, int locked);
+                           enum admin_class class, struct admin_pool *pool);
 void admin_admission_leave(struct admin_admission *admission,
                            enum admin_class class);
 

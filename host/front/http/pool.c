@@ -2,8 +2,11 @@
 
 #include "base/memory.h"
 #include "base/sizes.h"
+#include "base/system.h"
+#include "driver/db/db_long_read.h"
 #include "driver/db/db_yield.h"
 #include "engine/core/attempt_slot.h"
+#include "front/http/log_gate.h"
 
 #include <pthread.h>
 #include <sys/eventfd.h>
@@ -25,6 +28,9 @@
  * time for those retries. */
 #define LOCKED_PAUSE_US (INT64_C(1) << 16)
 #define LOCKED_FOR_US   (10 * CLOCK_SECOND)
+
+#define QUERY_QUEUED_SECONDS 60
+#define GATE_PAUSE_US        (20 * INT64_C(1000))
 
 struct queue {
     struct admin_request *head, **tail;
@@ -56,6 +62,7 @@ struct admin_pool {
     struct admin_connections *connections;
     pthread_mutex_t mutex;
     struct lane lanes[ADMIN_LANES];
+    struct admin_log_gate log_gate;
     struct queue done;
     int done_fd;
     atomic_int locked; /* requests that wait for a lock */
@@ -203,6 +210,36 @@ static void retry_locked(struct admin_pool *pool, struct admin_request *request)
     admin_postpone(request, LOCKED_PAUSE_US);
 }
 
+/* Whether a query may still start. If not, enqueue ends it. */
+static bool keeps_waiting(struct admin_request *query, int64_t now)
+{
+    if (now - query->due_at >= QUERY_QUEUED_SECONDS * CLOCK_SECOND)
+        admin_problem_as(query, PROBLEM_OVERLOADED,
+                         "the query waited %d seconds for other queries to "
+                         "end; try again later",
+                         QUERY_QUEUED_SECONDS);
+    return query->code == 0 && !query->abandoned;
+}
+
+static void run_query(struct admin_pool *pool, const struct op_context *context,
+                      struct admin_request *query)
+{
+    struct db *db = context->app->db;
+
+    while (!admin_log_gate_enter(&pool->log_gate, db)) {
+        system_sleep(GATE_PAUSE_US);
+        if (!keeps_waiting(query, clock_monotonic()))
+            return;
+    }
+    db_long_read_watch(db, &query->abandoned);
+    query->task->run(context, &query, 1);
+    db_long_read_watch(db, NULL);
+    admin_log_gate_leave(&pool->log_gate);
+    /* An interrupted statement must not be reported as a timeout. */
+    if (query->abandoned)
+        withdraw_answer(query);
+}
+
 static void run_batch(struct thread *thread, struct admin_request **batch,
                       size_t count)
 {
@@ -233,7 +270,10 @@ static void run_batch(struct thread *thread, struct admin_request **batch,
     }
     if (is_write(task))
         db_yield(session->app.db, DB_WAIT_YIELD);
-    task->run(&context, batch, count);
+    if (task->lane == ADMIN_LANE_QUERY)
+        run_query(thread->pool, &context, batch[0]);
+    else
+        task->run(&context, batch, count);
     for (size_t i = 0; i < count; i++) {
         struct admin_request *request = batch[i];
 
@@ -364,6 +404,7 @@ enum status admin_pool_open(const struct admin_options *options, int done_fd,
     pool->options = options;
     pool->done_fd = done_fd;
     pthread_mutex_init(&pool->mutex, NULL);
+    pthread_mutex_init(&pool->log_gate.mutex, NULL);
     if (admin_connections_open(options->settings, &pool->connections, diag) !=
         STATUS_OK)
         return diag->status;
@@ -391,6 +432,47 @@ void admin_pool_wake(struct admin_pool *pool)
     pthread_mutex_lock(&pool->mutex);
     wake_threads(pool);
     pthread_mutex_unlock(&pool->mutex);
+}
+
+void admin_pool_sweep_queries(struct admin_pool *pool, int64_t now)
+{
+    struct lane *lane = &pool->lanes[ADMIN_LANE_QUERY];
+    struct admin_request *next;
+
+    pthread_mutex_lock(&pool->mutex);
+    release_due(pool, lane, now);
+    for (struct admin_request *r = take_all(&lane->ready); r != NULL;
+         r = next) {
+        next = r->next;
+        if (keeps_waiting(r, now))
+            push(&lane->ready, r);
+        else
+            enqueue(pool, r, now);
+    }
+    wake_threads(pool);
+    pthread_mutex_unlock(&pool->mutex);
+}
+
+bool admin_pool_shed_query(struct admin_pool *pool)
+{
+    struct queue *ready = &pool->lanes[ADMIN_LANE_QUERY].ready;
+    struct admin_request *last, *next;
+
+    pthread_mutex_lock(&pool->mutex);
+    for (last = take_all(ready); last != NULL && last->next != NULL;
+         last = next) {
+        next = last->next;
+        push(ready, last);
+    }
+    if (last != NULL) {
+        admin_problem_as(last, PROBLEM_OVERLOADED,
+                         "another request needed the place of this queued "
+                         "query (admin.max_connections)");
+        admin_set_header(last, "Connection", "close");
+        enqueue(pool, last, 0);
+    }
+    pthread_mutex_unlock(&pool->mutex);
+    return last != NULL;
 }
 
 struct admin_connections *admin_pool_connections(struct admin_pool *pool)
@@ -462,6 +544,7 @@ void admin_pool_close(struct admin_pool *pool)
             mem_free(thread->session.slot);
         }
     admin_connections_close(pool->connections);
+    pthread_mutex_destroy(&pool->log_gate.mutex);
     pthread_mutex_destroy(&pool->mutex);
     mem_free(pool);
 }

@@ -20,6 +20,10 @@ enum status admin_pool_open(const struct admin_options *options, int done_fd,
 /** Queues a request; it starts after the next admin_pool_wake at the latest. */
 void admin_pool_submit(struct admin_pool *pool, struct admin_request *request);
 void admin_pool_wake(struct admin_pool *pool);
+/** Answers the queued queries that are abandoned or have waited too long. */
+void admin_pool_sweep_queries(struct admin_pool *pool, int64_t now);
+/** Answers the last queued query with 503. False if none is queued. */
+bool admin_pool_shed_query(struct admin_pool *pool);
 /** The shared connections, or NULL. They close with the pool. */
 struct admin_connections *admin_pool_connections(struct admin_pool *pool);
 /** The number of requests that wait for a lock. */

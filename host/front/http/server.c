@@ -35,6 +35,9 @@
 /* When admin.max_connections is reached, connections without a request are
  * closed after this idle time. */
 #define IDLE_WHEN_FULL_US CLOCK_SECOND
+/* A client that has closed only its sending side looks as if it had left. It
+ * still gets the result of a query that takes less than this. */
+#define QUERY_GRACE_US CLOCK_SECOND
 /* Time allowed at shutdown for sending the last responses. */
 #define FLUSH_US CLOCK_SECOND
 
@@ -278,8 +281,7 @@ static void admit(struct client *client)
         return;
     client->class = admin_admission_class(request);
     client->admitted = admin_admission_enter(&server->admission, request,
-                                             client->class,
-                                             admin_pool_locked(server->pool));
+                                             client->class, server->pool);
 }
 
 static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection,
@@ -386,6 +388,13 @@ static bool has_left(const struct client *client)
            0;
 }
 
+static bool ends_with_client(const struct client *client, int64_t now)
+{
+    return client->class == ADMIN_CLASS_WAITING ||
+           (client->class == ADMIN_CLASS_QUERY &&
+            now - client->request->began_at >= QUERY_GRACE_US);
+}
+
 static void sweep(struct server *server, int64_t now)
 {
     bool full = server->connections >= server->admin->max_connections;
@@ -403,10 +412,11 @@ static void sweep(struct server *server, int64_t now)
         if (c->answered_at != 0 && server->unsent >= ADMIN_UNSENT_MAX &&
             c->answered_at + server->admin->timeout_us < now)
             (void)shutdown(c->fd, SHUT_RDWR);
-        if (c->request != NULL && c->in_pool &&
-            c->class == ADMIN_CLASS_WAITING && has_left(c))
+        if (c->request != NULL && c->in_pool && ends_with_client(c, now) &&
+            has_left(c))
             c->request->abandoned = true;
     }
+    admin_pool_sweep_queries(server->pool, now);
     admin_linger_run(&server->linger, now);
     log_report(&server->log, false);
     if (admin_pool_is_hung(server->pool)) {

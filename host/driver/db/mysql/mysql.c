@@ -502,6 +502,13 @@ static const char *lock_wait(struct db_session *session, enum db_wait wait)
     return NULL;
 }
 
+static void set_watch(struct db_session *session, const atomic_bool *abandoned)
+{
+    /* The watch thread must not keep the former flag. */
+    (void)mysql_watch_disarm(session->watch);
+    session->abandoned = abandoned;
+}
+
 static void set_deadline(struct db_session *session, int64_t at_us)
 {
     session->deadline = at_us;
@@ -540,6 +547,7 @@ const struct db_driver db_mysql_driver = {
     .round_trips = round_trips,
     .session_id = session_id,
     .deadline = set_deadline,
+    .watch = set_watch,
     .lock_wait = lock_wait,
     .ddl_blockers = DDL_BLOCKERS,
     .ddl_wait = ddl_wait,

@@ -525,6 +525,8 @@ void mysql_connect_watch(struct db_session *session, bool limited)
                                                 : now + silence,
                               .interrupt_at = MYSQL_WATCH_NEVER};
 
+    if (session->deadline != 0)
+        wait.abandoned = session->abandoned;
     if (limited && !session->server->has_timeouts)
         wait.interrupt_at = now + limit_or_default(session->time_limit) +
                             WATCH_GRACE_US;

@@ -114,9 +114,10 @@ struct db_session {
     bool guarded;        /* see mysql_galera_begin */
     size_t unanswered;   /* statements that were sent and not answered */
 
-    enum db_wait script_wait; /* see db_lock_wait */
-    enum db_wait server_wait; /* the wait currently set on the server */
-    int64_t deadline;         /* a clock_monotonic time; 0: none */
+    enum db_wait script_wait;     /* see db_lock_wait */
+    enum db_wait server_wait;     /* the wait currently set on the server */
+    int64_t deadline;             /* a clock_monotonic time; 0: none */
+    const atomic_bool *abandoned; /* see db_long_read_watch */
     /* The server's current statement time limit in microseconds; 0: default. */
     int64_t time_limit;
 

@@ -99,6 +99,7 @@ static void end_wait(struct mysql_watch *watch)
 {
     notice_hang(watch);
     watch->hung_at = watch->due = NEVER;
+    watch->wait.abandoned = NULL;
     watch->changes++;
 }
 
@@ -142,19 +143,37 @@ static void check(struct mysql_watch *watch)
     mysql_close(handle);
 }
 
+static int64_t next_wake(const struct mysql_watch *watch, int64_t now)
+{
+    return watch->wait.abandoned != NULL && now + DRIVER_WATCH_US < watch->due
+               ? now + DRIVER_WATCH_US
+               : watch->due;
+}
+
+static void notice_abandoned(struct mysql_watch *watch, int64_t now)
+{
+    if (watch->wait.abandoned == NULL || !*watch->wait.abandoned)
+        return;
+    watch->wait.abandoned = NULL;
+    watch->due = watch->wait.interrupt_at = now;
+}
+
 static void *run(void *arg)
 {
     struct mysql_watch *watch = arg;
 
     pthread_mutex_lock(&watch->lock);
     while (!watch->closing) {
-        const struct timespec until = {watch->due / CLOCK_SECOND,
-                                       watch->due % CLOCK_SECOND * 1000};
+        const int64_t now = clock_monotonic();
+        const int64_t wake = next_wake(watch, now);
+        const struct timespec until = {wake / CLOCK_SECOND,
+                                       wake % CLOCK_SECOND * 1000};
 
-        watch->wakes_at = watch->due;
+        watch->wakes_at = wake;
+        notice_abandoned(watch, now);
         if (watch->due == NEVER)
             pthread_cond_wait(&watch->changed, &watch->lock);
-        else if (watch->due > clock_monotonic())
+        else if (watch->due > now)
             pthread_cond_timedwait(&watch->changed, &watch->lock, &until);
         else
             check(watch);
@@ -220,7 +239,7 @@ void mysql_watch_arm(struct mysql_watch *watch, const struct mysql_wait *wait,
     watch->wait = *wait;
     watch->due = next_due(wait, now);
     watch->fired = false;
-    if (watch->due < watch->wakes_at)
+    if (next_wake(watch, now) < watch->wakes_at)
         pthread_cond_signal(&watch->changed);
     pthread_mutex_unlock(&watch->lock);
 }

@@ -11,6 +11,7 @@
 
 #include "driver/db/mysql/mysql_url.h"
 
+#include <stdatomic.h>
 #include <stdint.h>
 
 #define MYSQL_WATCH_NEVER INT64_MAX
@@ -35,6 +36,7 @@ struct mysql_wait {
      * lost. */
     int64_t overdue_at;
     int64_t interrupt_at; /* after this time, every statement is interrupted */
+    const atomic_bool *abandoned; /* if set, interrupts at once; may be NULL */
 };
 
 /** UNAVAILABLE if the thread cannot start. */

@@ -71,6 +71,11 @@ static enum status reconnect(struct db_session *session, const char *url,
     return postgres_connect_open(session, diag);
 }
 
+static void set_watch(struct db_session *session, const atomic_bool *abandoned)
+{
+    session->abandoned = abandoned;
+}
+
 static void set_deadline(struct db_session *session, int64_t at_us)
 {
     session->deadline = at_us;
@@ -337,6 +342,7 @@ const struct db_driver db_postgres_driver = {
     .round_trips = round_trips,
     .session_id = session_id,
     .deadline = set_deadline,
+    .watch = set_watch,
     .lock_wait = lock_wait,
     .ddl_blockers = DDL_BLOCKERS,
     .ddl_wait = ddl_wait,

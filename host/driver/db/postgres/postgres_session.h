@@ -164,9 +164,10 @@ struct db_session {
     size_t nsteps;
     enum db_origin origin; /* origin of the statement that an error refers to */
 
-    char usual_wait[80]; /* the statement that restores lock_timeout */
-    int64_t deadline;    /* a clock_monotonic time; 0: none */
-    bool cancelled;      /* the deadline passed in this pipeline */
+    char usual_wait[80];          /* the statement that restores lock_timeout */
+    int64_t deadline;             /* a clock_monotonic time; 0: none */
+    const atomic_bool *abandoned; /* see db_long_read_watch */
+    bool cancelled;               /* the deadline passed in this pipeline */
     /** If `cancelled` is set, the time at which to stop waiting for the
      * answer. */
     int64_t give_up_at;

@@ -124,6 +124,30 @@ static enum status check_progress(struct db_session *session, short events,
     return STATUS_OK;
 }
 
+static bool is_watched(const struct db_session *session)
+{
+    return session->abandoned != NULL && session->deadline != 0 &&
+           !session->cancelled;
+}
+
+/* Like postgres_probe_poll, but cancels an abandoned statement meanwhile. The
+ * server ignores a cancel request before the statement begins, so a silent
+ * interval comes first. */
+static int poll_watching(struct db_session *session, short events,
+                         int64_t until)
+{
+    while (is_watched(session) && clock_monotonic() + DRIVER_WATCH_US < until) {
+        int ready = postgres_probe_poll(PQsocket(session->conn), events,
+                                        clock_monotonic() + DRIVER_WATCH_US);
+
+        if (ready != 0)
+            return ready;
+        if (*session->abandoned)
+            postgres_wait_cancel(session);
+    }
+    return postgres_probe_poll(PQsocket(session->conn), events, until);
+}
+
 enum status postgres_wait(struct db_session *session, bool write,
                           struct diag *diag)
 {
@@ -138,7 +162,7 @@ enum status postgres_wait(struct db_session *session, bool write,
 
     for (int64_t now = began; status == STATUS_OK; now = clock_monotonic()) {
         int64_t until = deadline < now + interval ? deadline : now + interval;
-        int ready = postgres_probe_poll(PQsocket(session->conn), events, until);
+        int ready = poll_watching(session, events, until);
 
         if (ready > 0)
             return STATUS_OK;

@@ -153,7 +153,13 @@ static int past_deadline(void *arg)
 {
     const struct db_session *session = arg;
 
-    return clock_monotonic() >= session->deadline;
+    return clock_monotonic() >= session->deadline ||
+           (session->abandoned != NULL && *session->abandoned);
+}
+
+static void set_watch(struct db_session *session, const atomic_bool *abandoned)
+{
+    session->abandoned = abandoned;
 }
 
 static void set_deadline(struct db_session *session, int64_t at_us)
@@ -404,6 +410,8 @@ const struct db_driver db_sqlite_driver = {
     .round_trips = round_trips,
     .meter = set_meter,
     .deadline = set_deadline,
+    .watch = set_watch,
+    .wal_percent = sqlite_file_wal_percent,
     .traits = &sqlite_traits,
     .alter_table = sqlite_shape_alter,
     .create_table = sqlite_shape_create,

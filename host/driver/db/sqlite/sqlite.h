@@ -68,7 +68,8 @@ struct db_session {
     const struct catalog_name *host_tables; /* scripts may not write them */
     const char *denied; /* what the authorizer refused, or NULL */
 
-    int64_t deadline; /* a clock_monotonic time; 0: none */
+    int64_t deadline;             /* a clock_monotonic time; 0: none */
+    const atomic_bool *abandoned; /* see db_long_read_watch */
 
     struct sqlite_identity identity;
 
@@ -100,6 +101,7 @@ enum status sqlite_file_check(const struct db_session *session,
 
 /** Appends a warning if the write-ahead log is far beyond its size limit. */
 void sqlite_file_wal_growth(struct db_session *session, struct buffer *out);
+int64_t sqlite_file_wal_percent(struct db_session *session, bool trim);
 
 /* --- sqlite_error.c ------------------------------------------------------ */
 

@@ -229,6 +229,18 @@ static void cut_log(struct db_session *session)
     (void)sqlite3_busy_handler(session->handle, wait_for_lock, session);
 }
 
+int64_t sqlite_file_wal_percent(struct db_session *session, bool trim)
+{
+    struct stat info;
+
+    if (session->memory || session->handle == NULL)
+        return 0;
+    if (trim && !session->read_only &&
+        sqlite_file_check(session, &(struct diag){0}) == STATUS_OK)
+        cut_log(session);
+    return stat_log(session, &info) ? info.st_size * 100 / LOG_LIMIT : 0;
+}
+
 void sqlite_file_wal_growth(struct db_session *session, struct buffer *out)
 {
     struct stat info;
@@ -243,7 +255,8 @@ void sqlite_file_wal_growth(struct db_session *session, struct buffer *out)
                   "%s-wal has grown to %lld MiB (the limit is %d MiB): another "
                   "program has a long read transaction open, which keeps all "
                   "new writes in that file; end that transaction (`fuser %s` "
-                  "lists the processes that have the database open)",
+                  "lists the processes that have the database open). A slow "
+                  "declared query has the same effect until it ends",
                   session->path, (long long)info.st_size >> 20, LOG_LIMIT >> 20,
                   session->path);
 }
