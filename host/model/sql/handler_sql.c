@@ -51,7 +51,8 @@ struct handler_sql {
     bool doomed;         /* the transaction has failed */
     bool timed;          /* the connection has a deadline */
     const char *refusal; /* in `arena` */
-    int tries;           /* open savepoints of ctx:try */
+    bool overflowed;
+    int tries; /* open savepoints of ctx:try */
 };
 
 struct handler_sql *handler_sql_new(struct db *db)
@@ -114,7 +115,7 @@ void handler_sql_call_begin(struct handler_sql *sql)
 {
     assert(sql->tries == 0);
     sql->call_first = sql->count;
-    sql->call_ran = sql->call_wrote = false;
+    sql->call_ran = sql->call_wrote = sql->overflowed = false;
     sql->guards = sql->guarded = sql->carries = false;
     sql->refusal = NULL;
 }
@@ -175,6 +176,16 @@ enum status handler_sql_note_effect(struct handler_sql *sql, struct diag *diag)
 bool handler_sql_ever_blocked(const struct handler_sql *sql)
 {
     return sql->ever_blocked;
+}
+
+void handler_sql_note_overflow(struct handler_sql *sql)
+{
+    sql->overflowed = true;
+}
+
+bool handler_sql_call_overflowed(const struct handler_sql *sql)
+{
+    return sql->overflowed;
 }
 
 bool handler_sql_call_undo(struct handler_sql *sql)

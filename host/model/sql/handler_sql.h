@@ -134,6 +134,9 @@ enum status handler_sql_note_effect(struct handler_sql *sql,
                                     struct diag *diag) MUST_CHECK;
 /** Whether any call so far has had such an effect. */
 bool handler_sql_ever_blocked(const struct handler_sql *sql);
+/** Records and tells that the call has queued more than its limit. */
+void handler_sql_note_overflow(struct handler_sql *sql);
+bool handler_sql_call_overflowed(const struct handler_sql *sql);
 /**
  * Moves all statements to the connection's queue, tagged with their index in
  * the batch.

@@ -2,6 +2,7 @@
 
 #include "engine/core/applier.h"
 #include "script/call/handler_parts.h"
+#include "script/call/queued.h"
 #include "script/value/key_value.h"
 #include "script/value/value.h"
 
@@ -137,6 +138,7 @@ int association_call_request(struct handler_code *code, lua_State *L,
     if (wrong != NULL)
         return luaL_error(L, "saga:%s: the value is invalid (%s); " VALUE_RULE,
                           method, wrong);
+    queued_add(code, L, text_at(L, 3).len);
     asked.value = arena_copy(saga->arena, text_at(L, 3));
     saga->associations = arena_grow(saga->arena, saga->associations,
                                     saga->nassociations, sizeof(asked));

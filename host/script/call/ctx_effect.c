@@ -10,6 +10,7 @@
 #include "script/call/ctx_internal.h"
 #include "script/call/ctx_option.h"
 #include "script/call/mistake.h"
+#include "script/call/queued.h"
 #include "script/call/result_use.h"
 #include "script/value/int64.h"
 #include "script/value/job_options.h"
@@ -189,6 +190,12 @@ static enum status pin_id(struct handler_code *code, lua_State *L,
     return effects_pin_id(code->call->effects, &emitter, event, diag);
 }
 
+static size_t size_of(const struct append_event *event)
+{
+    return event->type.len + event->key.len + event->payload.len +
+           event->metadata.len;
+}
+
 static int emit_typed(struct handler_code *code, lua_State *L,
                       const struct append_event *from)
 {
@@ -200,6 +207,7 @@ static int emit_typed(struct handler_code *code, lua_State *L,
 
     if (effects_make_typed(effects, from, &event, &diag) != STATUS_OK)
         return luaL_error(L, "ctx:emit: %s", diag.message);
+    queued_add(code, L, size_of(from));
     status = from->has_id ? STATUS_OK : pin_id(code, L, &event, &diag);
     if (status != STATUS_OK)
         return lua_call_raise_host(L, &diag);
@@ -251,6 +259,7 @@ int ctx_effect_emit(lua_State *L)
         return emit_typed(code, L, &event);
     if (effects_emit(effects, &event, &diag) != STATUS_OK)
         return luaL_error(L, "ctx:emit: %s", diag.message);
+    queued_add(code, L, size_of(&event));
     mistake_check_emit(code, L, event.type);
     return 0;
 }
@@ -269,6 +278,7 @@ int ctx_effect_cancel_jobs(lua_State *L)
     unique.data = lua_tolstring(L, 2, &unique.len);
     if (effects_cancel_jobs(effects, unique, &diag) != STATUS_OK)
         return luaL_error(L, "ctx:cancel_jobs: %s", diag.message);
+    queued_add(code, L, unique.len);
     return 0;
 }
 

@@ -4,6 +4,7 @@
 #include "model/publisher.h"
 #include "script/call/ctx_internal.h"
 #include "script/call/ctx_option.h"
+#include "script/call/queued.h"
 #include "script/value/job_options.h"
 #include "script/value/value.h"
 
@@ -113,5 +114,6 @@ int ctx_publish(lua_State *L)
     arena_free(&arena);
     if (status != STATUS_OK)
         return luaL_error(L, "ctx:publish: %s", diag.message);
+    queued_add(code, L, message.payload.len + message.metadata.len);
     return 0;
 }

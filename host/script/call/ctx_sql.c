@@ -3,6 +3,7 @@
 #include "engine/core/attempt_slot.h"
 #include "model/effect/effects.h"
 #include "script/call/ctx_internal.h"
+#include "script/call/queued.h"
 #include "script/value/json_tags.h"
 #include "script/value/native.h"
 #include "script/value/sql_names.h"
@@ -135,9 +136,14 @@ int ctx_sql_execute(lua_State *L)
     char where[LIMITS_TEXT_SIZE];
     const struct sql_text *statement;
     struct diag diag;
-    size_t nparams;
+    const size_t used = code->texts.used;
+    size_t nparams, bytes;
 
     statement = check_statement(code, L, "execute", &nparams);
+    bytes = code->texts.used - used;
+    for (size_t i = 0; i < nparams; i++)
+        bytes += queued_value_size(&code->parameters[i]);
+    queued_add(code, L, bytes);
     lua_call_where(L, where);
     if (handler_sql_execute(sql, &statement->sql, code->parameters, nparams,
                             where, &diag) != STATUS_OK)
@@ -309,6 +315,15 @@ static size_t check_columns(lua_State *L, int index, const char *what,
     return count;
 }
 
+static size_t size_of(const struct handler_value *values, size_t count)
+{
+    size_t bytes = 0;
+
+    for (size_t i = 0; i < count; i++)
+        bytes += queued_value_size(&values[i].value);
+    return bytes;
+}
+
 static void upsert_where(void *arg, char *out, size_t size)
 {
     char where[LIMITS_TEXT_SIZE];
@@ -349,6 +364,7 @@ int ctx_sql_upsert(lua_State *L)
                               "ctx:upsert: the key %s cannot be a "
                               "moontide.add",
                               keys[i].column);
+    queued_add(code, L, size_of(keys, nkeys) + size_of(values, nvalues));
     if (handler_sql_upsert(sql, table, keys, nkeys, values, nvalues,
                            upsert_where, L, &diag) != STATUS_OK)
         return raise(code, L, &diag);
@@ -416,6 +432,7 @@ static int give_up(struct handler_code *code, lua_State *L,
     back_to(code, asked);
     if (failure->outcome == LUA_CALL_TIMEOUT ||
         failure->outcome == LUA_CALL_MEMORY || failure->snooze_us > 0 ||
+        queued_exceeds_limit(code) ||
         (host && (code->fault.waits || !is_statement_fault(&failure->host))))
         return lua_call_raise_failure(L, failure);
     if (status != STATUS_OK)

@@ -76,6 +76,7 @@ struct handler_code {
     const struct event_type *older;
     struct handler_fault fault;
     struct db_rows *rows; /* open while rows are read */
+    size_t queued;        /* see script/call/queued.h */
 
     struct db_value parameters[HANDLER_CODE_PARAMETERS];
     struct buffer scratch; /* used by ctx.log */

@@ -7,6 +7,7 @@
 #include "script/call/event_renamed.h"
 #include "script/call/handler_slots.h"
 #include "script/call/member_watch.h"
+#include "script/call/queued.h"
 #include "script/call/returned.h"
 #include "script/call/saga_step_call.h"
 #include "script/value/json_tags.h"
@@ -471,6 +472,8 @@ static enum status run_job(struct handler_code *code, enum handler_entry entry,
 
     handler_call_recover(code);
     frame_save(code, &frame);
+    if (frame.call == NULL)
+        queued_begin(code);
     job->code = code;
     job->outer_watches = code->nwatches;
     code->rows = NULL;

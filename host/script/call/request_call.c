@@ -4,6 +4,7 @@
 #include "model/saga/saga_request.h"
 #include "script/call/ctx_internal.h"
 #include "script/call/ctx_option.h"
+#include "script/call/queued.h"
 #include "script/call/returned.h"
 #include "script/value/json_codec.h"
 
@@ -86,6 +87,7 @@ void request_call_stage(struct handler_code *code, lua_State *L,
     if (saga_request_stage(code->saga->batch, code->call, &message, reply_to,
                            deadline, &diag) != STATUS_OK)
         luaL_error(L, "saga:request: %s", diag.message);
+    queued_add(code, L, message.payload.len + message.metadata.len);
 }
 
 /* The request's sender chooses the reply address, so the address may only
@@ -178,5 +180,6 @@ int request_call_reply(lua_State *L)
     arena_free(&arena);
     if (status != STATUS_OK)
         return luaL_error(L, "ctx:reply: %s", diag.message);
+    queued_add(code, L, reply.payload.len + reply.metadata.len);
     return 0;
 }

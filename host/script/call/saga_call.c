@@ -5,6 +5,7 @@
 #include "script/call/ctx.h"
 #include "script/call/ctx_effect.h"
 #include "script/call/handler_parts.h"
+#include "script/call/queued.h"
 #include "script/call/request_call.h"
 #include "script/call/returned.h"
 #include "script/call/saga_step_call.h"
@@ -230,11 +231,12 @@ static struct text encode(struct handler_code *code, lua_State *L, int index,
     return arena_copy(code->saga->arena, buffer_text(out));
 }
 
-static void keep(struct handler_code *code,
+static void keep(struct handler_code *code, lua_State *L,
                  const struct handler_deadline *deadline)
 {
     struct handler_saga *saga = code->saga;
 
+    queued_add(code, L, deadline->payload.len + deadline->metadata.len);
     saga->deadlines = arena_grow(saga->arena, saga->deadlines, saga->ndeadlines,
                                  sizeof(*saga->deadlines));
     saga->deadlines[saga->ndeadlines++] = *deadline;
@@ -258,7 +260,7 @@ static int saga_deadline(lua_State *L)
         deadline.payload = encode(code, L, 4, "payload");
     ctx_effect_push_metadata(code, L, "deadline");
     deadline.metadata = encode(code, L, lua_gettop(L), "metadata");
-    keep(code, &deadline);
+    keep(code, L, &deadline);
     return 0;
 }
 
@@ -278,7 +280,7 @@ static int saga_request(lua_State *L)
     ctx_effect_push_metadata(code, L, "request");
     deadline.metadata = encode(code, L, lua_gettop(L), "metadata");
     request_call_stage(code, L, &deadline);
-    keep(code, &deadline);
+    keep(code, L, &deadline);
     uuid_format(&deadline.request_id, id);
     lua_pushstring(L, id);
     return 1;
@@ -289,10 +291,11 @@ static int saga_cancel(lua_State *L)
 {
     struct handler_code *code = check_saga(L, "cancel");
 
-    keep(code, &(struct handler_deadline){
-                   .name = check_name(code, L, "cancel"),
-                   .cancelled = true,
-               });
+    keep(code, L,
+         &(struct handler_deadline){
+             .name = check_name(code, L, "cancel"),
+             .cancelled = true,
+         });
     return 0;
 }
 

@@ -22,6 +22,15 @@ static struct sql_text *make(struct text written, struct text rewritten,
     return item;
 }
 
+static const struct sql_text *use(struct sql_texts *texts,
+                                  struct sql_text *item)
+{
+    if (item->call != texts->call)
+        texts->used += item->sql.text.len;
+    item->call = texts->call;
+    return item;
+}
+
 enum status sql_text_find(struct sql_texts *texts, struct text text,
                           const char *dialect, const struct sql_text **found,
                           struct diag *diag)
@@ -34,7 +43,7 @@ enum status sql_text_find(struct sql_texts *texts, struct text text,
     int64_t at = map_get(&texts->index, text);
 
     if (at != MAP_ABSENT) {
-        *found = texts->items[at];
+        *found = use(texts, texts->items[at]);
         return STATUS_OK;
     }
     status = placeholder_rewrite(text, dialect, &rewritten, &parameters, diag);
@@ -52,7 +61,7 @@ enum status sql_text_find(struct sql_texts *texts, struct text text,
     map_put(&texts->index, (struct text){(char *)(item + 1), text.len},
             (int64_t)texts->count, &added);
     texts->items[texts->count++] = item;
-    *found = item;
+    *found = use(texts, item);
     return STATUS_OK;
 }
 
@@ -75,5 +84,5 @@ void sql_text_free(struct sql_texts *texts)
     forget(texts);
     map_free(&texts->index);
     mem_free(texts->items);
-    *texts = (struct sql_texts){NULL, 0, 0, MAP_EMPTY};
+    *texts = (struct sql_texts){.index = MAP_EMPTY};
 }

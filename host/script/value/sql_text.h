@@ -13,12 +13,15 @@
 struct sql_text {
     struct db_sql sql;
     size_t parameters;
+    uint64_t call; /* the last call that used it */
 };
 
 struct sql_texts {
     struct sql_text **items;
     size_t count, capacity;
     struct map index; /* original text -> index in items */
+    uint64_t call;    /* the number of the running handler call */
+    size_t used; /* grows by a text's length at its first use in each call */
 };
 
 /**
