@@ -87,7 +87,9 @@ end
 function M.check_all(queries, consumers)
   local projections = {}
   for _, d in ipairs(consumers) do
-    if d.kind == "projection" or d.kind == "sql_projection" then projections[#projections + 1] = d.name end
+    if d.kind == "projection" or d.kind == "sql_projection" or d.kind == "listener" then
+      projections[#projections + 1] = d.name
+    end
   end
   for _, d in ipairs(queries) do
     for _, name in ipairs(d.reads) do

@@ -100,6 +100,7 @@ static enum status await_reads(struct op_call *call, struct application *app,
 {
     struct read_chain *wait = &((struct op_query *)call->data)->wait;
     const char *topic = NULL;
+    bool of_projection = false;
     enum status status = STATUS_OK;
 
     *ready = true;
@@ -109,6 +110,10 @@ static enum status await_reads(struct op_call *call, struct application *app,
         bool applied = false;
 
         status = op_read_projection(app->script, query->reads[i], &d, diag);
+        /* A bare position belongs to the projections' topic. */
+        if (status == STATUS_OK && of_projection &&
+            !declaration_is_projection(d) && wait->topic.data == NULL)
+            wait->topic = arena_copy(&call->arena, text_of(topic));
         if (status != STATUS_OK ||
             (wait->topic.data != NULL &&
              !read_chain_reaches(app->script, d, wait->topic)))
@@ -120,6 +125,7 @@ static enum status await_reads(struct op_call *call, struct application *app,
                             "wait for, as in %s:42",
                             query->name, topic);
         topic = d->source;
+        of_projection |= declaration_is_projection(d);
         status = read_progress_load(&progress, app, d, arena, diag);
         if (status == STATUS_OK)
             status = op_read_await(call, wait, &progress, waited_us, &applied,

@@ -133,9 +133,31 @@ static bool uses_tables(struct text sql, const struct declaration *d,
     return false;
 }
 
-/* A projection that `reads` omits would make `wait` return too early. */
+static bool has_projection(const struct declare_set *set, const char *table)
+{
+    for (const struct declaration *d = set->items; d < set->items + set->count;
+         d++)
+        for (size_t i = 0; declaration_is_projection(d) && i < d->ntables; i++)
+            if (strcasecmp(d->tables[i], table) == 0)
+                return true;
+    return false;
+}
+
+/* A listener may share its tables file with the projections that write it. */
+static bool uses_listener(const struct declare_set *set, struct text sql,
+                          const struct declaration *d)
+{
+    for (size_t i = 0; i < d->ntables; i++)
+        if (sql_names_reads(sql, set->dialect, d->tables[i]) &&
+            !has_projection(set, d->tables[i]))
+            return true;
+    return false;
+}
+
+/* A consumer that `reads` omits would make `wait` return too early. */
 static void take_reads(const struct declare_build *b,
-                       struct query_declaration *q, struct text sql)
+                       struct query_declaration *q, struct text sql,
+                       bool projections)
 {
     const struct declare_set *set = b->set;
     size_t count;
@@ -143,12 +165,12 @@ static void take_reads(const struct declare_build *b,
 
     for (const struct declaration *d = set->items; d < set->items + set->count;
          d++) {
-        bool reads = declaration_is_projection(d) &&
-                     uses_tables(sql, d, set->dialect);
+        bool reads = !projections ? uses_listener(set, sql, d)
+                                  : uses_tables(sql, d, set->dialect);
 
         for (size_t i = 0; i < count; i++)
             reads |= text_equal(listed[i], text_of(d->name));
-        if (!reads)
+        if (!reads || declaration_is_projection(d) != projections)
             continue;
         q->reads = arena_grow(set->arena, q->reads, q->nreads,
                               sizeof(*q->reads));
@@ -250,7 +272,9 @@ static void take_query(const struct declare_build *b,
                         q->name, diag.message);
         lua_error(b->L);
     }
-    take_reads(b, q, sql);
+    take_reads(b, q, sql, true);
+    /* Listeners come last, so that projections determine the default topic. */
+    take_reads(b, q, sql, false);
 }
 
 void declare_queries(struct declare_build *b, int at)

@@ -546,7 +546,7 @@ function moontide.schedule(name) end
 ---@field sql string | table<string, string> a SELECT with `:name` parameters, or one per dialect
 ---@field fields table<string, moontide.Type> the columns that the query returns
 ---@field args? table<string, moontide.Type> the types of the parameters
----@field reads? string[] the projections that `wait` waits for, besides those whose tables `sql` names
+---@field reads? string[] the projections and listeners that `wait` waits for, besides those whose tables `sql` names
 ---@field max_rows? integer default 1000
 ---@field time_limit? number | string default `limits.time`
 

@@ -275,8 +275,11 @@ enum status op_read_await(const struct op_call *call, struct read_chain *wait,
         waited_us < op_integer(call, "timeout"))
         return status;
     return diag_set(diag, STATUS_BUSY,
-                    "projection '%s' has not applied position %" PRId64
+                    "%s '%s' has not applied position %" PRId64
                     " yet; see `moontide status %s`",
+                    declaration_is_projection(d)
+                        ? "projection"
+                        : declaration_kind_word(d->kind),
                     d->name, wait->position, d->name);
 }
 

@@ -254,8 +254,10 @@ enum status read_progress_check(struct read_progress *progress, const char *key,
     }
     if (status == STATUS_OK && !*applied && progress->halted) {
         diag_set(diag, STATUS_REFUSED,
-                 "projection '%s' is halted; see `moontide status %s`", d->name,
-                 d->name);
+                 "%s '%s' is halted; see `moontide status %s`",
+                 declaration_is_projection(d) ? "projection"
+                                              : declaration_kind_word(d->kind),
+                 d->name, d->name);
         return refusal_set(diag, REFUSAL_HALTED);
     }
     return status;
