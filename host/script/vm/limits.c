@@ -48,6 +48,23 @@ static size_t halfway(const struct limits *limits)
                               : limits->used;
 }
 
+static bool may_overdraw(const struct limits *limits)
+{
+    return limits->stack_bound != 0 && !limits->refused && !limits->strict;
+}
+
+/* Halving the last bytes would run about twenty full collections between two
+ * checks of the deadline. The overdraft makes them unnecessary. */
+static size_t next_collection(const struct limits *limits)
+{
+    const size_t least = limits->used + limits->memory / 64;
+    const size_t at = halfway(limits);
+
+    return at < least && limits->used < limits->memory && may_overdraw(limits)
+               ? least
+               : at;
+}
+
 /* Some of the memory in use may be garbage, and an allocator cannot run the
  * collector. The limit can therefore be exceeded by half until limits_settle
  * collects and checks it. */
@@ -55,7 +72,7 @@ static bool may_grow(const struct limits *limits, size_t by)
 {
     size_t most = limits->memory;
 
-    if (limits->stack_bound != 0 && !limits->refused && !limits->strict)
+    if (may_overdraw(limits))
         most += limits->memory / 2;
     return by <= limits->memory && limits->used + by <= most;
 }
@@ -76,12 +93,12 @@ static void *counted(void *data, void *old, size_t had, size_t want)
     }
     limits->used = limits->used - had + want;
     if (want <= had) {
-        if (halfway(limits) < limits->collect_at)
-            limits->collect_at = halfway(limits);
+        if (next_collection(limits) < limits->collect_at)
+            limits->collect_at = next_collection(limits);
         return got;
     }
     if (limits->used > limits->collect_at) {
-        limits->collect_at = halfway(limits);
+        limits->collect_at = next_collection(limits);
         (void)lua_gc(limits->main, LUA_GCRESTART, 0);
     }
     if (limits->used > limits->memory && !limits->overdrawn) {
@@ -329,6 +346,8 @@ void limits_disarm(struct limits *limits)
 {
     limits->deadline = INT64_MAX;
     limits->stack_bound = 0;
+    if (halfway(limits) < limits->collect_at)
+        limits->collect_at = halfway(limits);
     if (limits->expired || limits->deep) {
         limits->deep = false;
         set_hook(limits, HOOK_COUNT);
