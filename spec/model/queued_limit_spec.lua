@@ -82,7 +82,7 @@ dialect.each(function(database)
     it("are freed before the next message exceeds the limit too #slow", function()
       local count = start('memory = "16MiB", payload = "1MiB"', 1000, ("execute emit "):rep(20))
       local host = app:start("run", "--workers", "1")
-      await.position(host, app.db, count)
+      await.value(host, app.db, "SELECT count(*) FROM CONSUMER_UNDELIVERED_MESSAGES", count)
       local pid = host:worker()
       local peak = process.read_file(("/proc/%d/status"):format(pid)):match "VmHWM:%s*(%d+)"
       local quarantine = process.read_file(("/proc/%d/maps"):format(pid)):find "asan" and 400 or 0
