@@ -7,6 +7,11 @@
 #include "driver/db/db.h"
 #include "model/declaration.h"
 
+struct query_source {
+    const char *name;
+    bool is_keyed;
+};
+
 struct query_declaration {
     const char *name, *file;
     int line;
@@ -21,6 +26,14 @@ struct query_declaration {
     int64_t max_rows;
     int64_t time_limit_us; /* 0: limits.time */
     bool lacks_decimals;   /* the dialect computes with doubles instead */
+    bool is_shared;        /* one text for all dialects */
+    /* The most places among the keyed projections' decimals that it uses. */
+    int stored_scale;
+    struct query_source *tables; /* the declared ones that it reads */
+    size_t ntables;
+    const struct declaration *consumers; /* all of the script */
+    size_t nconsumers;
+    const char *problem; /* only in a spec: why it cannot run, or NULL */
 };
 
 struct query_declarations {

@@ -319,6 +319,9 @@ void db_withdraw(struct db *db);
  * fails the transaction. */
 enum status db_next(struct db_rows *rows, bool *more,
                     struct diag *diag) MUST_CHECK;
+/** Call it before closing a result early. PERMANENT if the server has cut a
+ * value, which it reports only after the last row. */
+enum status db_rows_stop(struct db_rows *rows, struct diag *diag) MUST_CHECK;
 void db_rows_close(struct db_rows *rows); /* NULL is allowed */
 
 /** Receives one row. Any status but OK stops the query. */

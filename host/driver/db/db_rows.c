@@ -146,6 +146,14 @@ enum status db_next(struct db_rows *rows, bool *more, struct diag *diag)
     return status == STATUS_OK ? STATUS_OK : db_core_settle(db, status, diag);
 }
 
+enum status db_rows_stop(struct db_rows *rows, struct diag *diag)
+{
+    if (rows->driver->rows_stop == NULL)
+        return STATUS_OK;
+    diag = db_core_diag(rows->db, diag);
+    return db_core_settle(rows->db, rows->driver->rows_stop(rows, diag), diag);
+}
+
 void db_rows_close(struct db_rows *rows)
 {
     if (rows == NULL)

@@ -12,6 +12,7 @@ static const struct sql_syntax syntaxes[] = {
      .style = SQL_STYLE_QUESTION_NUMBER,
      .backtick = true,
      .bracket = true,
+     .quoted_strings = true,
      .no_decimals = true},
     {.dialect = "postgres",
      .tables = {.modifiers = "only lateral "},

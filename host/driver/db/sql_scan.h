@@ -33,6 +33,7 @@ struct sql_syntax {
     bool hash_comment;      /* # to the end of the line */
     bool dashes_need_space; /* `--` is a comment only before white space */
     bool e_string;          /* escapes in E'...' */
+    bool quoted_strings;    /* "word" is a string if no column has that name */
     bool no_decimals;
     struct table_words tables;
 };

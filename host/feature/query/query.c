@@ -2,6 +2,10 @@
 
 #include "base/clock.h"
 #include "base/sizes.h"
+#include "driver/db/exact.h"
+#include "feature/query/query_decimal.h"
+#include "feature/query/query_params.h"
+#include "feature/query/query_probe.h"
 #include "feature/query/query_row.h"
 #include "model/field_value.h"
 
@@ -22,6 +26,18 @@ static enum status refuse_unknown(const struct query_declaration *query,
                     "query '%s' has no argument '%.100s'%s%s%s", query->name,
                     name, near != NULL ? "; did you mean '" : "",
                     near != NULL ? near : "", near != NULL ? "'?" : "");
+}
+
+static size_t significant_digits(struct text decimal)
+{
+    size_t seen = 0, count = 0;
+
+    for (const char *at = decimal.data; at < text_end(decimal); at++)
+        if (*at >= '1' && *at <= '9')
+            count = ++seen;
+        else if (*at == '0' && seen > 0)
+            seen++;
+    return count;
 }
 
 static enum status bind_one(const struct query_declaration *query,
@@ -46,6 +62,12 @@ static enum status bind_one(const struct query_declaration *query,
         uuid_format(&value->as.uuid, uuid);
         *value = db_text_value(arena_copy(arena, text_of(uuid)));
     } else if (value->type == DB_DECIMAL && query->lacks_decimals) {
+        if (query->is_shared && query->stored_scale > 0 &&
+            significant_digits(value->as.text) > EXACT_DIGITS)
+            return diag_set(diag, STATUS_USAGE,
+                            "query '%s': '%s' has more than %d digits, which "
+                            "this database cannot compute with",
+                            query->name, field->name, EXACT_DIGITS);
         *value = db_number(strtod(arena_string(arena, value->as.text), NULL));
     }
     return STATUS_OK;
@@ -105,6 +127,46 @@ static enum status read_rows(const struct query_declaration *query,
             status = db_next(rows, &more, diag);
     }
     arena_free(&scratch);
+    return result->truncated ? db_rows_stop(rows, diag) : status;
+}
+
+static enum status adapt(struct db *db, const struct query_declaration *query,
+                         struct arena *arena, struct db_sql *sql,
+                         struct diag *diag)
+{
+    enum status status = query_decimal_tables(db, query, arena, sql, diag);
+
+    if (status == STATUS_OK)
+        status = query_probe_units(db, query, sql->text, diag);
+    query_decimal_arithmetic(db, query, arena, sql);
+    return status;
+}
+
+static enum status run_once(struct db *db,
+                            const struct query_declaration *query,
+                            struct query_params params, int64_t time_limit_us,
+                            struct query_result *result, struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    struct query_columns columns;
+    struct db_rows *rows = NULL;
+    enum status status = db_begin_read(db, diag);
+
+    if (status == STATUS_OK && query->lacks_decimals)
+        status = adapt(db, query, &arena, &params.sql, diag);
+    params.sql.large = result != NULL;
+    db_deadline(db, clock_monotonic() + time_limit_us);
+    if (status == STATUS_OK)
+        status = db_query(db, &params.sql, params.values, params.count, &rows,
+                          diag);
+    if (status == STATUS_OK)
+        status = result != NULL
+                     ? read_rows(query, rows, &arena, result, diag)
+                     : query_row_match(query, rows, &arena, &columns, diag);
+    db_rows_close(rows);
+    db_deadline(db, 0);
+    db_rollback(db);
+    arena_free(&arena);
     return status;
 }
 
@@ -113,26 +175,24 @@ enum status query_run(struct db *db, const struct query_declaration *query,
                       struct query_result *result, struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
-    struct db_value *params = arena_alloc(&arena, (query->nplaces + 1) *
-                                                      sizeof(*params));
-    struct query_columns columns;
-    struct db_sql sql = query->sql;
-    struct db_rows *rows = NULL;
-    enum status status = db_begin_read(db, diag);
+    struct query_params params;
+    enum status status;
 
-    for (size_t i = 0; i < query->nplaces; i++)
-        params[i] = values[query->places[i]];
-    sql.large = result != NULL;
-    db_deadline(db, clock_monotonic() + time_limit_us);
-    if (status == STATUS_OK)
-        status = db_query(db, &sql, params, query->nplaces, &rows, diag);
-    if (status == STATUS_OK)
-        status = result != NULL
-                     ? read_rows(query, rows, &arena, result, diag)
-                     : query_row_match(query, rows, &arena, &columns, diag);
-    db_rows_close(rows);
-    db_deadline(db, 0);
-    db_rollback(db);
+    if (query->problem != NULL)
+        return diag_set(diag, STATUS_CONFIG, "%s", query->problem);
+    params = query_params_make(db, query, values, false, &arena);
+    status = run_once(db, query, params, time_limit_us, result, diag);
+    if (status == STATUS_PERMANENT && params.could_share &&
+        (result == NULL || result->count == 0)) {
+        const struct diag first = *diag;
+
+        params = query_params_make(db, query, values, true, &arena);
+        status = run_once(db, query, params, time_limit_us, result, diag);
+        /* The second error may stem from the sharing. */
+        if (status == STATUS_PERMANENT &&
+            (result == NULL || result->count == 0))
+            *diag = first;
+    }
     arena_free(&arena);
     return status;
 }

@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "base/json.h"
+#include "driver/db/exact.h"
 #include "model/field_value.h"
 #include "script/value/json_number.h"
 
@@ -10,9 +11,8 @@
 #include <stdlib.h>
 #include <strings.h>
 
-#define EXACT_UNITS 1e15 /* a double has at least 15 digits */
-
 struct writer {
+    const struct query_declaration *query;
     struct buffer *out, scratch;
     struct arena *arena;
     struct diag *diag;
@@ -22,6 +22,7 @@ enum status query_row_match(const struct query_declaration *query,
                             const struct db_rows *rows, struct arena *arena,
                             struct query_columns *columns, struct diag *diag)
 {
+    columns->query = query;
     columns->count = db_columns(rows);
     columns->fields = arena_alloc_zero(arena,
                                        (columns->count + 1) * sizeof(void *));
@@ -103,9 +104,36 @@ static enum status write_scalar(struct writer *w,
     return STATUS_OK;
 }
 
-static enum status write_null(struct writer *w,
-                              const struct declaration_field *field)
+/* A wider field than the stored decimals need only adds zeros. */
+static enum status write_fraction(struct writer *w,
+                                  const struct declaration_field *field,
+                                  struct text number)
 {
+    const struct text text = decimal_of(w, field, number);
+    const double value = strtod(arena_string(w->arena, text), NULL);
+    const double places = fmin(field->scale, fmax(w->query->stored_scale, 2));
+    enum status status = write_scalar(w, field, text);
+
+    if (status == STATUS_OK && w->query->lacks_decimals &&
+        (fabs(value) * pow(10, places) >= EXACT_UNITS || !exact_fits(value)))
+        return diag_set(
+            w->diag, STATUS_PERMANENT,
+            "field '%s' has more than %d digits, which this database cannot "
+            "compute with; round it, or use a server",
+            field->name, EXACT_DIGITS);
+    return status;
+}
+
+static enum status write_null(struct writer *w,
+                              const struct declaration_field *field,
+                              bool is_absent)
+{
+    /* The servers aggregate no rows to NULL. */
+    if ((field->type == FIELD_LIST || field->type == FIELD_SET) &&
+        !field->optional && !is_absent) {
+        buffer_append_string(w->out, "[]");
+        return STATUS_OK;
+    }
     buffer_append_string(w->out, "null");
     return field->optional ? STATUS_OK
                            : diag_set(w->diag, STATUS_PERMANENT,
@@ -175,7 +203,7 @@ static enum status write_json(struct writer *w,
     const bool is_record = field->type == FIELD_RECORD;
 
     if (json.kind == JSON_NULL)
-        return write_null(w, field);
+        return write_null(w, field, json.raw.data == NULL);
     if (is_record && json.kind == JSON_OBJECT)
         return write_members(w, field, json);
     /* A Lua state stores an empty list as {}. */
@@ -190,11 +218,11 @@ static enum status write_json(struct writer *w,
                         "field '%s' is a %s, but its JSON is " TEXT_FORMAT,
                         field->name, declaration_field_word(field->type),
                         TEXT_ARGS(json.raw));
+    if (json.kind == JSON_NUMBER && field->type == FIELD_DECIMAL &&
+        strpbrk(arena_string(w->arena, json.raw), ".eE") != NULL)
+        return write_fraction(w, field, json.raw);
     if (json.kind != JSON_STRING)
-        return write_scalar(w, field,
-                            field->type == FIELD_DECIMAL
-                                ? decimal_of(w, field, json.raw)
-                                : json.raw);
+        return write_scalar(w, field, json.raw);
     buffer_clear(&w->scratch);
     json_decode_string(json, &w->scratch);
     return write_scalar(w, field, buffer_text(&w->scratch));
@@ -225,8 +253,6 @@ static struct text text_of_column(struct writer *w,
     case DB_DOUBLE:
         if (!json_number_write(&w->scratch, db_get_double(rows, column)))
             return TEXT_LITERAL("infinite or NaN");
-        if (field->type == FIELD_DECIMAL)
-            return decimal_of(w, field, buffer_text(&w->scratch));
         break;
     case DB_BOOL:
         return text_of(db_get_bool(rows, column) ? "true" : "false");
@@ -254,8 +280,11 @@ static enum status write_column(struct writer *w,
     struct text text;
 
     if (db_is_null(rows, column))
-        return write_null(w, field);
+        return write_null(w, field, false);
     text = text_of_column(w, field, rows, column);
+    if (field->type == FIELD_DECIMAL &&
+        db_column_type(rows, column) == DB_DOUBLE)
+        return write_fraction(w, field, text);
     if (field->type < FIELD_LIST)
         return write_scalar(w, field, text);
     if (json_check(text, NULL, NULL) != STATUS_OK)
@@ -269,7 +298,8 @@ enum status query_row_write(const struct query_columns *columns,
                             struct db_rows *rows, struct arena *arena,
                             struct buffer *out, struct diag *diag)
 {
-    struct writer w = {.out = out, .arena = arena, .diag = diag};
+    struct writer w = {
+        .query = columns->query, .out = out, .arena = arena, .diag = diag};
     bool first = true;
     enum status status = STATUS_OK;
 

@@ -9,6 +9,7 @@
 
 /** The declared field of each column of a result, or NULL. */
 struct query_columns {
+    const struct query_declaration *query;
     const struct declaration_field **fields;
     size_t count;
 };

@@ -468,6 +468,7 @@ static const struct settings *settings_at(lua_State *L, int index)
     if (settings_from_table(L, index, ".", settings, &diag) != STATUS_OK)
         (void)raise_diag(L, &diag);
     lua_setmetatable(L, -2);
+    settings->inputs.in_spec = true;
     test_mock_connect(L, &settings->inputs);
     test_probe_connect(L, luaL_checkstring(L, 1), &settings->inputs);
     return settings;

@@ -36,6 +36,7 @@ enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
     if (status != STATUS_OK)
         goto fail_settings;
     host->settings.features = features_all;
+    host->settings.inputs.in_spec = true;
     test_mock_connect(L, &host->settings.inputs);
     test_probe_connect(L, host->settings.app_dir, &host->settings.inputs);
     status = application_load(&host->settings, APPLICATION_SCRIPTS, TEXT_NONE,

@@ -49,6 +49,20 @@ static bool is_date(const struct db_value *value)
     return midnight[0] != '0' && is_time(&time, &us);
 }
 
+/* Whether the value is a date with a time, with or without a zone. */
+static bool has_time(const struct db_value *value)
+{
+    char zoned[2 * CLOCK_TEXT_SIZE];
+    int64_t us;
+
+    if (value->type != DB_TEXT || value->as.text.len <= DATE_LEN)
+        return false;
+    return is_time(value, &us) ||
+           (snprintf(zoned, sizeof(zoned), TEXT_FORMAT "Z",
+                     TEXT_ARGS(value->as.text)) < (int)sizeof(zoned) &&
+            clock_parse(text_of(zoned), &us, NULL) == STATUS_OK);
+}
+
 static bool is_uuid(const struct db_value *value, struct uuid *uuid)
 {
     return value->type == DB_TEXT && uuid_parse(value->as.text, uuid);
@@ -78,8 +92,7 @@ void upsert_value_convert(const struct traits_column *column,
         *value = db_text_value(arena_copy(arena, text_of(digits)));
         break;
     case TRAITS_DATE:
-        if (value->type == DB_TEXT && value->as.text.len > DATE_LEN &&
-            is_time(value, &us))
+        if (has_time(value))
             value->as.text.len = DATE_LEN;
         break;
     case TRAITS_DATETIME:

@@ -178,33 +178,45 @@ static void take_reads(const struct declare_build *b,
     }
 }
 
-/* One text for all dialects would read 12.50 as 1250 on SQLite. */
-static enum status check_units(const struct declare_set *set,
-                               const struct query_declaration *q,
-                               struct text sql, struct diag *diag)
+/* Returns whether the table is new in the list. */
+static bool take_table(const struct declare_set *set,
+                       struct query_declaration *q, struct query_source table)
 {
-    for (const struct declaration *d = set->items; d < set->items + set->count;
-         d++) {
-        if (d->kind != DECLARATION_PROJECTION ||
-            !sql_names_reads(sql, set->dialect, d->table))
-            continue;
-        for (const struct declaration_field *f = d->fields;
-             f < d->fields + d->nfields; f++) {
-            bool used = sql_names_has(sql, set->dialect, f->name);
+    for (size_t i = 0; i < q->ntables; i++)
+        if (strcasecmp(q->tables[i].name, table.name) == 0)
+            return false;
+    if (!sql_names_reads(q->sql.text, set->dialect, table.name))
+        return false;
+    q->tables = arena_grow(set->arena, q->tables, q->ntables, sizeof(table));
+    q->tables[q->ntables++] = table;
+    return true;
+}
 
-            for (size_t i = 0; i < q->nfields; i++)
-                used |= strcasecmp(q->fields[i].name, f->name) == 0;
-            if (used && f->type == FIELD_DECIMAL && f->scale > 0)
-                return diag_set(diag, STATUS_CONFIG,
-                                "this database stores %s.%s as a whole number "
-                                "of its smallest unit; "
-                                "give it its own text, as in sql = { %s = "
-                                "\"SELECT %s / 1e%d AS %s ...\" }",
-                                d->table, f->name, set->dialect, f->name,
-                                f->scale, f->name);
-        }
+static void take_scale(const struct declare_set *set,
+                       struct query_declaration *q,
+                       const struct declaration_field *f)
+{
+    bool used = sql_names_has(q->sql.text, set->dialect, f->name);
+
+    for (size_t i = 0; i < q->nfields; i++)
+        used |= strcasecmp(q->fields[i].name, f->name) == 0;
+    if (used && f->type == FIELD_DECIMAL && f->scale > q->stored_scale)
+        q->stored_scale = f->scale;
+}
+
+static void take_tables(const struct declare_set *set,
+                        struct query_declaration *q)
+{
+    for (const struct declaration *d = set->items; d < set->items + set->total;
+         d++) {
+        if (d->kind == DECLARATION_PROJECTION &&
+            take_table(set, q, (struct query_source){d->table, true}))
+            for (size_t i = 0; i < d->nfields; i++)
+                take_scale(set, q, &d->fields[i]);
+        for (size_t i = 0; i < d->ntables; i++)
+            (void)take_table(set, q,
+                             (struct query_source){d->tables[i], false});
     }
-    return STATUS_OK;
 }
 
 static bool reads_a_table(const struct declare_set *set, const char *statement)
@@ -254,6 +266,9 @@ static void take_query(const struct declare_build *b,
         .max_rows = declare_integer(b, b->at, "max_rows"),
         .time_limit_us = declare_integer(b, b->at, "time_limit"),
         .lacks_decimals = !placeholder_has_decimals(b->set->dialect),
+        .is_shared = is_shared,
+        .consumers = b->set->items,
+        .nconsumers = b->set->count,
     };
     lua_getfield(b->L, b->at, "args");
     q->args = declare_fields(b, &q->nargs);
@@ -265,13 +280,17 @@ static void take_query(const struct declare_build *b,
                             b->set->dialect);
     if (status == STATUS_OK)
         status = check_renamed(b->set, sql, &diag);
-    if (status == STATUS_OK && is_shared && q->lacks_decimals)
-        status = check_units(b->set, q, sql, &diag);
+    /* A spec may use another dialect than the application, or no database. */
+    if (status != STATUS_OK && script_state_of(b->L)->inputs.in_spec) {
+        q->problem = arena_string(b->set->arena, text_of(diag.message));
+        return;
+    }
     if (status != STATUS_OK) {
         lua_pushfstring(b->L, "%s:%d: query \"%s\": %s", q->file, q->line,
                         q->name, diag.message);
         lua_error(b->L);
     }
+    take_tables(b->set, q);
     take_reads(b, q, sql, true);
     /* Listeners come last, so that projections determine the default topic. */
     take_reads(b, q, sql, false);

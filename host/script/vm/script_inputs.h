@@ -15,6 +15,7 @@ struct script_inputs {
     char **secrets;      /* masked in messages; see base/secrets.h */
     bool strict;         /* see script/value/declared_value.h */
     bool observes;       /* also warn of the mistakes that take time to find */
+    bool in_spec;        /* a query with bad SQL fails only when it runs */
     bool calls_services; /* http.allow is set: reruns must be reproducible */
     /** Asks a spec about a mocked module. The reply lives until the next call,
      * and is TEXT_NONE on failure. */

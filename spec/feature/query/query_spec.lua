@@ -311,7 +311,6 @@ describe("the declaration of a query", function()
     { 'reads = { "article" }, sql = "SELECT 1 AS n", ' .. N, 'did you mean "articles"?' },
     { 'sql = "SELECT 1 AS n"', "it must be a table of names and types" },
     { 'max_rows = 0, sql = "SELECT 1 AS n", ' .. N, "max_rows" },
-    { 'sql = "SELECT sum(price) AS n FROM articles", ' .. N, "stores articles.price as a whole number" },
   } do
     it("is refused with: " .. case[2], function()
       app:write("handlers/q.lua", query(case[1]))

@@ -561,6 +561,7 @@ const struct db_driver db_mysql_driver = {
     .next = mysql_rows_next,
     .rows_close = close_rows,
     .columns = mysql_rows_columns,
+    .rows_stop = mysql_rows_stop,
     .column_name = mysql_rows_column_name,
     .column_type = mysql_value_type,
     .get_int64 = mysql_value_int64,

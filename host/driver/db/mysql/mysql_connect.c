@@ -329,7 +329,7 @@ static enum status run_settings(struct db_session *session, struct diag *diag)
                   " lc_messages = 'en_US',"
                   " sql_safe_updates = 0, sql_big_selects = 1,"
                   " sql_select_limit = 18446744073709551615,"
-                  " group_concat_max_len = 1048576,"
+                  " group_concat_max_len = 16777216,"
                   " default_storage_engine = InnoDB",
                   lock_seconds(session), lock_seconds(session));
     if (session->server->has_timeouts)

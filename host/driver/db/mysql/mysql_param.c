@@ -185,7 +185,10 @@ static enum status bind_value(struct db_session *session, enum db_origin origin,
         break;
     }
     status = to_text(session, origin, value, number, &text, diag);
-    bind->buffer_type = text_type(value->type);
+    /* The server would compute with a string as a double. */
+    bind->buffer_type = value->type == DB_DECIMAL && origin == DB_SCRIPT_READ
+                            ? MYSQL_TYPE_NEWDECIMAL
+                            : text_type(value->type);
     bind->buffer = (void *)(text.data != NULL ? text.data : "");
     bind->buffer_length = text.len;
     return status;

@@ -2,6 +2,11 @@
 
 #include "base/memory.h"
 
+#include <mysqld_error.h>
+#include <stdlib.h>
+
+#define EOF_PACKET 0xfe
+
 struct mysql_saved {
     struct mysql_saved *next;
     struct saved_cell {
@@ -146,6 +151,39 @@ static enum status fetch_long(struct mysql_rows *rows, struct diag *diag)
     return STATUS_OK;
 }
 
+/* The library does not update mysql_warning_count after a streamed result, so
+ * read the count from the EOF packet. Asking would cost a round trip. */
+static bool has_warnings(const struct db_session *session)
+{
+    const unsigned char *packet = session->handle->net.read_pos;
+
+    return packet[0] == EOF_PACKET && (packet[1] != 0 || packet[2] != 0);
+}
+
+/* A SELECT only warns when it shortens a long value, or replaces it by NULL. */
+static enum status check_whole(struct db_session *session, struct diag *diag)
+{
+    MYSQL_RES *warnings;
+    MYSQL_ROW row;
+    enum status status = mysql_statement_ask(session, "SHOW WARNINGS",
+                                             &warnings, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    while (status == STATUS_OK && (row = mysql_fetch_row(warnings)) != NULL) {
+        const long code = strtol(row[1], NULL, 10);
+
+        if (code == ER_CUT_VALUE_GROUP_CONCAT ||
+            code == ER_WARN_ALLOWED_PACKET_OVERFLOWED)
+            status = diag_set(diag, STATUS_PERMANENT,
+                              "a value is too long for the server (%s); return "
+                              "it as several rows",
+                              row[2]);
+    }
+    mysql_free_result(warnings);
+    return status;
+}
+
 /* Fetches the next row from the connection. */
 static enum status fetch(struct mysql_rows *rows, bool *more, struct diag *diag)
 {
@@ -165,7 +203,9 @@ static enum status fetch(struct mysql_rows *rows, bool *more, struct diag *diag)
     if (rows->session->streaming == rows)
         rows->session->streaming = NULL;
     if (code == MYSQL_NO_DATA)
-        return STATUS_OK;
+        return rows->statement->origin != DB_HOST && has_warnings(rows->session)
+                   ? check_whole(rows->session, diag)
+                   : STATUS_OK;
     return mysql_fault_statement(rows->session, rows->statement->handle, diag);
 }
 
@@ -276,6 +316,19 @@ enum status mysql_rows_next(struct db_rows *rows, bool *more, struct diag *diag)
     }
     result->ended = !*more;
     return status;
+}
+
+enum status mysql_rows_stop(struct db_rows *rows, struct diag *diag)
+{
+    struct mysql_rows *result = own(rows);
+
+    if (result->session->streaming != result) {
+        if (result->after != STATUS_OK)
+            *diag = result->after_why;
+        return result->after;
+    }
+    discard(result);
+    return check_whole(result->session, diag);
 }
 
 void mysql_rows_close(struct db_rows *rows)

@@ -316,6 +316,7 @@ enum status mysql_rows_query(struct db_session *session,
                              struct diag *diag) MUST_CHECK;
 enum status mysql_rows_next(struct db_rows *rows, bool *more,
                             struct diag *diag) MUST_CHECK;
+enum status mysql_rows_stop(struct db_rows *rows, struct diag *diag) MUST_CHECK;
 void mysql_rows_close(struct db_rows *rows);
 /** Buffers the rest of the streaming result, to free the connection. Call it
  * before sending anything. */

@@ -5,6 +5,7 @@
 #include "base/system.h"
 #include "base/telemetry/meter.h"
 #include "driver/db/sqlite/sqlite_decimal.h"
+#include "driver/db/sqlite/sqlite_exact.h"
 
 #include <errno.h>
 #include <sys/stat.h>
@@ -131,6 +132,8 @@ enum status sqlite_file_open(struct db_session *session, bool create,
         code = sqlite_head_register(session->handle);
     if (code == SQLITE_OK)
         code = sqlite_decimal_register(session->handle);
+    if (code == SQLITE_OK)
+        code = sqlite_exact_register(session->handle);
     if (code != SQLITE_OK) {
         status = sqlite_error_open(
             session->path, code,

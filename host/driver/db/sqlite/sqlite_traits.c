@@ -9,6 +9,7 @@ const struct traits_source sqlite_traits = {
         " CASE WHEN c.type LIKE '%INT%' THEN 'integer'"
         "  WHEN c.type LIKE '%CHAR%' OR c.type LIKE '%CLOB%'"
         "   OR c.type LIKE '%TEXT%' THEN 'text'"
+        "  WHEN c.type LIKE 'DATE' THEN 'date'"
         "  WHEN c.type LIKE '%BLOB%' THEN 'other'"
         "  WHEN c.type LIKE '%REAL%' OR c.type LIKE '%FLOA%'"
         "   OR c.type LIKE '%DOUB%' THEN 'double' ELSE 'any' END,"

@@ -1,0 +1,23 @@
+/*
+ * Query probe -- finds mistakes that a database without strict types accepts.
+ * It prepares edited copies of the statement and never runs them, so the
+ * database itself resolves the names, through aliases, subqueries and views.
+ */
+#ifndef HOST_FEATURE_QUERY_QUERY_PROBE_H
+#define HOST_FEATURE_QUERY_QUERY_PROBE_H
+
+#include "model/query_declaration.h"
+
+/** PERMANENT if a decimal field gets a stored decimal undivided, so that 12.50
+ * would become 1250.00. Call it in a transaction. */
+enum status query_probe_units(struct db *db,
+                              const struct query_declaration *query,
+                              struct text sql, struct diag *diag) MUST_CHECK;
+
+/** For a statement that the database accepts: PERMANENT if it takes a word in
+ * double quotes for a string, because no column has that name. */
+enum status query_probe_quotes(struct db *db,
+                               const struct query_declaration *query,
+                               struct diag *diag) MUST_CHECK;
+
+#endif

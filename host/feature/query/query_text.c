@@ -1,0 +1,203 @@
+#include "feature/query/query_text.h"
+
+#include "driver/db/sql_scan.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <strings.h>
+
+/* The reserved words that can stand before an expression. */
+#define KEYWORDS                                                               \
+    "select distinct all from join on using where by having limit values as "  \
+    "and or not in is between escape case when then else"
+
+static bool same(struct text token, const char *word, size_t len)
+{
+    return token.len == len && strncasecmp(token.data, word, len) == 0;
+}
+
+bool query_text_is(const struct query_text *text, size_t at, const char *words)
+{
+    while (at < text->count && *words != '\0') {
+        const size_t len = strcspn(words, " ");
+
+        if (same(text->tokens[at].text, words, len))
+            return true;
+        words += len + (words[len] == ' ');
+    }
+    return false;
+}
+
+static bool is_quoted(struct text token)
+{
+    return token.len >= 2 && strchr("'\"`[", *token.data) != NULL;
+}
+
+bool query_text_names(const struct query_text *text, size_t at,
+                      const char *name)
+{
+    struct text token = text->tokens[at].text;
+
+    if (is_quoted(token))
+        token = (struct text){token.data + 1, token.len - 2};
+    return same(token, name, strlen(name));
+}
+
+bool query_text_is_name(const struct query_text *text, size_t at)
+{
+    const struct text token = text->tokens[at].text;
+
+    return is_quoted(token) ? *token.data != '\''
+                            : sql_scan_is_name_start(*token.data) &&
+                                  !query_text_is(text, at, KEYWORDS);
+}
+
+static bool is_value(const struct query_text *text, size_t at)
+{
+    const struct text token = text->tokens[at].text;
+
+    return query_text_is_name(text, at) ||
+           isdigit((unsigned char)*token.data) ||
+           (token.len > 1 && strchr("'?.", *token.data) != NULL);
+}
+
+/* The length of a token that the scanner gives in pieces, or 0. */
+static size_t joined_length(const char *at)
+{
+    char *end;
+
+    if (*at == '?' || *at == '$')
+        return 1 + strspn(at + 1, "0123456789");
+    if (strncmp(at, "||", 2) == 0 || strncmp(at, "->", 2) == 0)
+        return at[2] == '>' ? 3 : 2;
+    if (strncasecmp(at, "x'", 2) == 0 && strchr(at + 2, '\'') != NULL)
+        return 3 + strcspn(at + 2, "'");
+    if (!isdigit((unsigned char)at[*at == '.']))
+        return 0;
+    (void)strtod(at, &end);
+    return (size_t)(end - at);
+}
+
+/* END is not reserved, so it closes a CASE only after an operand. */
+static bool closes(const struct query_text *text, size_t open, size_t at)
+{
+    if (query_text_is(text, open, "("))
+        return query_text_is(text, at, ")");
+    return query_text_is(text, at, "end") &&
+           (is_value(text, at - 1) || query_text_is(text, at - 1, ")"));
+}
+
+static void find_groups(struct query_text *text)
+{
+    size_t *open = arena_alloc(text->arena, (text->count + 1) * sizeof(*open));
+    size_t depth = 0;
+
+    for (size_t i = 0; i < text->count; i++) {
+        text->tokens[i].end = i + 1;
+        if (query_text_is(text, i, "( case"))
+            open[depth++] = i;
+        else if (depth > 0 && closes(text, open[depth - 1], i))
+            text->tokens[open[--depth]].end = i + 1;
+    }
+}
+
+struct query_text query_text_read(const struct db *db, struct text sql,
+                                  struct arena *arena)
+{
+    struct query_text text = {.arena = arena};
+    struct text rest = text_of(arena_string(arena, sql)), token;
+    const char *end = text_end(rest);
+
+    for (;;) {
+        text.tokens = arena_grow(arena, text.tokens, text.count,
+                                 sizeof(*text.tokens));
+        text.tokens[text.count] = (struct query_token){.text = {end, 0},
+                                                       .end = text.count};
+        if (!sql_scan_next(&rest, db_dialect(db), &token))
+            break;
+        if (joined_length(token.data) > token.len)
+            token.len = joined_length(token.data);
+        rest = (struct text){text_end(token), (size_t)(end - text_end(token))};
+        text.tokens[text.count++].text = token;
+    }
+    find_groups(&text);
+    return text;
+}
+
+struct db_sql query_text_write(const struct query_text *text)
+{
+    struct buffer out = BUFFER_EMPTY;
+    struct text written;
+
+    for (const struct query_token *t = text->tokens;
+         t < text->tokens + text->count; t++) {
+        buffer_append_string(&out, t->before != NULL ? t->before : "");
+        buffer_append_text(&out,
+                           t->instead != NULL ? text_of(t->instead) : t->text);
+        for (size_t i = 0; i < t->closes; i++)
+            buffer_append_char(&out, ')');
+        buffer_append(&out, text_end(t->text),
+                      (size_t)(t[1].text.data - text_end(t->text)));
+    }
+    written = arena_copy(text->arena, buffer_text(&out));
+    buffer_free(&out);
+    return db_sql_make(written, DB_SCRIPT_READ);
+}
+
+/* Skips a group, a literal, a column or a call. */
+static size_t skip_primary(const struct query_text *text, size_t at)
+{
+    if (query_text_is(text, at, "( case"))
+        return text->tokens[at].end;
+    for (at++; query_text_is(text, at, ".");)
+        at = text->tokens[at + 1].end;
+    if (!query_text_is(text, at, "("))
+        return at;
+    at = text->tokens[at].end;
+    while (
+        query_text_is(text, at, "filter over") &&
+        (query_text_is(text, at + 1, "(") || query_text_is_name(text, at + 1)))
+        at = text->tokens[at + 1].end;
+    return at;
+}
+
+size_t query_text_operand(const struct query_text *text, size_t at)
+{
+    for (size_t end = at;; end++) {
+        while (query_text_is(text, end, "+ - ~"))
+            end++;
+        if (!is_value(text, end) && !query_text_is(text, end, "( case"))
+            return at;
+        end = skip_primary(text, end);
+        if (!query_text_is(text, end, "|| -> ->> collate"))
+            return end;
+    }
+}
+
+size_t query_text_chain(const struct query_text *text, size_t at,
+                        const char *operators)
+{
+    size_t end = query_text_operand(text, at);
+
+    while (end > at && query_text_is(text, end, operators) &&
+           query_text_operand(text, end + 1) > end + 1)
+        end = query_text_operand(text, end + 1);
+    return end;
+}
+
+void query_text_insert(struct query_text *text, size_t at, const char *words)
+{
+    struct query_token *token = &text->tokens[at];
+    struct buffer out = BUFFER_EMPTY;
+
+    buffer_printf(&out, "%s %s", token->before != NULL ? token->before : "",
+                  words);
+    token->before = arena_string(text->arena, buffer_text(&out));
+    buffer_free(&out);
+}
+
+void query_text_drop(struct query_text *text, size_t from, size_t to)
+{
+    for (; from < to; from++)
+        text->tokens[from].instead = " ";
+}

@@ -1,0 +1,49 @@
+/*
+ * Query text -- the tokens of a query's statement, for editing a copy of it.
+ */
+#ifndef HOST_FEATURE_QUERY_QUERY_TEXT_H
+#define HOST_FEATURE_QUERY_QUERY_TEXT_H
+
+#include "model/query_declaration.h"
+
+struct query_token {
+    struct text text; /* a number, a parameter and || are one token each */
+    size_t end;       /* the next index, after the whole group for ( and CASE */
+    const char *before, *instead; /* edits, or NULL */
+    size_t closes;                /* parentheses to write after the token */
+};
+
+struct query_text {
+    struct query_token *tokens; /* an empty one follows the last */
+    size_t count;
+    struct arena *arena; /* owns the tokens, and all that is made from them */
+};
+
+struct query_text query_text_read(const struct db *db, struct text sql,
+                                  struct arena *arena);
+/** The statement with the edits. */
+struct db_sql query_text_write(const struct query_text *text);
+
+/** Whether the token is one of `words`, which are separated by spaces. Ignores
+ * case. False for any index that is out of range. */
+bool query_text_is(const struct query_text *text, size_t at, const char *words);
+/** Whether the token is that name or string, with any quotes, in any case. */
+bool query_text_names(const struct query_text *text, size_t at,
+                      const char *name);
+/** Whether the token is a name, and no keyword or literal. */
+bool query_text_is_name(const struct query_text *text, size_t at);
+
+#define QUERY_TEXT_OPERATORS "+ - * / %"
+
+/** The index after the operand of QUERY_TEXT_OPERATORS that starts at `at`, or
+ * `at` if none starts there. */
+size_t query_text_operand(const struct query_text *text, size_t at);
+/** The same for a series of operands with `operators` between them. */
+size_t query_text_chain(const struct query_text *text, size_t at,
+                        const char *operators);
+
+/** Adds to the text that is written before the token. */
+void query_text_insert(struct query_text *text, size_t at, const char *words);
+void query_text_drop(struct query_text *text, size_t from, size_t to);
+
+#endif
