@@ -58,7 +58,8 @@ struct db {
 
     struct meter *meter; /* driver/db/db_meter.c */
     int64_t metered_trips;
-    bool reading; /* a script's result is being timed */
+    bool reading; /* a result is being timed */
+    bool unread;  /* no row of the latest query was read yet */
     enum meter_item before_reading;
 
     struct traits_entry *traits; /* driver/db/traits.c */

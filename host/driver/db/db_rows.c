@@ -23,6 +23,7 @@ enum status db_query(struct db *db, const struct db_sql *sql,
     }
     status = db_core_run(db, sql, params, nparams, rows, NULL, diag);
     db->query_origin = sql->origin;
+    db->unread = true;
     if (status == STATUS_OK)
         (*rows)->db = db;
     return status;
@@ -106,11 +107,13 @@ enum status db_rows_mismatch_error(struct db_rows *rows, struct diag *diag)
 }
 
 /* A query may do its work while its rows are read. A script's result is timed
- * as a whole, because a reading of the clock per row would cost too much. */
+ * as a whole, because a reading of the clock per row would cost too much. The
+ * host may run Lua between its rows, so only its first row is timed. */
 static void begin_reading(struct db *db)
 {
-    if (db->query_origin == DB_HOST || db->reading)
+    if (!db->unread || db->reading)
         return;
+    db->unread = false;
     db->reading = true;
     db->before_reading = db_meter_begin(db);
 }
@@ -140,7 +143,7 @@ enum status db_next(struct db_rows *rows, bool *more, struct diag *diag)
         return status;
     begin_reading(db);
     status = rows->driver->next(rows, more, diag);
-    if (status != STATUS_OK)
+    if (status != STATUS_OK || db->query_origin == DB_HOST)
         end_reading(db, status, diag);
     db_core_blame(db->query_origin, status, diag);
     return status == STATUS_OK ? STATUS_OK : db_core_settle(db, status, diag);
