@@ -20,7 +20,7 @@ struct flow {
     struct handler_order order;
     struct saga_steps *steps;
     struct saga_steps_turn turn;
-    size_t awaited; /* the step at which the unit began */
+    size_t awaited; /* the forward step at which the unit began */
     size_t sent;    /* number of turn.sends already sent */
 };
 
@@ -71,7 +71,8 @@ static void begin(struct flow *f)
                                           ? saga_steps_awaited(before)
                                           : NULL;
 
-    f->awaited = row != NULL ? row->step : SAGA_STEP_GONE;
+    f->awaited = row != NULL && !saga_steps_compensate(before) ? row->step
+                                                               : SAGA_STEP_GONE;
     f->steps = make_steps(b, slot);
     f->steps->ended = slot->completed;
     f->steps->now = clock_now(b->options.clock);

@@ -55,14 +55,17 @@ void saga_moved_free(struct saga_moved *m)
     *m = (struct saga_moved){.count = 0};
 }
 
-static const struct saga_step_row *first_round(const struct saga_steps *steps,
-                                               size_t step)
+static bool skips(const struct saga_steps *steps, struct saga_move move)
 {
-    for (size_t i = 0; i < steps->nrows; i++)
-        if (steps->rows[i].step == step &&
-            steps->rows[i].state != SAGA_STEP_REPLACED)
-            return &steps->rows[i];
-    return NULL;
+    bool succeeded = false;
+
+    for (size_t i = 0; i < steps->nrows; i++) {
+        if (steps->rows[i].step == move.moved)
+            return false;
+        succeeded |= steps->rows[i].step == move.awaited &&
+                     steps->rows[i].state == SAGA_STEP_SUCCEEDED;
+    }
+    return succeeded;
 }
 
 enum status saga_moved_admit(const struct saga_moved *m,
@@ -70,19 +73,14 @@ enum status saga_moved_admit(const struct saga_moved *m,
                              struct failure *failure)
 {
     for (size_t i = 0; i < m->count; i++) {
-        const struct saga_step_row *row = m->items[i].awaited == awaited
-                                              ? first_round(steps, awaited)
-                                              : NULL;
-
-        if (row == NULL || row->state != SAGA_STEP_SUCCEEDED ||
-            first_round(steps, m->items[i].moved) != NULL)
+        if (m->items[i].awaited != awaited || !skips(steps, m->items[i]))
             continue;
         failure_set(failure, false, "held",
                     "the saga would skip the step '" TEXT_FORMAT
                     "', which was moved before '" TEXT_FORMAT
                     "'; restore the order of these steps",
                     TEXT_ARGS(steps->rules[m->items[i].moved].name),
-                    TEXT_ARGS(row->name));
+                    TEXT_ARGS(steps->rules[awaited].name));
         failure->waits = true;
         return STATUS_FAILED;
     }

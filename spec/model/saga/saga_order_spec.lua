@@ -127,6 +127,27 @@ dialect.each(function(database)
       assert.same({ "stock 1 FAILED" }, steps())
     end)
 
+    it("does not skip a moved step after a fresh retry", function()
+      start("stock", "payment")
+      tell "order.Placed"
+      declare("payment", "stock")
+      rig.host:call("sagas.retry", { type = "order", id = "O-1", fresh = true, force = true })
+      rig:run()
+      rig:append("O-1", "stock.Reserved", { order = "O-1" })
+      rig:run()
+      assert.equal("stock 2 SENT", steps()[2])
+    end)
+
+    it("can be cancelled at a moved step, and compensates a late success", function()
+      start("stock", "payment")
+      tell "order.Placed"
+      declare("payment", "stock")
+      rig.host:call("sagas.cancel", { type = "order", id = "O-1" })
+      rig:run()
+      tell("stock.Reserved", "stock.Released", "stock.Released")
+      assert.equal(1, #rig.host:emitted "order.Cancelled")
+    end)
+
     it("finds a moved step in the manifest of 0.5.0", function()
       start("stock", "payment")
       tell "order.Placed"
