@@ -167,6 +167,7 @@ void erasure_complete_subject(struct erasure_subject *subject,
 static enum status take_subject(struct run *r, struct diag *diag)
 {
     struct erasure_subject *subject = &r->subject;
+    struct buffer name = BUFFER_EMPTY;
     enum status status = split_subject(r, diag);
 
     if (status != STATUS_OK)
@@ -177,6 +178,9 @@ static enum status take_subject(struct run *r, struct diag *diag)
                         "the subject must be UTF-8 text of 1 to %d characters",
                         MESSAGE_KEY_MAX);
     erasure_complete_subject(subject, r->app->script, r->report->arena);
+    buffer_printf(&name, "%s=%s", subject->tag.data, subject->value.data);
+    r->report->subject = arena_string(r->report->arena, buffer_text(&name));
+    buffer_free(&name);
     r->values = (struct erased_values){.arena = r->report->arena,
                                        .key = &r->key};
     return erased_key_open(&r->key, uuid_bytes(&subject->id), subject->value,
@@ -317,6 +321,7 @@ static enum status erase(struct run *r, bool *keep, struct diag *diag)
                                               &work.request, diag);
 
     *report = (struct erasure_report){.arena = r->report->arena,
+                                      .subject = r->report->subject,
                                       .dry_run = r->order->dry_run};
     work.repeats = r->turn == 0 && r->prior.state == ERASURE_DONE;
     erased_values_read(&r->values, work.request.copies, NULL);

@@ -92,6 +92,8 @@ static void report_members(struct result *r, const void *value)
     entries_member(r, "remaining", &report->remaining);
     entries_member(r, "obstacles", &report->obstacles);
     entries_member(r, "warnings", &report->warnings);
+    result_words(r, "unsearched", report->unsearched, report->nunsearched);
+    result_string(r, "subject", report->subject);
 }
 
 const struct result_type erasure_report_type = RESULT(

@@ -32,6 +32,7 @@ struct erasure_entries {
 /** Set `arena`, which holds the entries, and zero the rest. */
 struct erasure_report {
     struct arena *arena;
+    const char *subject; /* TAG=VALUE */
     bool dry_run;
     bool refused;   /* obstacles prevented every change */
     bool partial;   /* the request is not done */
@@ -39,6 +40,8 @@ struct erasure_report {
     struct erasure_entries erased, remaining, obstacles;
     struct erasure_entries notified; /* the handlers of subject.Forgotten */
     struct erasure_entries warnings; /* signs of a mistaken request */
+    const char **unsearched;         /* the names of tables */
+    size_t nunsearched;
 };
 
 /** Adds a copy of the entry, or adds its count to an equal entry. `id` names a

@@ -301,8 +301,8 @@ enum status erasure_work_names(struct erasure_work *work,
     *names = (struct erasure_names){.count = 0};
     return db_rows_each(work->app->db,
                         catalog_sql(work->app->catalog, statement),
-                        (struct db_value[]){db_string(param)}, 1, take_name,
-                        &(struct listing){work, names}, diag);
+                        (struct db_value[]){db_string(param)}, param != NULL,
+                        take_name, &(struct listing){work, names}, diag);
 }
 
 const struct declaration *
@@ -434,6 +434,20 @@ struct message erasure_work_message(struct erasure_work *work,
         .occurred_at = db_get_timestamp(row, 7),
         .sequence = MESSAGE_NO_SEQUENCE,
     };
+}
+
+struct text erasure_work_cause(struct arena *arena, const struct message *event)
+{
+    struct text raw;
+    struct uuid id;
+
+    if (event->metadata.data == NULL ||
+        !json_find_scalar(event->metadata, TEXT_LITERAL("causation_id"),
+                          &raw) ||
+        raw.len < 2 ||
+        !uuid_parse((struct text){raw.data + 1, raw.len - 2}, &id))
+        return TEXT_NONE;
+    return typed_store_id(arena, &id);
 }
 
 enum status erasure_work_write(struct erasure_work *work, const char *place,

@@ -209,7 +209,7 @@ bool erasure_work_has_name(const struct erasure_names *names, const char *name);
 const struct declaration *
 erasure_work_projection(const struct erasure_work *work, const char *name);
 
-/** Reads the first column of a statement. */
+/** Reads the first column of a statement. `param` may be NULL. */
 enum status erasure_work_names(struct erasure_work *work,
                                enum sql_statement statement, const char *param,
                                struct erasure_names *names,
@@ -240,6 +240,10 @@ struct text erasure_work_text(struct erasure_work *work, struct db_rows *row,
  * time. */
 struct message erasure_work_message(struct erasure_work *work,
                                     struct db_rows *row);
+
+/** The event's causation id, or TEXT_NONE. */
+struct text erasure_work_cause(struct arena *arena,
+                               const struct message *event);
 
 /** Writes the payloads and metadata that differ to a table of messages. If
  * `only` is not NULL, it selects the messages by their table. */

@@ -19,6 +19,7 @@ const describe = (report) => [
   section(report.dry_run ? "Will be erased" : "Erased", report.erased),
   section("Not reached", report.remaining), section("Obstacles", report.obstacles),
   section("Warnings", report.warnings ?? []),
+  !!report.unsearched?.length && notice("warn", `Not searched; check these tables yourself: ${report.unsearched.join(", ")}`),
 ];
 
 /** Resolves to the text that was entered, or to "" after Cancel.

@@ -81,6 +81,7 @@ declare namespace Api {
   interface Erasure {
     dry_run: boolean; refused: boolean; complete: boolean; events: number;
     erased: ErasureEntry[]; remaining: ErasureEntry[]; obstacles: ErasureEntry[]; warnings?: ErasureEntry[];
+    unsearched?: string[];
   }
   interface Event {
     position: number; id: string; type: string; revision: number; key: string | null; occurred_at: string;

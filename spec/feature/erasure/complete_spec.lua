@@ -140,6 +140,7 @@ dialect.each(function(database)
     rig = erasure.start(database, TYPES:format("", ""))
     name(rig, "C-1", "Ann")
     rig:append("O-1", "Billed", { customer = "C-1", to = "Dr Ann" })
+    name(rig, "C-2", "Bob")
     rig:append("O-2", "Billed", { customer = "C-2", to = "Ann" })
     for _, kind in ipairs { "Billed", "Faxed" } do rig.host:emit(kind, { customer = "C-1", to = "Dr Ann" }) end
     rig.app:ok("forget", "C-1")

@@ -153,12 +153,21 @@ dialect.each(function(database)
     assert.equal(1, rig.app:count "CONSUMER_UNDELIVERED_MESSAGES WHERE failure_reason LIKE '%no Ann'")
   end)
 
-  it("warns of another person's message with a value that only the subject had", function()
+  it("stays open for a shared saga's message to another person with a value that only the subject had", function()
     start(saga [[state.last, p.after = p.name, state.last
       if p.customer == "C-4" then ctx:publish("mail", "Hello", p) end]])
+    assert.same({ { "outbox mail 1", "sagas round 1" }, "partial" },
+      { summary(rig.host:forget("C-3").remaining), state() })
+  end)
+
+  it("warns of another person's message with a value that only the subject had", function()
+    start [[add(moontide.publisher "mail" { to = "stdout:" })
+      add(moontide.listener "offers" { start = "beginning", on = { Named = function(event, ctx)
+        if event.key == "C-4" then ctx:publish("mail", "Offer", { item = "Annabel sandals" }) end
+      end } })]]
     local report = rig.host:forget "C-3"
     assert.same({ "members Named -", "outbox mail 1" }, summary(report.warnings))
-    assert.same({ { "sagas round 1" }, "done" }, { summary(report.remaining), state() })
+    assert.same({ {}, "done" }, { summary(report.remaining), state() })
   end)
 
   it("redacts only the subject's part of a retired row and of its earlier states", function()

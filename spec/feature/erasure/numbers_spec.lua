@@ -51,13 +51,14 @@ dialect.each(function(database)
   end
 
   for part, name in pairs { value = "Brown", word = "Ann Brown" } do
-    it("keeps and reports a saga that has only the subject's number and an erased " .. part, function()
+    it("keeps a stranger's saga that has only the subject's number and an erased " .. part, function()
       rig = erasure.start(database, PACKING)
       stream("customer", "7", 7, name)
       stream("order", "7", 8, "Other", "Brown boots")
       local before = erasure.dump(rig).saga_instances
       local report = rig.host:forget "7"
-      assert.same({ { "sagas packing 1" }, part == "value" }, { erasure.summary(report.remaining), report.partial })
+      assert.same({ part == "word" and { "sagas packing 1" } or {}, false },
+        { erasure.summary(report.remaining), report.partial })
       assert.is_false(rig.host:forget("7", { accept = true }).partial)
       assert.equal(before, erasure.dump(rig).saga_instances)
     end)

@@ -79,7 +79,8 @@ def history(seed: str, length: int) -> list[Step]:
     """A customer gets no event after an erasure, because that would be new data."""
     rng, active = random.Random(seed), list(CUSTOMERS)
     erasures = rng.sample(range(length // 3, length), 2)
-    steps = list(numbered())
+    # Only a personal event makes a customer known.
+    steps = [*numbered(), ["pack", "order", "O-4", {"customer": "C-4", "item": "a hat"}]]
     for number in range(length):
         if number in erasures:
             steps.append(["forget", active.pop(0), rng.random() < 0.4])
@@ -154,11 +155,13 @@ def strangers(report: dict[str, Any], customer: str, dump: Dump) -> Iterator[str
     """Yields the listed rows that stem solely from another customer."""
     rows = {row["id"]: row for table in ("outbox", "event_store", "event_capture_records")
             for row in dump[table]}
+    gone = {row["subject_value"] for row in dump["moontide_erasures"]}
     for entry in report["remaining"]:
         for row_id in entry["ids"]:
             found = re.search(r'^C-\d$|(?<="customer":")C-\d',
                               rows[row_id]["payload"] if row_id in rows else row_id)
-            if found and found[0] != customer:
+            if (found and found[0] != customer
+                    or entry.get("table") == "routes" and f"C-{row_id}" not in gone):
                 yield f"{entry['place']} {row_id}"
 
 

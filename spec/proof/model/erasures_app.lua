@@ -113,9 +113,17 @@ end
 if VERSIONS.labels then
   all[#all + 1] = moontide.sql_projection(VERSIONS.labels.name) { tables = "labels.sql",
     renamed_from = VERSIONS.labels.former, key = moontide.by "customer", on_error = "dead_letter_key",
-    retry = { attempts = 1 }, reset = function(ctx) ctx:execute "DELETE FROM labels" end, on = {
-      Named = function(event, ctx) ctx:upsert("labels", { customer = ctx.key }, { name = event.payload.name }) end,
-      ["subject.Forgotten"] = function(_, ctx) ctx:execute("DELETE FROM labels WHERE customer = ?", ctx.key) end } }
+    retry = { attempts = 1 },
+    reset = function(ctx) ctx:execute "DELETE FROM labels"; ctx:execute "DELETE FROM routes" end, on = {
+      Named = function(event, ctx)
+        ctx:upsert("labels", { customer = ctx.key }, { name = event.payload.name })
+        -- Neither its key nor the name of a column shows whose row this is.
+        ctx:upsert("routes", { stop = anonymous(event.payload).number }, { buyer = ctx.key, city = event.payload.city })
+      end,
+      ["subject.Forgotten"] = function(_, ctx)
+        ctx:execute("DELETE FROM labels WHERE customer = ?", ctx.key)
+        ctx:execute("DELETE FROM routes WHERE buyer = ?", ctx.key)
+      end } }
 end
 
 return all

@@ -12,7 +12,8 @@ import product
 LENGTH = 45
 # The command line needs the database as a file, whose commits are slow on a disk.
 MEMORY = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None
-LABELS = "CREATE TABLE IF NOT EXISTS labels (customer VARCHAR(9) PRIMARY KEY, name VARCHAR(40));"
+LABELS = """CREATE TABLE IF NOT EXISTS labels (customer VARCHAR(9) PRIMARY KEY, name VARCHAR(40));
+CREATE TABLE IF NOT EXISTS routes (stop INT PRIMARY KEY, buyer VARCHAR(9), city VARCHAR(9));"""
 
 
 def violations(target: product.Target, steps: list[erasures.Step]) -> list[str]:

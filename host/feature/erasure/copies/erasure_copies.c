@@ -107,10 +107,11 @@ struct copy {
     struct text columns[COLUMNS_MAX];
     /* set by find_owner */
     unsigned origin;
-    bool linked;   /* the subject's data may have reached it */
-    bool own;      /* a part without an id is the subject's */
-    bool alone;    /* and no part is another person's */
-    bool doubtful; /* only an ambiguous key says that it is the subject's */
+    bool linked;    /* the subject's data may have reached it */
+    bool own;       /* a part without an id is the subject's */
+    bool alone;     /* and no part is another person's */
+    bool doubtful;  /* only an ambiguous key says that it is the subject's */
+    bool unrelated; /* it has another origin, and only an equal number */
 };
 
 /* One table of a place. */
@@ -122,6 +123,15 @@ struct search {
     size_t count;
 };
 
+/* Whether the row shows where it comes from: by its saga, its cause, its event
+ * or its aggregate type. */
+static bool is_traced(const struct search *s, const struct copy *copy)
+{
+    if (s->place->owner == OF_SAGA)
+        return erasure_origins_cover(s->work, copy->name);
+    return copy->links[s->place->nlinks == LINKS_MAX ? 2 : 1].data != NULL;
+}
+
 static void find_owner(const struct search *s, struct copy *copy,
                        struct arena *arena)
 {
@@ -129,6 +139,8 @@ static void find_owner(const struct search *s, struct copy *copy,
     const struct place *place = s->place;
     struct message message = {.payload = copy->columns[0]};
     struct erasure_named named;
+    struct erasure_sender sender = {0, false};
+    bool traced;
     struct diag ignored;
     /* A decision has no stream, so its rejection belongs to nobody. */
     bool owns = place->nlinks == 0 ||
@@ -144,7 +156,8 @@ static void find_owner(const struct search *s, struct copy *copy,
     for (size_t i = 0; i < LINKS_MAX; i++) {
         if (copy->links[i].data == NULL)
             continue;
-        owns |= erasure_work_owns(work, copy->links[i]);
+        owns |= erasure_work_owns(work, copy->links[i]) &&
+                !erasure_work_is_number(copy->links[i]);
         copy->linked |= map_get(&work->links, copy->links[i]) != MAP_ABSENT;
         copy->origin |= erasure_origins_of(
             work, place->owner == OF_SAGA ? copy->name : TEXT_NONE,
@@ -153,8 +166,15 @@ static void find_owner(const struct search *s, struct copy *copy,
     /* A message of a deadline or a reply has no cause of the subject's. */
     if (!owns && copy->origin == 0 &&
         (place->table == TABLE_OUTBOX || place->table == TABLE_OUTBOX_DELAYS))
-        copy->origin = erasure_origins_of_sender(work, copy->columns[1]);
+        sender = erasure_origins_of_sender(work, copy->columns[1]);
+    if (!(sender.origin & ORIGIN_SHARED))
+        copy->origin |= sender.origin;
     named = erasure_owners_named(work, message.payload);
+    traced = sender.covered || is_traced(s, copy);
+    copy->unrelated = traced && !owns && !named.surely &&
+                      (copy->origin | sender.origin) == 0;
+    owns |= erasure_work_owns(work, copy->links[0]) && !copy->unrelated &&
+            !((copy->origin | sender.origin) & ORIGIN_OTHERS);
     copy->own = owns || ((copy->origin != 0 || named.as_whole) &&
                          !(copy->origin & ORIGIN_SHARED));
     copy->alone = copy->own && !named.others;
@@ -263,7 +283,7 @@ static struct text erase(struct erasure_work *work, const struct copy *copy,
                    copy->origin != 0 && treatment == MESSAGE;
     values.words |= copy->alone && copy->progress == FINISHED &&
                     treatment == PAYLOAD;
-    if (!erased_values_any(&values, text))
+    if (copy->unrelated || !erased_values_any(&values, text))
         return text;
     if (treatment == PAYLOAD && values.words)
         return EMPTY;

@@ -116,7 +116,8 @@ static bool is_others(struct erasure_work *work, const char *topic,
     struct erasure_census people = {.arena = arena};
 
     if (erasure_work_at(erasure_work_topic(work, topic), event->position) ||
-        erasure_work_owns(work, event->key))
+        erasure_work_owns(work, event->key) ||
+        erasure_work_owns(work, typed_store_id(arena, &event->id)))
         return false;
     erasure_checks_people(work, event, &people);
     return people.other.data != NULL ||
@@ -124,8 +125,8 @@ static bool is_others(struct erasure_work *work, const char *topic,
             erased_values_any(work->values, event->payload));
 }
 
-/* An id that is not the subject's own may be that of a shared saga. Only all
- * events of the saga show that. */
+/* A number, or an id that is not the subject's own, may be that of a shared
+ * saga. Only all events of the saga show that. */
 static enum status find_shared(struct saga_search *s,
                                const struct declaration *d, size_t first,
                                struct diag *diag)
@@ -140,7 +141,8 @@ static enum status find_shared(struct saga_search *s,
     enum status status = STATUS_OK;
 
     for (size_t i = first; i < work->sagas.count; i++)
-        if (!erasure_work_owns(work, work->sagas.items[i]))
+        if (!erasure_work_owns(work, work->sagas.items[i]) ||
+            erasure_work_is_number(work->sagas.items[i]))
             keys[reader.nkeys++] = work->sagas.items[i];
     if (reader.nkeys == 0 || work->values->count == 0)
         return STATUS_OK;
@@ -149,7 +151,9 @@ static enum status find_shared(struct saga_search *s,
                                  &mark, diag);
     s->origin = ORIGIN_SHARED;
     for (size_t i = 0; (!more || mark.start > 0) && i < reader.nkeys; i++)
-        take_id(s, keys[i]); /* some of its events cannot be read */
+        if (!erasure_work_owns(work, keys[i]))
+            take_id(s, keys[i]); /* some of its events cannot be read */
+    s->origin |= ORIGIN_OTHERS;
     reader.from = mark.start;
     reader.upto = mark.end;
     while (status == STATUS_OK && more) {
@@ -278,18 +282,35 @@ static struct text current_name(const struct script *script, struct text saga)
     return saga;
 }
 
-unsigned erasure_origins_of_sender(const struct erasure_work *work,
-                                   struct text metadata)
+bool erasure_origins_cover(const struct erasure_work *work,
+                           struct text saga_type)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(work->app->script,
+                                                         &count);
+
+    for (const struct declaration *d = list; d < list + count; d++)
+        if (d->kind == DECLARATION_SAGA &&
+            text_equal(text_of(d->name), saga_type))
+            return !erasure_work_has_name(&work->blind, d->name);
+    return false;
+}
+
+struct erasure_sender erasure_origins_of_sender(const struct erasure_work *work,
+                                                struct text metadata)
 {
     struct buffer type = BUFFER_EMPTY, id = BUFFER_EMPTY;
-    unsigned origin = 0;
+    struct erasure_sender sender = {0, false};
 
     if (read_member(metadata, "saga_type", &type) &&
-        read_member(metadata, "saga_id", &id))
-        origin = erasure_origins_of(
-            work, current_name(work->app->script, buffer_text(&type)),
-            buffer_text(&id));
+        read_member(metadata, "saga_id", &id)) {
+        const struct text name = current_name(work->app->script,
+                                              buffer_text(&type));
+
+        sender.origin = erasure_origins_of(work, name, buffer_text(&id));
+        sender.covered = erasure_origins_cover(work, name);
+    }
     buffer_free(&id);
     buffer_free(&type);
-    return origin & ORIGIN_SHARED ? 0 : origin;
+    return sender;
 }

@@ -12,6 +12,7 @@ enum erasure_origin {
     ORIGIN_PERSONAL = 2, /* an event with personal members */
     ORIGIN_SECRET = 4,   /* the saga's id derives from an erased member */
     ORIGIN_SHARED = 8,   /* other people's data may have reached it too */
+    ORIGIN_OTHERS = 16,  /* a stored event shows that it has */
 };
 
 /** Fills work->origins. It needs the changes of all topics, so it runs after
@@ -27,9 +28,18 @@ unsigned erasure_origins_of(const struct erasure_work *work,
 /** Adds a typed event that stems from the subject's events. */
 void erasure_origins_add(struct erasure_work *work, struct text id);
 
-/** Returns the origin of the saga that a message's metadata names, unless other
- * people share that saga. */
-unsigned erasure_origins_of_sender(const struct erasure_work *work,
-                                   struct text metadata);
+/** Whether all events that reach a saga of this type are known, so that one
+ * without an origin is not the subject's. */
+bool erasure_origins_cover(const struct erasure_work *work,
+                           struct text saga_type);
+
+/** The saga that a message's metadata names. */
+struct erasure_sender {
+    unsigned origin;
+    bool covered; /* see erasure_origins_cover */
+};
+
+struct erasure_sender erasure_origins_of_sender(const struct erasure_work *work,
+                                                struct text metadata);
 
 #endif

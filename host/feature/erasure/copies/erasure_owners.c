@@ -134,6 +134,7 @@ static void walk_value(struct walk *w, struct json_value value)
         return;
     }
     if (value.kind == JSON_OBJECT) {
+        w->owner.nested = w->owner.object.kind == JSON_OBJECT;
         w->owner.object = value;
         w->owner.object_name = w->owner.name;
     }
@@ -189,6 +190,9 @@ static void name_part(void *arg, const struct erasure_part *part)
                                   part->subject ||
                                   strspn(n->work->subject->value.data,
                                          "0123456789") < part->text.len);
+    n->named.surely |= is_id &&
+                       (!erasure_work_is_number(unquoted(part->text)) ||
+                        text_equal(part->name, n->work->subject->tag));
     n->named.others |= part->other;
 }
 

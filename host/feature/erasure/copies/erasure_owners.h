@@ -41,6 +41,7 @@ struct erasure_part {
     /* The innermost object around it, with its name, and the member's name. */
     struct json_value object;
     struct text object_name, name;
+    bool nested; /* that object is inside another */
 };
 
 typedef void (*erasure_part_fn)(void *arg, const struct erasure_part *part);
@@ -54,6 +55,7 @@ void erasure_owners_walk(const struct erasure_work *work, struct text text,
 struct erasure_named {
     bool as_whole; /* its top has the subject under the tag's name */
     bool subject;  /* it has the subject's id anywhere */
+    bool surely;   /* and a number stands under the tag's name */
     bool others;   /* a part appears to be another person's */
 };
 

@@ -333,6 +333,32 @@ enum status erasure_tables_list(struct erasure_work *work, bool hosts,
     return status;
 }
 
+enum status erasure_tables_omitted(struct erasure_work *work,
+                                   const struct erasure_tables *tables,
+                                   struct erasure_names *omitted,
+                                   struct diag *diag)
+{
+    struct erasure_names all;
+    const enum status status = erasure_work_names(work, SQL_ERASURE_ALL_TABLES,
+                                                  NULL, &all, diag);
+
+    *omitted = (struct erasure_names){.count = 0};
+    for (size_t i = 0; i < all.count; i++) {
+        bool covered = is_hosts(&work->app->settings->names, all.items[i]);
+
+        for (size_t t = 0; t < tables->count; t++)
+            if (strcasecmp(tables->items[t].name, all.items[i]) == 0)
+                covered = tables->items[t].readable;
+        if (!covered)
+            erasure_work_add_name(work, omitted, text_of(all.items[i]));
+    }
+    for (size_t i = 0; i < tables->qualified.count; i++)
+        if (!erasure_work_has_name(omitted, tables->qualified.items[i]))
+            erasure_work_add_name(work, omitted,
+                                  text_of(tables->qualified.items[i]));
+    return status;
+}
+
 /* --- reading -------------------------------------------------------------- */
 
 struct reading {
@@ -417,6 +443,16 @@ enum status erasure_tables_read(struct erasure_work *work,
     buffer_free(&text);
     arena_free(&scratch);
     return status;
+}
+
+bool erasure_tables_holds(const struct erasure_row *row,
+                          const struct erased_values *values)
+{
+    for (size_t i = 0; i < row->table->ncolumns; i++)
+        if (row->table->columns[i].searched &&
+            erased_values_any(values, row->cells[i]))
+            return true;
+    return false;
 }
 
 struct text erasure_tables_tag(const struct erasure_row *row,

@@ -77,6 +77,13 @@ enum status erasure_tables_list(struct erasure_work *work, bool hosts,
                                 struct erasure_tables *tables,
                                 struct diag *diag) MUST_CHECK;
 
+/** Lists the tables that a search of `tables` omits, apart from those of the
+ * host that hold no data of events. */
+enum status erasure_tables_omitted(struct erasure_work *work,
+                                   const struct erasure_tables *tables,
+                                   struct erasure_names *omitted,
+                                   struct diag *diag) MUST_CHECK;
+
 /** The texts are borrowed, and TEXT_NONE if they are NULL or missing. */
 struct erasure_row {
     const struct erasure_table *table;
@@ -92,6 +99,10 @@ enum status erasure_tables_read(struct erasure_work *work,
                                 const struct erasure_table *table,
                                 const struct uuid *id, erasure_row_fn fn,
                                 void *arg, struct diag *diag) MUST_CHECK;
+
+/** Whether a searched column holds one of the values. */
+bool erasure_tables_holds(const struct erasure_row *row,
+                          const struct erased_values *values);
 
 /** The row's column with the name of the subject's tag. */
 struct text erasure_tables_tag(const struct erasure_row *row,

@@ -9,8 +9,6 @@
 #include <stdlib.h>
 
 #define REDACTED     TEXT_LITERAL("***")
-#define SHORTEST     3   /* bytes of a searched value */
-#define DISTINCTIVE  6   /* bytes from which a value matches inside a word */
 #define NEEDLE_BYTES 200 /* a list parameter's items have at most 255 */
 #define HINT_BITS    12
 #define CHAINS       256
@@ -55,9 +53,10 @@ static uint64_t number_of(const unsigned char *bytes, size_t len)
 
 static uint32_t hint_of(const char *at, size_t len)
 {
-    const uint64_t start = len < DISTINCTIVE
-                               ? number_of((const void *)at, SHORTEST)
-                               : number_of((const void *)at, DISTINCTIVE);
+    const uint64_t start = len < ERASED_DISTINCTIVE
+                               ? number_of((const void *)at, ERASED_SHORTEST)
+                               : number_of((const void *)at,
+                                           ERASED_DISTINCTIVE);
 
     return (uint32_t)(start * UINT64_C(0x9E3779B97F4A7C15) >> (64 - HINT_BITS));
 }
@@ -118,7 +117,7 @@ void erased_values_add_all(struct erased_values *values,
 static void add_folded(struct erased_values *values, struct text text,
                        bool word, bool plain)
 {
-    if (text.len >= SHORTEST && !text_equal(text, values->key->subject))
+    if (text.len >= ERASED_SHORTEST && !text_equal(text, values->key->subject))
         erased_values_add_item(
             values, &(struct erased_value){
                         .key = values->key,
@@ -165,7 +164,7 @@ static struct text inside(struct json_value value)
 static void add_leaf(void *arg, struct json_value leaf)
 {
     if (leaf.kind == JSON_STRING ||
-        (leaf.kind == JSON_NUMBER && leaf.raw.len >= DISTINCTIVE))
+        (leaf.kind == JSON_NUMBER && leaf.raw.len >= ERASED_DISTINCTIVE))
         erased_values_add(arg, inside(leaf));
 }
 
@@ -278,7 +277,7 @@ static void try_at(struct finding *f, size_t at, size_t width)
         i = item->next;
         if (item->hint != hint || end > text.len ||
             (item->word && !f->values->words) ||
-            ((item->word || item->len < DISTINCTIVE) &&
+            ((item->word || item->len < ERASED_DISTINCTIVE) &&
              (!starts_word(text, at) || is_letter(text.data[end]))) ||
             digest_of(item->key, text.data + at, item->len) != item->digest ||
             is_in_id(text, at, item))
@@ -300,11 +299,11 @@ static void try_at(struct finding *f, size_t at, size_t width)
 static void find_folded(struct finding *f)
 {
     folded_text_of(&f->folded, f->source);
-    for (size_t at = 0; at + SHORTEST <= f->folded.text.len; at++) {
+    for (size_t at = 0; at + ERASED_SHORTEST <= f->folded.text.len; at++) {
         if (starts_word(f->folded.text, at))
-            try_at(f, at, SHORTEST);
-        if (at + DISTINCTIVE <= f->folded.text.len)
-            try_at(f, at, DISTINCTIVE);
+            try_at(f, at, ERASED_SHORTEST);
+        if (at + ERASED_DISTINCTIVE <= f->folded.text.len)
+            try_at(f, at, ERASED_DISTINCTIVE);
     }
 }
 
@@ -347,15 +346,19 @@ static void check_whole(void *arg, const struct erased_value *item,
     *missing = match.len == *missing ? 0 : *missing;
 }
 
+bool erased_values_equal(const struct erased_values *values, struct text text)
+{
+    size_t missing = text.len;
+
+    return erased_values_find(values, text, check_whole, &missing) > 0 &&
+           missing == 0;
+}
+
 bool erased_values_is(const struct erased_values *values,
                       struct json_value value)
 {
-    size_t missing = inside(value).len;
-
     return (value.kind == JSON_STRING || value.kind == JSON_NUMBER) &&
-           erased_values_find(values, inside(value), check_whole, &missing) >
-               0 &&
-           missing == 0;
+           erased_values_equal(values, inside(value));
 }
 
 /* --- redacting ------------------------------------------------------------ */

@@ -15,6 +15,9 @@
 #include <locale.h>
 #include <sodium.h>
 
+#define ERASED_SHORTEST    3 /* bytes of a searched value */
+#define ERASED_DISTINCTIVE 6 /* bytes from which it matches inside a word */
+
 struct erased_key {
     unsigned char bytes[crypto_shorthash_KEYBYTES];
     struct text subject; /* case-folded; a match inside it does not count */
@@ -98,7 +101,9 @@ bool erased_values_in_json(const struct erased_values *values,
  */
 struct text erased_values_redact_json(const struct erased_values *values,
                                       struct text json);
-/** Whether a scalar is one of the values, and nothing else. */
+/** Whether a text is one of the values, and nothing else. */
+bool erased_values_equal(const struct erased_values *values, struct text text);
+/** The same for a scalar. */
 bool erased_values_is(const struct erased_values *values,
                       struct json_value value);
 

@@ -127,6 +127,30 @@ static enum status refuse_unfinished(void *arg, struct db_rows *row,
                     TEXT_ARGS(db_get_text(row, 0)));
 }
 
+/* Whether archived events of an aggregate type may take their subject from the
+ * stream's id. The index of tags finds all others. */
+static bool is_named_by_id(const struct checking *c, struct text aggregate)
+{
+    const struct event_types *types = script_event_types(c->work->app->script);
+
+    for (size_t i = 0; i < types->count; i++) {
+        const struct text name = text_of(types->items[i].name);
+
+        if (!erasure_work_erases(c->work, &types->items[i]) ||
+            !types->items[i].personal->stream)
+            continue;
+        for (size_t k = 0; k < c->archived.ntypes; k++) {
+            const struct archived_type *t = &c->archived.types[k];
+
+            if (text_equal(t->aggregate_type, aggregate) &&
+                (text_equal(t->event_type, name) ||
+                 event_types_lead(types, t->event_type, &name, 1)))
+                return true;
+        }
+    }
+    return false;
+}
+
 enum status erasure_archives_check(struct erasure_work *work,
                                    const struct erasure_stream *streams,
                                    size_t count, bool tagged, struct diag *diag)
@@ -142,11 +166,12 @@ enum status erasure_archives_check(struct erasure_work *work,
                               NULL, 0, refuse_unfinished, NULL, diag);
     keep_personal(&c);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
-        status = archived_streams_of_ids(
-            &c.archived,
-            &(struct event_filter){.aggregates = &streams[i].type,
-                                   .naggregates = 1},
-            &streams[i].id, 1, &c.files, diag);
+        if (!streams[i].by_number || is_named_by_id(&c, streams[i].type))
+            status = archived_streams_of_ids(
+                &c.archived,
+                &(struct event_filter){.aggregates = &streams[i].type,
+                                       .naggregates = 1},
+                &streams[i].id, 1, &c.files, diag);
     if (status == STATUS_OK && tagged && c.archived.ntypes > 0)
         status = check_index(&c, diag);
     if (status == STATUS_OK && c.files.len > 0)

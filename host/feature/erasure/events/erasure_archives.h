@@ -12,6 +12,7 @@ struct erasure_work; /* feature/erasure/erasure_work.h */
 
 struct erasure_stream {
     struct text type, id;
+    bool by_number; /* only its id, a number, points to the subject */
 };
 
 /** REFUSED if a file may hold one of the subject's events. `streams` are those

@@ -68,20 +68,19 @@ bool erasure_checks_is_orphan(const struct erasure_work *work,
     return false;
 }
 
-struct naming {
+struct counting {
     const struct erasure_work *work;
     struct erasure_census *census;
-    struct text tag;
 };
 
-static void add_person(const struct naming *n, struct text id)
+static void add_person(void *arg, const struct erasure_person *who)
 {
+    const struct counting *n = arg;
     struct erasure_census *c = n->census;
     struct erasure_names *own = &c->spellings;
-    const bool same = text_equal(n->tag, n->work->subject->tag);
+    const struct text id = who->id;
+    const bool same = text_equal(who->tag, n->work->subject->tag);
 
-    if (id.len == 0)
-        return;
     if (!same || !event_rewrite_is_subject(n->work->subject, id)) {
         c->rival |= same;
         c->several |= c->other.data != NULL && !text_equal(c->other, id);
@@ -97,6 +96,19 @@ static void add_person(const struct naming *n, struct text id)
     own->items[own->count++] = arena_string(c->arena, id);
 }
 
+struct naming {
+    erasure_person_fn fn;
+    void *arg;
+    struct erasure_person who;
+};
+
+static void visit(struct naming *n, struct text id)
+{
+    n->who.id = id;
+    if (id.len > 0)
+        n->fn(n->arg, &n->who);
+}
+
 static void take_person(void *arg, struct json_value value)
 {
     struct buffer id = BUFFER_EMPTY;
@@ -107,13 +119,13 @@ static void take_person(void *arg, struct json_value value)
         buffer_append_text(&id, value.raw);
     else if (value.kind == JSON_ARRAY)
         json_splice_children(value, take_person, arg);
-    add_person(arg, buffer_text(&id));
+    visit(arg, buffer_text(&id));
     buffer_free(&id);
 }
 
-void erasure_checks_people(const struct erasure_work *work,
-                           const struct message *event,
-                           struct erasure_census *census)
+void erasure_checks_each_person(const struct erasure_work *work,
+                                const struct message *event,
+                                erasure_person_fn fn, void *arg)
 {
     struct arena scratch = ARENA_EMPTY;
     struct event_part *parts = NULL;
@@ -124,16 +136,28 @@ void erasure_checks_people(const struct erasure_work *work,
             script_event_types(work->app->script), parts[p].type);
         const struct event_personal *rule = type ? type->personal : NULL;
         const bool declared = rule != NULL && rule->subject.data != NULL;
-        struct naming n = {work, census,
-                           declared ? rule->subject : work->subject->tag};
+        struct naming n = {fn,
+                           arg,
+                           {declared ? rule->subject : work->subject->tag,
+                            .rule = declared ? rule : NULL,
+                            .payload = parts[p].payload}};
 
         if (declared && rule->stream)
-            add_person(&n, event->key);
+            visit(&n, event->key);
         else
             json_splice_find(json_first(parts[p].payload),
-                             declared ? rule->member : n.tag, take_person, &n);
+                             declared ? rule->member : n.who.tag, take_person,
+                             &n);
     }
     arena_free(&scratch);
+}
+
+void erasure_checks_people(const struct erasure_work *work,
+                           const struct message *event,
+                           struct erasure_census *census)
+{
+    erasure_checks_each_person(work, event, add_person,
+                               &(struct counting){work, census});
 }
 
 bool erasure_checks_concerns(struct erasure_work *work,

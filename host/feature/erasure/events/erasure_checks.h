@@ -25,6 +25,21 @@ void erasure_checks_keys(struct erasure_work *work);
 bool erasure_checks_concerns(struct erasure_work *work,
                              const struct message *event);
 
+/** A person whom an event names. The texts are borrowed. */
+struct erasure_person {
+    struct text tag, id;
+    /* NULL if the event only has a member with the name of the subject's tag.
+     */
+    const struct event_personal *rule;
+    struct text payload; /* upcast; TEXT_NONE for a typed event */
+};
+
+typedef void (*erasure_person_fn)(void *arg, const struct erasure_person *who);
+
+void erasure_checks_each_person(const struct erasure_work *work,
+                                const struct message *event,
+                                erasure_person_fn fn, void *arg);
+
 /** The people whom some events name. Set `arena`, and zero the rest. */
 struct erasure_census {
     struct arena *arena;

@@ -37,20 +37,6 @@ static void add_candidate(struct candidates *c, const struct message *message)
     c->items[c->count++] = *message;
 }
 
-static struct text cause_of(struct arena *arena, const struct message *event)
-{
-    struct text raw;
-    struct uuid id;
-
-    if (event->metadata.data == NULL ||
-        !json_find_scalar(event->metadata, TEXT_LITERAL("causation_id"),
-                          &raw) ||
-        raw.len < 2 ||
-        !uuid_parse((struct text){raw.data + 1, raw.len - 2}, &id))
-        return TEXT_NONE;
-    return typed_store_id(arena, &id);
-}
-
 static enum status read_known(struct candidates *c, struct diag *diag)
 {
     struct application *app = c->work->app;
@@ -63,7 +49,7 @@ static enum status read_known(struct candidates *c, struct diag *diag)
     c->caused = arena_alloc_zero(arena, c->count + 1);
     c->causes = arena_alloc(arena, c->count * sizeof(*c->causes) + 1);
     for (size_t i = 0; i < c->count; i++) {
-        c->causes[i] = cause_of(arena, &c->items[i]);
+        c->causes[i] = erasure_work_cause(arena, &c->items[i]);
         ids[i] = c->causes[i].data != NULL ? c->causes[i] : c->ids[i];
     }
     status = erased_events_find(app->db, table, c->ids, c->count, c->known,
@@ -108,7 +94,7 @@ static void report_orphan(struct erasure_work *work, struct text id,
                   "personal.stream = true if its stream's id is the subject"
                 : ERASURE_ORPHAN,
         .count = 1,
-        .unclear = !own,
+        .unclear = !own || erasure_work_is_number(event->key),
     };
 
     erasure_report_add(work->report, &work->report->remaining, &entry, id);

@@ -79,8 +79,9 @@ static enum status read_stream(struct search *s, struct text type,
     struct erasure_work *work = s->work;
     struct erasure_census people = {.arena = &work->arena};
     struct message *events = NULL;
+    const size_t earlier = s->count;
     size_t total = 0, count = SIZE(ERASURE_SEARCH_EVENTS);
-    bool added;
+    bool added, by_number;
     enum status status = STATUS_OK;
 
     (void)map_put(&s->streams, erasure_work_pair(&work->arena, type, id), 0,
@@ -89,7 +90,6 @@ static enum status read_stream(struct search *s, struct text type,
         return STATUS_OK;
     s->listed = arena_grow(&work->arena, s->listed, s->streams.count - 1,
                            sizeof(*s->listed));
-    s->listed[s->streams.count - 1] = (struct erasure_stream){type, id};
     while (status == STATUS_OK && count == SIZE(ERASURE_SEARCH_EVENTS)) {
         struct message *page = NULL;
 
@@ -105,6 +105,12 @@ static enum status read_stream(struct search *s, struct text type,
                 add(s, &page[i]);
         }
     }
+    by_number = people.spellings.count == 0 && erasure_work_is_number(id) &&
+                event_rewrite_is_subject(work->subject, id);
+    s->listed[s->streams.count - 1] = (struct erasure_stream){type, id,
+                                                              by_number};
+    if (by_number && people.rival) /* another customer's order 7 */
+        s->count = earlier;
     if (total > 0 && people.spellings.count > 0)
         note_stream(s, events, total, &people);
     return status;
@@ -203,6 +209,29 @@ static enum status read_own_streams(struct search *s, struct diag *diag)
     return status;
 }
 
+/* A captured event has no aggregate type, so only its subject or its cause
+ * shows what its key counts. */
+static enum status take_numbered(void *arg, struct db_rows *row,
+                                 struct diag *diag)
+{
+    struct erasure_work *work = arg;
+    struct erasure_census people = {.arena = &work->arena};
+    struct message event;
+
+    if (!erasure_work_owns(work, db_get_text(row, 2)))
+        return erasure_work_check_stop(work, diag);
+    event = erasure_work_message(work, row);
+    erasure_checks_people(work, &event, &people);
+    if (people.other.data == NULL &&
+        (people.spellings.count > 0 ||
+         erasure_work_owns(work, erasure_work_cause(&work->arena, &event))))
+        erasure_work_add_link(work, typed_store_id(&work->arena, &event.id),
+                              LINK_OWN);
+    else
+        erasure_work_add_link(work, event.key, LINK_AMBIGUOUS);
+    return STATUS_OK;
+}
+
 static enum status check_number(struct erasure_work *work,
                                 const struct erasure_names *types,
                                 struct text key, struct diag *diag)
@@ -226,6 +255,12 @@ static enum status check_number(struct erasure_work *work,
     }
     if (linked == 0 || unrelated > 0)
         erasure_work_add_link(work, key, LINK_AMBIGUOUS);
+    else if (status == STATUS_OK)
+        status = db_rows_each(
+            work->app->db,
+            catalog_sql(work->app->catalog, SQL_ERASURE_CAPTURED_KEY),
+            (struct db_value[]){db_text_value(key)}, 1, take_numbered, work,
+            diag);
     arena_free(&scratch);
     return status;
 }

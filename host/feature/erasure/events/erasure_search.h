@@ -16,7 +16,8 @@ enum status erasure_search_store(struct erasure_work *work, bool with_archives,
                                  struct diag *diag) MUST_CHECK;
 
 /** Marks each of the subject's keys that is a number as ambiguous, unless it is
- * the id of a stream and all such streams name the subject. */
+ * the id of a stream, and all streams and captured events with it are the
+ * subject's. */
 enum status erasure_search_numbers(struct erasure_work *work,
                                    struct diag *diag) MUST_CHECK;
 

@@ -6,6 +6,7 @@
 #include "feature/erasure/events/erasure_checks.h"
 #include "feature/erasure/events/erasure_due.h"
 #include "feature/erasure/events/erasure_events.h"
+#include "feature/erasure/verify/erasure_evidence.h"
 #include "feature/erasure/verify/erasure_spool.h"
 #include "feature/erasure/verify/erasure_strangers.h"
 
@@ -29,13 +30,28 @@ struct search {
     bool blind;               /* the table is for one of them */
     struct erasure_tables tables;
     struct erasure_strangers strangers;
+    struct erasure_namesakes namesakes;
+    bool again; /* a row of the table cannot be judged without them */
     struct erasure_spool spool;
     struct arena scratch;
 };
 
-/* A row that is reported unless its origin excuses it. In the spool, its texts
- * are followed by the `ids` of its matches, and by TEXT_NONE. */
-enum { REQUEST, SHOWN, NAME, REASON, STREAM, KEY, CAUSE, RARE, TEXTS };
+/* The texts of a row in the spool. The last four are flags of its matches. */
+enum {
+    REQUEST,
+    SHOWN,
+    NAME,
+    REASON,
+    STREAM,
+    KEY,
+    CAUSE,
+    PERSON,
+    RARE,
+    WIDESPREAD,
+    BY_PARTS,
+    BY_ROW,
+    TEXTS
+};
 
 /* The matches of one request in one row. */
 struct matches {
@@ -45,13 +61,11 @@ struct matches {
     const struct erased_values *known; /* those that a fold has judged */
     const struct erasure_column *column, *first; /* `first` has a match */
     bool rare;        /* a matched value occurs in no other event */
-    size_t count;     /* the matches in the current column */
+    bool narrow;      /* fewer than two other subjects have one */
     bool fixed_names; /* the host names the members of the row's JSON */
-    bool unexplained; /* one cannot be in another person's part */
-    /* For each other match, the texts of which one must be a person's id, and
-     * then an empty text. */
-    struct text *ids;
-    size_t nids;
+    bool unexplained; /* one is in a part that is no namesake's */
+    struct erasure_evidence evidence;
+    struct erased_values in_row, in_part;
 };
 
 /* --- judging a row -------------------------------------------------------- */
@@ -64,54 +78,32 @@ static void take_match(void *arg, const struct erased_value *item,
     (void)match;
     if (m->known != NULL && erased_values_has(m->known, item))
         return;
-    m->count++;
+    erased_values_add_item(&m->in_row, item);
+    erased_values_add_item(&m->in_part, item);
+    m->narrow |= !erasure_namesakes_share(&m->search->namesakes, item);
     m->rare |= !erased_values_has(&m->request->common, item);
     if (m->first == NULL || m->first->declared)
         m->first = m->column;
-}
-
-static size_t count_matches(struct matches *m, struct text text)
-{
-    m->count = 0;
-    (void)erased_values_find(m->request->work->values, text, take_match, m);
-    return m->count;
-}
-
-static void add_id(struct matches *m, struct text id)
-{
-    struct arena *arena = &m->search->scratch;
-
-    m->ids = arena_grow(arena, m->ids, m->nids, sizeof(*m->ids));
-    m->ids[m->nids++] = arena_copy(arena, id);
-}
-
-static void take_id(void *arg, struct text id, bool tagged)
-{
-    struct matches *m = arg;
-
-    (void)tagged;
-    if (id.len > 0 && !erased_values_any(m->request->work->values, id))
-        add_id(m, id);
 }
 
 static void take_part(void *arg, const struct erasure_part *part)
 {
     struct matches *m = arg;
     struct buffer member = BUFFER_EMPTY;
-    size_t count;
+    struct arena scratch = ARENA_EMPTY;
 
     if (part->is_name && !m->fixed_names)
         buffer_printf(&member, "\"%.*s\":", (int)part->text.len,
                       part->text.data);
-    count = count_matches(m, part->is_name ? buffer_text(&member) : part->text);
+    m->in_part = (struct erased_values){.arena = &scratch};
+    (void)erased_values_find(m->request->work->values,
+                             part->is_name ? buffer_text(&member) : part->text,
+                             take_match, m);
+    if (m->in_part.count > 0 && !m->unexplained)
+        m->unexplained = part->subject || !erasure_evidence_part(
+                                              &m->evidence, part, &m->in_part);
+    arena_free(&scratch);
     buffer_free(&member);
-    m->unexplained |= count > 0 && part->subject;
-    if (count == 0 || m->unexplained || (part->tagged && !m->linked))
-        return;
-    take_id(m, part->name, false);
-    erasure_owners_ids(m->request->work->subject, part->object_name,
-                       part->object, take_id, m);
-    add_id(m, TEXT_LITERAL(""));
 }
 
 static void find_matches(struct matches *m, const struct erasure_row *row)
@@ -249,6 +241,11 @@ static struct text shown_of(const struct matches *m,
     return erased_values_redact(&values, row->roles[ROLE_KEY]);
 }
 
+static struct text flag(bool set)
+{
+    return set ? TEXT_LITERAL("") : TEXT_NONE;
+}
+
 static void spool_row(const struct matches *m, const struct erasure_row *row,
                       const struct erasure_clues *clues)
 {
@@ -262,14 +259,23 @@ static void spool_row(const struct matches *m, const struct erasure_row *row,
         [STREAM] = clues->stream,
         [KEY] = clues->key,
         [CAUSE] = clues->cause,
-        [RARE] = m->rare ? TEXT_LITERAL("") : TEXT_NONE};
+        [PERSON] = clues->person,
+        [RARE] = flag(m->rare),
+        [WIDESPREAD] = flag(!m->narrow),
+        [BY_PARTS] = flag(m->first != NULL && !m->unexplained),
+        [BY_ROW] = flag(m->first != NULL && !m->linked && s->namesakes.read &&
+                        erasure_evidence_row(&m->evidence, row, &m->in_row))};
 
     for (size_t i = 0; i < TEXTS; i++)
         erasure_spool_add(&s->spool, texts[i]);
-    /* A value that no other event has cannot be another person's. */
-    for (size_t i = 0; !m->unexplained && !m->rare && i < m->nids; i++)
-        erasure_spool_add(&s->spool, m->ids[i]);
-    erasure_spool_add(&s->spool, TEXT_NONE);
+}
+
+/* Most searches report nothing, and need no namesakes. The first row to report
+ * ends that attempt. */
+static bool may_report(struct search *s)
+{
+    s->again |= !s->namesakes.read;
+    return !s->again;
 }
 
 /* A handler may have copied the value there from a read model. */
@@ -285,6 +291,26 @@ static void warn(const struct request *r, const struct erasure_table *t,
     erasure_report_add(r->work->report, &r->work->report->warnings, &entry, id);
 }
 
+static struct erasure_evidence evidence_of(const struct search *s,
+                                           const struct erasure_work *work,
+                                           const struct erasure_row *row,
+                                           struct erasure_sender saga)
+{
+    const enum erasure_kind kind = row->table->layout->kind;
+    const struct text name = row->roles[ROLE_NAME], key = row->roles[ROLE_KEY];
+
+    if (kind == KIND_SAGA)
+        saga = (struct erasure_sender){erasure_origins_of(work, name, key),
+                                       erasure_origins_cover(work, name)};
+    return (struct erasure_evidence){
+        &s->namesakes, work, .unrelated = saga.covered && saga.origin == 0,
+        .collects = saga.origin != 0
+                        ? (saga.origin & ORIGIN_SHARED) != 0
+                        : (saga.covered || kind == KIND_SAGA ||
+                           kind == KIND_MODEL || kind == KIND_STATE) &&
+                              !erasure_work_owns(work, key)};
+}
+
 static void judge_row(struct search *s, struct request *r,
                       const struct erasure_row *row)
 {
@@ -293,11 +319,18 @@ static void judge_row(struct search *s, struct request *r,
     struct erasure_clues clues;
     const enum erasure_verdict verdict = erasure_strangers_judge(
         work, row, &s->scratch, &clues);
-    struct matches m = {s, r, verdict == VERDICT_SUBJECT,
+    const struct erasure_sender sender = erasure_origins_of_sender(
+        work, row->roles[ROLE_METADATA]);
+    struct matches m = {s,
+                        r,
+                        verdict == VERDICT_SUBJECT,
+                        .evidence = evidence_of(s, work, row, sender),
+                        .in_row.arena = &s->scratch,
                         .known = judged_in(work, row, &s->scratch),
                         .fixed_names = t->layout->kind == KIND_LETTER ||
                                        t->layout->table ==
                                            TABLE_COMMAND_RESULTS};
+    bool related;
 
     for (size_t i = 0; is_event(t) && !m.linked && i < t->ncolumns; i++)
         if (t->columns[i].searched)
@@ -307,10 +340,15 @@ static void judge_row(struct search *s, struct request *r,
         return;
     m.linked |= m.known != NULL;
     find_matches(&m, row);
-    if (m.first == NULL ? !(r->blind && m.linked && m.known == NULL)
-                        : t->alien && !m.linked)
+    /* The subject's events have reached the saga that has sent the row. */
+    m.linked |= sender.origin != 0 &&
+                (m.rare || !(sender.origin & ORIGIN_SHARED)) &&
+                verdict != VERDICT_STRANGER;
+    related = m.linked || verdict == VERDICT_NUMBER;
+    if (m.first == NULL ? !(r->blind && related && m.known == NULL)
+                        : t->alien && !related)
         return;
-    if (m.linked) {
+    if (m.linked || m.first == NULL) {
         spool_row(&m, row, &(struct erasure_clues){.key = TEXT_NONE});
         return;
     }
@@ -321,9 +359,9 @@ static void judge_row(struct search *s, struct request *r,
                                              ? name_of(row, &s->scratch).data
                                              : t->name))
         return;
-    if (verdict != VERDICT_STRANGER && (m.unexplained || m.nids > 0))
+    if (verdict != VERDICT_STRANGER)
         spool_row(&m, row, &clues);
-    else if (m.rare)
+    else if (m.rare && may_report(s))
         warn(r, t, name_of(row, &s->scratch).data, shown_of(&m, row));
 }
 
@@ -331,12 +369,9 @@ static enum status take_row(void *arg, const struct erasure_row *row,
                             struct diag *diag)
 {
     struct search *s = arg;
-    bool holds = s->blind;
+    const bool holds = s->blind || erasure_tables_holds(row, &s->all);
 
     (void)diag;
-    for (size_t i = 0; !holds && i < row->table->ncolumns; i++)
-        holds = row->table->columns[i].searched &&
-                erased_values_any(&s->all, row->cells[i]);
     for (size_t i = 0; holds && i < s->count; i++) {
         arena_reset(&s->scratch);
         if (!s->requests[i].skips)
@@ -373,15 +408,14 @@ static void report_row(struct request *r, const struct erasure_table *t,
         erasure_due_keep(r->work, texts[SHOWN], TEXT_NONE);
 }
 
-/* Reads the rest of a row from the spool, and reports it unless it stems from
- * other subjects. */
+/* Reads the rest of a row from the spool, and reports it unless it is other
+ * subjects'. */
 static enum status settle_row(struct search *s, const struct erasure_table *t,
                               struct text *texts, struct diag *diag)
 {
-    struct erasure_clues part = {.key = TEXT_NONE};
     struct request *r;
-    size_t index, parts = 0;
-    bool row = false, others = true, named = false;
+    size_t index;
+    enum erasure_verdict origin;
     enum status status;
 
     for (size_t i = REQUEST + 1; i < TEXTS; i++)
@@ -391,22 +425,16 @@ static enum status settle_row(struct search *s, const struct erasure_table *t,
     r = &s->requests[index];
     status = erasure_strangers_follow(
         &s->strangers, r->work,
-        &(struct erasure_clues){texts[STREAM], texts[KEY], texts[CAUSE]}, &row,
-        diag);
-    while (erasure_spool_next(&s->spool, &s->scratch, &part.key) &&
-           part.key.data != NULL) {
-        if (part.key.len == 0) {
-            parts++;
-            others &= named;
-            named = false;
-        } else if (status == STATUS_OK && !row && others && !named) {
-            status = erasure_strangers_follow(&s->strangers, r->work, &part,
-                                              &named, diag);
-        }
-    }
-    if (status == STATUS_OK && !row && !(parts > 0 && others))
+        &(struct erasure_clues){texts[STREAM], texts[KEY], texts[CAUSE],
+                                texts[PERSON]},
+        &origin, diag);
+    if (status != STATUS_OK || texts[BY_PARTS].data != NULL ||
+        (texts[BY_ROW].data != NULL && origin != VERDICT_SUBJECT) ||
+        (texts[WIDESPREAD].data != NULL && origin == VERDICT_LIKELY))
+        return status;
+    if (origin != VERDICT_STRANGER && may_report(s))
         report_row(r, t, texts);
-    else if (texts[RARE].data != NULL)
+    else if (texts[RARE].data != NULL && may_report(s))
         warn(r, t, texts[NAME].data, texts[SHOWN]);
     return status;
 }
@@ -448,7 +476,7 @@ static enum status search_table(struct search *s, const struct erasure_table *t,
     enum status status = STATUS_OK;
     struct diag ignored;
 
-    s->blind = false;
+    s->blind = s->again = false;
     for (struct request *r = s->requests; r < s->requests + s->count; r++) {
         r->blind = t->owner != NULL && t->type == NULL &&
                    !(t->layout->kind == KIND_HANDLER && t->cleans) &&
@@ -463,7 +491,7 @@ static enum status search_table(struct search *s, const struct erasure_table *t,
     if (wanted && t->readable)
         status = erasure_tables_read(s->requests->work, t, NULL, take_row, s,
                                      diag);
-    while (status == STATUS_OK &&
+    while (status == STATUS_OK && !s->again &&
            (arena_reset(&s->scratch),
             erasure_spool_next(&s->spool, &s->scratch, texts)))
         status = settle_row(s, t, texts, diag);
@@ -475,6 +503,46 @@ static enum status search_table(struct search *s, const struct erasure_table *t,
                : STATUS_FAILED;
 }
 
+static enum status search_all(struct search *s, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < s->tables.count;
+         i += !s->again) {
+        status = search_table(s, &s->tables.items[i], diag);
+        if (status != STATUS_OK || !s->again)
+            continue;
+        map_clear(&s->strangers.answers); /* more subjects become known */
+        status = erasure_namesakes_read(&s->namesakes, &s->tables, diag);
+    }
+    for (size_t i = 0; i < s->count; i++)
+        for (size_t t = 0; t < s->tables.qualified.count; t++)
+            erasure_work_advise(s->requests[i].work, "sql-projections",
+                                s->tables.qualified.items[t], NULL,
+                                "a table in another schema is not searched; "
+                                "check it yourself");
+    return status;
+}
+
+static enum status list_unsearched(const struct search *s, struct diag *diag)
+{
+    struct erasure_names names;
+    const enum status status = erasure_tables_omitted(s->requests->work,
+                                                      &s->tables, &names, diag);
+
+    for (size_t i = 0; i < s->count; i++) {
+        struct erasure_report *report = s->requests[i].work->report;
+
+        report->unsearched = arena_alloc(report->arena,
+                                         (names.count + 1) * sizeof(char *));
+        report->nunsearched = names.count;
+        for (size_t t = 0; t < names.count; t++)
+            report->unsearched[t] = arena_string(report->arena,
+                                                 text_of(names.items[t]));
+    }
+    return status;
+}
+
 enum status erasure_verify(struct erasure_work *const *works, size_t count,
                            struct diag *diag)
 {
@@ -483,7 +551,8 @@ enum status erasure_verify(struct erasure_work *const *works, size_t count,
         .requests = arena_alloc(arena, count * sizeof(*s.requests)),
         .count = count,
         .all.arena = arena,
-        .strangers.tables = &s.tables};
+        .namesakes = {works, count, .values = &s.all},
+        .strangers = {&s.tables, .namesakes = &s.namesakes}};
     enum status status;
 
     for (size_t i = 0; i < count; i++) {
@@ -491,17 +560,12 @@ enum status erasure_verify(struct erasure_work *const *works, size_t count,
         erased_values_add_all(&s.all, works[i]->values);
         s.blind |= works[i]->blind.count > 0;
     }
-    if (s.all.count == 0 && !s.blind)
-        return STATUS_OK;
     status = erasure_tables_list(works[0], true, &s.tables, diag);
-    for (size_t i = 0; status == STATUS_OK && i < s.tables.count; i++)
-        status = search_table(&s, &s.tables.items[i], diag);
-    for (size_t i = 0; i < count; i++)
-        for (size_t t = 0; t < s.tables.qualified.count; t++)
-            erasure_work_advise(works[i], "sql-projections",
-                                s.tables.qualified.items[t], NULL,
-                                "a table in another schema is not searched; "
-                                "check it yourself");
+    if (status == STATUS_OK)
+        status = list_unsearched(&s, diag);
+    if (status == STATUS_OK && (s.all.count > 0 || s.blind))
+        status = search_all(&s, diag);
+    erasure_namesakes_free(&s.namesakes);
     erasure_strangers_free(&s.strangers);
     arena_free(&s.scratch);
     return status;

@@ -1,7 +1,7 @@
 /*
  * Erasure verify -- the read-only search that ends an erasure. It reads every
  * table once for all requests, and reports each match, unless its row stems
- * solely from other subjects.
+ * solely from another subject, or points to one who has the value too.
  *
  * No statement can run while a table is read, so the matches whose origin needs
  * a query wait in a spool until its end.

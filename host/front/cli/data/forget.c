@@ -49,6 +49,19 @@ static void append_entries(struct buffer *out, const char *heading,
     buffer_free(&line);
 }
 
+static void append_unsearched(struct buffer *out,
+                              const struct erasure_report *report)
+{
+    for (size_t i = 0; i < report->nunsearched; i++) {
+        buffer_append_string(
+            out,
+            i > 0 ? ", " : "not searched; check these tables yourself:\n  ");
+        output_safe(out, text_of(report->unsearched[i]));
+    }
+    if (report->nunsearched > 0)
+        buffer_append_char(out, '\n');
+}
+
 static const char *conclusion(const struct erasure_report *report)
 {
     if (report->refused)
@@ -69,13 +82,20 @@ static const char *conclusion(const struct erasure_report *report)
                                     : "nothing was left to erase";
 }
 
-static void print_report(struct cli *cli, const struct erasure_report *report)
+static void print_report(struct cli *cli, const struct erasure_report *report,
+                         size_t index, size_t count)
 {
     struct buffer out = BUFFER_EMPTY;
 
     if (cli->json) {
         result_add(&out, &erasure_report_type, report);
     } else {
+        if (cli->nargs == 0) {
+            buffer_printf(&out, "%srequest %zu of %zu: ", index > 0 ? "\n" : "",
+                          index + 1, count);
+            output_safe(&out, text_of(report->subject));
+            buffer_append_char(&out, '\n');
+        }
         append_entries(&out, report->dry_run ? "would erase" : "erased",
                        &report->erased);
         append_entries(&out,
@@ -85,6 +105,7 @@ static void print_report(struct cli *cli, const struct erasure_report *report)
         append_entries(&out, "not reached", &report->remaining);
         append_entries(&out, "obstacles", &report->obstacles);
         append_entries(&out, "warnings", &report->warnings);
+        append_unsearched(&out, report);
         buffer_append_string(&out, "the subject has ");
         operator_count(&out, report->events, "personal event");
         buffer_printf(&out, "; %s", conclusion(report));
@@ -132,10 +153,7 @@ static enum status run_orders(struct cli *cli, struct application *app,
     status = erasure_run(app, orders->items, reports, orders->count, &finished,
                          diag);
     for (size_t i = 0; i < finished; i++) {
-        if (!cli->json && cli->nargs == 0)
-            fprintf(cli->out, "%srequest %zu of %zu\n", i > 0 ? "\n" : "",
-                    i + 1, orders->count);
-        print_report(cli, &reports[i]);
+        print_report(cli, &reports[i], i, orders->count);
         if (reports[i].obstacles.count > 0 && outcome != STATUS_FAILED)
             outcome = reports[i].refused ? STATUS_REFUSED : STATUS_FAILED;
     }
