@@ -201,7 +201,8 @@ dialect.each(function(database)
     rig.host:forget "C-2"
     assert.matches("request 1 of 2: customer=C%-1\n[^\n]*\n  events 'BilledAnn', 1 row[^\n]*\n[^\n]*\n\n"
       .. "request 2 of 2: customer=C%-2\n[^\n]*\n  events 'BilledBob', 1 row", rig.app:ok("forget", "--resume"))
-    assert.matches('"subject":"customer=C%-1".*\n.*"subject":"customer=C%-2"', rig.app:ok("forget", "--resume", "--json"))
+    assert.matches('"subject":"customer=C%-1".*\n.*"subject":"customer=C%-2"',
+      rig.app:ok("forget", "--resume", "--json"))
   end)
 
   it("takes no member's name and no id for a match", function()

@@ -1,6 +1,7 @@
 #include "feature/erasure/events/event_rewrite.h"
 
 #include "feature/erasure/events/json_splice.h"
+#include "model/event_correction.h"
 #include "model/tags/tag_values.h"
 
 #include <ctype.h>
@@ -369,6 +370,20 @@ static const char *rewrite_older(struct rewrite *r, struct text *payload)
 
 /* --- one event ------------------------------------------------------------ */
 
+/* A correction changes no personal member, so it leaves their paths valid. */
+static bool is_upcast(struct rewrite *r)
+{
+    const struct message *event = r->before;
+    const struct text read = r->view.parts[0].payload;
+    const struct event_correction *correction = event_correction_find(
+        script_event_types(r->script), event->type, &event->id);
+
+    return read.data != event->payload.data &&
+           (correction == NULL || r->view.nparts > 1 ||
+            !text_equal(read, event_correction_apply(correction, event->payload,
+                                                     &r->arena)));
+}
+
 static enum status rewrite(struct rewrite *r, struct message *after,
                            struct diag *diag)
 {
@@ -383,7 +398,7 @@ static enum status rewrite(struct rewrite *r, struct message *after,
         replace_members(r, &metadata, before->metadata,
                         &r->view.rules[i]->metadata);
     after->metadata = json_splice_apply(&metadata, before->metadata);
-    if (r->view.parts[0].payload.data == before->payload.data) { /* no upcast */
+    if (!is_upcast(r)) {
         replace_members(r, &r->splice, before->payload,
                         &r->view.rules[0]->erase);
         after->payload = json_splice_apply(&r->splice, before->payload);

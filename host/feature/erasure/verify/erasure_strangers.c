@@ -39,6 +39,7 @@ bool erasure_strangers_event(const struct erasure_row *row, struct arena *arena,
         .payload = roles[ROLE_PAYLOAD],
         .metadata = roles[ROLE_METADATA],
         .sequence = MESSAGE_NO_SEQUENCE};
+    (void)uuid_parse(roles[ROLE_ID], &event->id); /* for its correction */
     return true;
 }
 
