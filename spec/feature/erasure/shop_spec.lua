@@ -1,4 +1,4 @@
--- Tags: #wide
+-- Tags: #cheap-sqlite
 -- Customers share names and towns, and customers, orders and tickets all count from 1.
 local dialect = require "spec.support.dialect"
 local erasure = require "spec.support.erasure"
@@ -110,7 +110,7 @@ dialect.each(function(database)
     return all
   end
 
-  it("ends at least 18 of a shop's 20 requests without a review, and changes no other customer's row", function()
+  it("ends at least 18 of a shop's 20 requests without a review, and changes no stranger's row #slow", function()
     open_shop()
     local before, reviews = rows_by_customer(), {}
     for id = 1, REQUESTS do
