@@ -18,6 +18,7 @@ local function each(label, describe)
   end }
 end
 
+local REQUESTS = { ["moontide:repair"] = "a repair", ["moontide:cancel"] = "a cancellation" }
 local DONE = { retry = "resent", fresh = "replaced", confirm = "confirmed", cancel = "cancelled the saga during" }
 
 ---@param saga table
@@ -28,6 +29,11 @@ local function operator_lines(saga)
     for _, item in ipairs(step.operator or {}) do
       lines[#lines + 1] = ("%s %s the %s of step '%s'"):format(item.at, DONE[item.action],
         item.compensation and "compensation" or "command", step.step)
+    end
+  end
+  for _, d in ipairs(saga.deadlines) do
+    if REQUESTS[d.name] and d.failure_reason then
+      lines[#lines + 1] = ("%s requested %s, which failed: %s"):format(d.due_at, REQUESTS[d.name], d.failure_reason)
     end
   end
   table.sort(lines)

@@ -173,7 +173,7 @@ dialect.each(function(database)
       assert.same({ completed = 9, cancelled = 11 }, outcomes)
       local saga = order { more = 'cancels = "Drop", on_cancel_refused = function(_, e) error(e.payload.why) end,' }
       for _, only in ipairs { 'Drop arrives during step "shipment"', "Drop arrives after the end" } do
-        assert.matches(only .. ": .*too dear", problem(saga, { only = only, replies = { Drop = { why = "too dear" } } }))
+        assert.matches(only .. ": .*dear", problem(saga, { only = only, replies = { Drop = { why = "dear" } } }))
       end
     end)
 

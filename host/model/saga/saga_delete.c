@@ -226,7 +226,7 @@ static enum status delete_one(const struct operate_env *env,
     enum status status = find(env, subject, force, arena, &found, deletion,
                               diag);
 
-    if (status == STATUS_OK)
+    if (status == STATUS_OK && deletion->counts_deadlines)
         status = operate_deadlines_count(env, &filter, &deletion->deadlines,
                                          diag);
     if (status != STATUS_OK || env->selection.dry_run)
@@ -260,7 +260,6 @@ enum status saga_delete(const struct operate_env *env,
 {
     enum status status = db_begin(env->db, diag);
 
-    *deletion = (struct saga_deletion){.completed = false};
     if (status != STATUS_OK)
         return status;
     status = delete_one(env, names, subject, force, arena, deletion, diag);

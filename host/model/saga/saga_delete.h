@@ -30,6 +30,7 @@ enum status saga_delete_rows(struct db *db, const struct catalog *catalog,
 
 /** The result of deleting one saga. */
 struct saga_deletion {
+    bool counts_deadlines; /* set by the caller; it may scan the table */
     struct uuid instance;
     bool completed;
     int64_t deadlines, steps;

@@ -7,12 +7,15 @@ local dialect = require "spec.support.dialect"
 local TIMES = { since = "1d", ["until"] = "1d", text = "k1", limit = "2", cursor = "x" }
 
 -- `table` holds the rows, `parts` their dependent rows, and `id` is their key. `status` is the default of the actions.
--- `with` is part of every command, and `skip` selects the rows of another case.
+-- `with` is part of every command, and `skip` selects the rows of another case. `key` is the id in the JSON.
 local SUBJECTS = {
   { "dead-letters", member = "messages", table = "CONSUMER_UNDELIVERED_MESSAGES",
     samples = { consumer = "first", type = "A", key = "k1", error = "k2", older_than = "1d", newer_than = "1d" } },
   { "deadlines", member = "deadlines", table = "SAGA_DEADLINES",
     samples = { type = "one-saga", saga = "k1", name = "A", due_before = "now" } },
+  -- These sagas have no steps. saga_actions_spec.lua tests `retry` and `cancel`, which select rows in the same way.
+  { "sagas", member = "sagas", table = "SAGA_INSTANCES", parts = "SAGA_DEADLINES", only = "delete", force = true,
+    key = "instance", samples = { type = "one-saga", association = "a=b" } },
   { "outbox", member = "messages", table = "OUTBOX", status = "parked", skip = "--status=scheduled",
     samples = { publisher = "one", type = "A", key = "k1", from = "none", row = "k1" } },
   { "outbox", member = "messages", table = "MOONTIDE_OUTBOX_DELAYS", with = "--status=scheduled", only = "delete",
@@ -35,9 +38,9 @@ local function sorted_keys(set)
   return keys
 end
 
-local function ids_of(rows)
+local function ids_of(rows, key)
   local ids = {}
-  for _, row in ipairs(rows) do ids[#ids + 1] = row.id end
+  for _, row in ipairs(rows) do ids[#ids + 1] = row[key or "id"] end
   table.sort(ids)
   return ids
 end
@@ -118,16 +121,18 @@ dialect.each(function(database)
       words[#words + 1] = "--status=" .. subject.status
     end
     local ids = {}
-    for _, row in ipairs(app:json(unpack(words))[subject.member]) do ids[row.id] = true end
+    for _, row in ipairs(app:json(unpack(words))[subject.member]) do ids[row[subject.key or "id"]] = true end
     return ids
   end
 
   describe("an action", function()
     lazy_setup(function()
       app = backlog.new(database)
+      local saved = {}
       for _, subject in ipairs(SUBJECTS) do
         for _, name in ipairs { subject.table, subject.parts } do
-          app.db:execute(("CREATE TABLE saved_%s AS SELECT * FROM %s;"):format(name, name))
+          if not saved[name] then app.db:execute(("CREATE TABLE saved_%s AS SELECT * FROM %s;"):format(name, name)) end
+          saved[name] = true
         end
       end
     end)
@@ -141,10 +146,11 @@ dialect.each(function(database)
           local before, sizes = snapshot(subject), {}
           local function try(option)
             local words = { subject[1], action, subject.with }
+            words[#words + 1] = subject.force and "--force" or nil
             words[#words + 1] = not (option or ""):find "^%-%-row" and "--all" or nil
             words[#words + 1] = option
             local dry, planned = app:moontide("--json", words[1], "--dry-run", unpack(words, 2)), {}
-            if dry.code == 0 then planned = ids_of(application.json.decode(dry.out).rows) end
+            if dry.code == 0 then planned = ids_of(application.json.decode(dry.out).rows, subject.key) end
             if #planned > 0 then assert.same(before, snapshot(subject), option) end
             assert.equal(dry.code, app:moontide(unpack(words)).code, option)
             assert.is_true(dry.code == 0 or dry.code == 64, dry.err)

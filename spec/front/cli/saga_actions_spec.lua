@@ -7,7 +7,7 @@ local testing = require "moontide.testing"
 
 local ORDER = [[
 return { moontide.saga "order" { id = function(e) return e.key end, starts = { "Placed" },
-    on = { Paid = function(saga, event) saga.state.receipt = event.payload.receipt end },
+    on = { Paid = function(saga, event) saga.state.receipt = (event.payload.receipt or ""):upper() end },
     steps = {
       { name = "pay", to = "out", command = "Pay", timeout = "1h", succeeds = "Paid",
         compensate = { command = "Refund", succeeds = "Refunded" } },
@@ -142,6 +142,12 @@ dialect.each(function(database)
       rig:append("B", "Paid")
       rig:run()
       assert.is_nil(show("B").steps[1].operator)
+    end)
+
+    it("shows why a repair failed, and does not record it as done", function()
+      rig.app:ok("sagas", "confirm", "order", "B", "pay", '--payload={"receipt":1}')
+      assert.is_nil(show("B").steps[1].operator)
+      assert.matches("requested a repair, which failed: .*spec.lua", rig.app:ok("sagas", "show", "order", "B"))
     end)
 
     it("offers the actions to saga tests", function()

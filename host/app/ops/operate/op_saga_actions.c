@@ -191,6 +191,7 @@ static enum status run_delete(struct op_call *call, struct diag *diag)
     enum status status;
 
     deleted->subject = subject_of(call);
+    deleted->counts.counts_deadlines = true;
     status = delete_saga(call, &deleted->subject, &call->arena,
                          &deleted->counts, diag);
     call->missing = status == STATUS_FAILED;
@@ -241,7 +242,7 @@ static enum status delete_each(struct op_call *call,
                                struct arena *arena, bool *changed,
                                struct diag *diag)
 {
-    struct saga_deletion deletion;
+    struct saga_deletion deletion = {.counts_deadlines = false};
 
     *changed = true;
     return delete_saga(call, subject, arena, &deletion, diag);
