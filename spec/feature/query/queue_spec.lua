@@ -3,7 +3,6 @@
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"
-local process = require "spec.support.process"
 local proxy = require "spec.support.proxy"
 local socket = require "socket"
 
@@ -70,12 +69,9 @@ dialect.each(function(database)
     assert.matches("admin.max_requests", next_answer().json.detail)
     assert.same({ 200, 200 }, { command(), api:get("/readyz").code })
     for _, client in ipairs(clients) do client.tcp:shutdown "send" end
-    process.wait_until(function()
-      for _, client in ipairs(clients) do
-        if #socket.select({ client.tcp }, nil, 0) == 0 then return false end
-      end
-      return true
-    end, 45, "the queries to end before their time limit")
+    for _, client in ipairs(clients) do
+      assert.equal(1, #socket.select({ client.tcp }, nil, 40), "a query runs on towards its time limit")
+    end
     leave()
     for _ = 1, 5 do assert.equal(200, api:get("/v1/queries/page").code) end
     api:stop()
