@@ -27,10 +27,12 @@ enum meter_item db_meter_begin(struct db *db)
     return meter_enter(db->meter, METER_DATABASE);
 }
 
-static void count_timeout(struct meter *meter)
+/* A streamed query waits when it is sent, but fails when its first row is read.
+ * That read's duration says nothing about the wait. */
+static void count_timeout(struct meter *meter, bool reading)
 {
     meter->phase = METER_LOCKS; /* for the whole call */
-    if (clock_monotonic() - meter->since < NOTABLE_WAIT_US)
+    if (!reading && clock_monotonic() - meter->since < NOTABLE_WAIT_US)
         return;
     meter->timed_out = meter->account;
     meter->lock_timeouts++;
@@ -50,7 +52,7 @@ void db_meter_end(struct db *db, enum meter_item previous, enum status status,
     if (status == STATUS_CONFLICT) {
         meter->account->items[METER_CONFLICTS]++;
         if (db_is_lock_timeout(diag))
-            count_timeout(meter);
+            count_timeout(meter, db->reading);
     }
     meter_enter(meter, previous);
 }
