@@ -20,4 +20,23 @@ cases["production: Checklist for production"] = function(case, code)
     ["admin.tokens.prometheus.token"] = "***", ["admin.tokens.prometheus.scopes"] = { "metrics" } }, found)
 end
 
+-- troubleshooting_spec.lua also runs these two examples, in their incidents.
+local FIRST_ID, SECOND_ID = "0192f0c1-7b5a-7c3e-8a41-5d2f6e9b1c07", "0192f0c1-9d02-7f11-b6c8-20e4a7d3c955"
+local LAST_PAYLOAD = [[local function keep(_, event) return event.payload end
+return moontide.projection "last" {
+  on = { ["order.Placed"] = keep, ["parcel.Scanned"] = keep, ["payment.Authorized"] = keep } }]]
+
+cases["troubleshooting: A stored event is wrong"] = function(case, code)
+  local host = case:open { code, LAST_PAYLOAD }
+  case:give("shop.order", "O-17", "order.Placed", { total = "4,50" }, { id = FIRST_ID })
+  case:give("shop.order", "O-17", "parcel.Scanned", { depot = 1 }, { id = SECOND_ID })
+  assert.same({ total = 450 }, (host:read("last", "O-17")))
+end
+
+cases["troubleshooting: A reply lacks the saga's id"] = function(case, code)
+  local host = case:open { code, LAST_PAYLOAD }
+  case:give("payment", "P-1", "payment.Authorized", { amount = 450 }, { id = FIRST_ID })
+  assert.same({ amount = 450, order_id = "O-17" }, (host:read("last", "P-1")))
+end
+
 return cases
