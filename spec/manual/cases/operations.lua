@@ -20,12 +20,20 @@ cases["production: Checklist for production"] = function(case, code)
     ["admin.tokens.prometheus.token"] = "***", ["admin.tokens.prometheus.scopes"] = { "metrics" } }, found)
 end
 
--- troubleshooting_spec.lua also runs these two examples, in their incidents.
 local FIRST_ID, SECOND_ID = "0192f0c1-7b5a-7c3e-8a41-5d2f6e9b1c07", "0192f0c1-9d02-7f11-b6c8-20e4a7d3c955"
 local LAST_PAYLOAD = [[local function keep(_, event) return event.payload end
 return moontide.projection "last" {
   on = { ["order.Placed"] = keep, ["parcel.Scanned"] = keep, ["payment.Authorized"] = keep } }]]
 
+cases["event-types: Correcting one event"] = function(case, code)
+  local host = case:open { code, LAST_PAYLOAD }
+  case:give("shop.order", "O-17", "order.Placed",
+    { amount = "19,90", address = { zip = "1", city = "Berlin" }, note = "x" }, { id = FIRST_ID })
+  case:give("shop.order", "O-17", "order.Placed", { amount = 1 }, { id = SECOND_ID })
+  assert.same({ amount = 19.9, address = { zip = "10115", city = "Berlin" } }, (host:read("last", "O-17")))
+end
+
+-- troubleshooting_spec.lua also runs these two examples, in their incidents.
 cases["troubleshooting: A stored event is wrong"] = function(case, code)
   local host = case:open { code, LAST_PAYLOAD }
   case:give("shop.order", "O-17", "order.Placed", { total = "4,50" }, { id = FIRST_ID })
