@@ -22,7 +22,52 @@ return {
   query("shared", "items"), query("listed", "items", { "sharer" }),
 }]]
 
+local TROUBLED = [[
+local moontide = require "moontide"
+local t = moontide.types
+local function handle(event) assert(not event.payload.bad) end
+local all = { moontide.projection "items" { on = { Set = function() end, Other = function() end } },
+  moontide.event_type "Due" { store = "typed", fields = { n = t.integer() } } }
+for name, options in pairs {
+  buried = { start = "beginning", retry = { attempts = 1 }, on_error = "dead_letter" },
+  retrying = { start = "beginning", retry = { attempts = 2, delay = "1h" } },
+  halted = { start = "beginning", retry = { attempts = 1 }, on_error = "halt" },
+  paused = { start = "beginning" },
+  queued = { delivery = "deferred", on = { Due = handle } },
+} do
+  options.tables, options.on = name .. ".sql", options.on or { Set = handle }
+  all[#all + 1] = moontide.listener(name)(options)
+  all[#all + 1] = moontide.query("with_" .. name) { sql = "SELECT count(*) AS n FROM items, " .. name,
+    fields = { n = t.integer() } }
+end
+return all]]
+
 dialect.each(function(database)
+  it("a listener fails a query's wait only for the awaited message", function()
+    local app = application.new { database = database, handlers = { ["a.lua"] = TROUBLED } }
+    finally(function() app:close() end)
+    local names = { "buried", "retrying", "halted", "paused", "queued" }
+    for _, name in ipairs(names) do
+      app:write(name .. ".sql", ("CREATE TABLE IF NOT EXISTS %s (n INTEGER PRIMARY KEY);"):format(name))
+    end
+    local function ask(name, position, timeout)
+      return app:moontide("query", "with_" .. name, "--wait", position, "--timeout", timeout or "1ms")
+    end
+    app:ok("run", "--until-idle")
+    app:ok("pause", "paused")
+    app:append { { type = "Set", aggregate_id = "a", payload = '{"bad":true}' }, { type = "Set", aggregate_id = "b" },
+      { type = "Other" } }
+    app:moontide("run", "--until-idle")
+    assert.matches("position 1 is a dead letter", ask("buried", "1").err)
+    assert.matches("has not applied position 1", ask("retrying", "1").err)
+    assert.matches("is halted", ask("halted", "1").err)
+    for _, name in ipairs { "buried", "retrying" } do assert.equal("n\n0\n", ask(name, "2").out, name) end
+    for _, name in ipairs(names) do assert.equal("n\n0\n", ask(name, "3", "1h").out, name) end
+    app:ok("resume", "paused")
+    assert.matches("has not applied position 2", ask("paused", "2").err)
+    assert.equal("n\n0\n", ask("paused", "3").out)
+  end)
+
   it("a query waits for a listener of the topic, unless a projection also declares the table", function()
     local app = application.new { database = database, handlers = { ["a.lua"] = SCRIPT } }
     finally(function() app:close() end)

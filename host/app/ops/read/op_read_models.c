@@ -274,6 +274,10 @@ enum status op_read_await(const struct op_call *call, struct read_chain *wait,
     if (status != STATUS_OK || *ready ||
         waited_us < op_integer(call, "timeout"))
         return status;
+    for (; progress != NULL; progress = progress->next)
+        *ready |= progress->only_backlog;
+    if (*ready)
+        return STATUS_OK;
     return diag_set(diag, STATUS_BUSY,
                     "%s '%s' has not applied position %" PRId64
                     " yet; see `moontide status %s`",

@@ -48,6 +48,8 @@ static enum status take_partition(void *arg, struct db_rows *row,
                                                  .clear = db_get_int64(row, 1);
     progress->halted = !db_is_null(row, 2) &&
                        text_equal(db_get_text(row, 2), TEXT_LITERAL("HALTED"));
+    progress->paused = !db_is_null(row, 2) &&
+                       text_equal(db_get_text(row, 2), TEXT_LITERAL("PAUSED"));
     progress->undelivered = db_get_bool(row, 4);
     if (p == 0 && !db_is_null(row, 5))
         compare_declaration(progress, db_get_text(row, 5));
@@ -204,6 +206,26 @@ static enum status check_former(const struct read_progress *progress,
     return status;
 }
 
+/* A listener often depends on another service, whose outage must not fail the
+ * reads after unrelated writes. A running one is still awaited, because it may
+ * handle an earlier event of the same command. */
+static enum status check_backlog(struct read_progress *progress,
+                                 int64_t position, bool *applied,
+                                 struct diag *diag)
+{
+    struct application *app = progress->app;
+    const struct declaration *d = progress->declaration;
+    const struct event_filter filter = declaration_filter(d);
+    int64_t count = 0;
+    enum status status = event_page_count(topics_find(&app->topics, d->source),
+                                          app->db, &filter, position - 1,
+                                          position, 1, &count, diag);
+
+    progress->only_backlog = count == 0 && position <= progress->mark;
+    *applied = progress->only_backlog && (progress->halted || progress->paused);
+    return status;
+}
+
 static enum status take_undelivered(void *arg, struct db_rows *row,
                                     struct diag *diag)
 {
@@ -226,6 +248,7 @@ enum status read_progress_check(struct read_progress *progress, const char *key,
 {
     const struct declaration *d = progress->declaration;
     struct application *app = progress->app;
+    const bool is_listener = !declaration_is_projection(d);
     int first = 0, last = app->settings->partitions - 1;
     enum status status = STATUS_OK;
 
@@ -238,19 +261,23 @@ enum status read_progress_check(struct read_progress *progress, const char *key,
         status = probe(progress, p, position, diag);
         *applied = position <= progress->partitions[p].clear;
     }
+    if (status == STATUS_OK && !*applied && is_listener)
+        status = check_backlog(progress, position, applied, diag);
     if (status == STATUS_OK && *applied && progress->other_sources[0] != '\0')
         status = check_former(progress, position, applied, diag);
     if (status == STATUS_OK && progress->undelivered) {
-        const struct db_value params[] = {db_string(progress->consumer_id),
-                                          db_string(d->source),
-                                          db_integer(position),
-                                          db_string(key),
-                                          db_integer(first),
-                                          db_boolean(past_dead_letters)};
+        const struct db_value params[] = {
+            db_string(progress->consumer_id),
+            db_string(d->source),
+            db_integer(position),
+            db_string(key),
+            db_integer(first),
+            db_boolean(past_dead_letters),
+            db_integer(is_listener ? position : 0)};
 
         status = db_rows_each(app->db,
                               catalog_sql(app->catalog, SQL_READ_UNDELIVERED),
-                              params, 6, take_undelivered, applied, diag);
+                              params, 7, take_undelivered, applied, diag);
     }
     if (status == STATUS_OK && !*applied && progress->halted) {
         diag_set(diag, STATUS_REFUSED,

@@ -24,7 +24,9 @@ struct read_progress {
     const struct declaration *declaration;
     struct read_partition *partitions;
     char consumer_id[UUID_TEXT_LEN + 1];
-    bool halted, undelivered;
+    bool halted, paused, undelivered;
+    /* A listener lags, but does not handle the awaited message. */
+    bool only_backlog;
     bool may_raise; /* app/key_progress.h applies, and has not run yet */
     /* The sources part of the stored fingerprint if the read models come from
      * other types or another key, as during a side-by-side rebuild; otherwise
@@ -44,7 +46,8 @@ enum status read_progress_load(struct read_progress *progress,
 
 /** `key` is NULL for all keys. REFUSED if a halt or a dead letter prevents the
  * position from being applied. With `past_dead_letters`, a dead letter causes
- * REFUSED only if it is at the position itself. */
+ * REFUSED only if it is at the position itself. A listener's earlier failures
+ * never count. */
 enum status read_progress_check(struct read_progress *progress, const char *key,
                                 int64_t position, bool past_dead_letters,
                                 bool *applied, struct diag *diag) MUST_CHECK;
