@@ -5,7 +5,6 @@
 #include "driver/db/exact.h"
 #include "feature/query/query_decimal.h"
 #include "feature/query/query_params.h"
-#include "feature/query/query_probe.h"
 #include "feature/query/query_row.h"
 #include "model/field_value.h"
 
@@ -130,18 +129,6 @@ static enum status read_rows(const struct query_declaration *query,
     return result->truncated ? db_rows_stop(rows, diag) : status;
 }
 
-static enum status adapt(struct db *db, const struct query_declaration *query,
-                         struct arena *arena, struct db_sql *sql,
-                         struct diag *diag)
-{
-    enum status status = query_decimal_tables(db, query, arena, sql, diag);
-
-    if (status == STATUS_OK)
-        status = query_probe_units(db, query, sql->text, diag);
-    query_decimal_arithmetic(db, query, arena, sql);
-    return status;
-}
-
 static enum status run_once(struct db *db,
                             const struct query_declaration *query,
                             struct query_params params, int64_t time_limit_us,
@@ -153,7 +140,7 @@ static enum status run_once(struct db *db,
     enum status status = db_begin_read(db, diag);
 
     if (status == STATUS_OK && query->lacks_decimals)
-        status = adapt(db, query, &arena, &params.sql, diag);
+        status = query_decimal_adapt(db, query, &arena, &params.sql, diag);
     params.sql.large = result != NULL;
     db_deadline(db, clock_monotonic() + time_limit_us);
     if (status == STATUS_OK)

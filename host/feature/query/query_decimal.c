@@ -3,6 +3,8 @@
 #include "driver/db/exact.h"
 #include "driver/db/shape.h"
 #include "feature/query/query_exact.h"
+#include "feature/query/query_probe.h"
+#include "feature/query/query_types.h"
 #include "script/value/sql_names.h"
 
 #include <stdlib.h>
@@ -11,6 +13,7 @@
 struct adapter {
     struct db *db;
     const struct query_declaration *query;
+    struct query_types types;
     struct query_text text;
     struct buffer tables;
     bool divides;
@@ -83,7 +86,8 @@ static bool is_divided(const struct adapter *a,
            (column->kind == DB_KIND_DECIMAL ||
             (column->kind == DB_KIND_OTHER && comma != NULL &&
              strtol(comma + 1, NULL, 10) > 0)) &&
-           sql_names_has(a->query->sql.text, db_dialect(a->db), column->name);
+           sql_names_has(a->query->sql.text, db_dialect(a->db), column->name) &&
+           query_types_divides(&a->types, &a->text, column->name);
 }
 
 /* Returns whether the column is converted. The cast makes a comparison with a
@@ -118,19 +122,15 @@ static void drop_schema(struct query_text *text, const char *table)
             query_text_drop(text, i - 2, i);
 }
 
-static enum status add_table(struct adapter *a, const char *table,
-                             struct diag *diag)
+static void add_table(struct adapter *a, const char *table,
+                      const struct db_shape *shape)
 {
     struct buffer columns = BUFFER_EMPTY;
-    struct db_shape shape;
-    bool exists, converts = false;
-    enum status status = db_describe_table(a->db, table, a->text.arena, &shape,
-                                           &exists, diag);
+    bool converts = false;
 
-    for (size_t i = 0; status == STATUS_OK && exists && i < shape.ncolumns;
-         i++) {
+    for (size_t i = 0; i < shape->ncolumns; i++) {
         buffer_append_string(&columns, i > 0 ? ", " : "");
-        converts |= print_column(a, table, &shape.columns[i], &columns);
+        converts |= print_column(a, table, &shape->columns[i], &columns);
     }
     if (converts) {
         buffer_printf(
@@ -141,7 +141,6 @@ static enum status add_table(struct adapter *a, const char *table,
         drop_schema(&a->text, table);
     }
     buffer_free(&columns);
-    return status;
 }
 
 static void insert_tables(struct adapter *a)
@@ -158,42 +157,47 @@ static void insert_tables(struct adapter *a)
     query_text_insert(&a->text, at, a->tables.data);
 }
 
-enum status query_decimal_tables(struct db *db,
-                                 const struct query_declaration *query,
-                                 struct arena *arena, struct db_sql *sql,
-                                 struct diag *diag)
+static void convert_tables(struct adapter *a, struct arena *arena,
+                           struct db_sql *sql)
 {
-    struct adapter a = {.db = db, .query = query};
-    enum status status = STATUS_OK;
+    const struct query_declaration *query = a->query;
 
-    if (!query->is_shared || !has_decimals(query))
-        return STATUS_OK;
-    a.text = query_text_read(db, sql->text, arena);
+    a->text = query_text_read(a->db, sql->text, arena);
     /* INDEXED BY and these names of the row id need the table itself. */
-    a.divides = has_token(&a.text, "/") &&
-                !has_token(&a.text, "indexed oid _rowid_");
-    for (size_t i = 0; status == STATUS_OK && i < query->ntables; i++)
-        if (a.divides || (query->tables[i].is_keyed && query->stored_scale > 0))
-            status = add_table(&a, query->tables[i].name, diag);
-    if (a.tables.len > 0) {
-        insert_tables(&a);
-        *sql = query_text_write(&a.text);
+    a->divides = has_token(&a->text, "/") &&
+                 !has_token(&a->text, "indexed oid _rowid_");
+    for (size_t i = 0; i < query->ntables; i++)
+        if (a->divides ||
+            (query->tables[i].is_keyed && query->stored_scale > 0))
+            add_table(a, query->tables[i].name, &a->types.shapes[i]);
+    if (a->tables.len > 0) {
+        insert_tables(a);
+        *sql = query_text_write(&a->text);
     }
-    buffer_free(&a.tables);
-    return status;
+    buffer_free(&a->tables);
 }
 
-void query_decimal_arithmetic(const struct db *db,
-                              const struct query_declaration *query,
-                              struct arena *arena, struct db_sql *sql)
+enum status query_decimal_adapt(struct db *db,
+                                const struct query_declaration *query,
+                                struct arena *arena, struct db_sql *sql,
+                                struct diag *diag)
 {
-    struct query_text text;
+    struct adapter a = {.db = db, .query = query, .types.query = query};
+    enum status status;
 
     if (!has_decimals(query))
-        return;
-    text = query_text_read(db, sql->text, arena);
-    query_exact_sums(&text);
+        return STATUS_OK;
+    status = query_types_load(&a.types, db, arena, diag);
+    if (status != STATUS_OK)
+        return status;
     if (query->is_shared)
-        query_exact_arithmetic(&text);
-    *sql = query_text_write(&text);
+        convert_tables(&a, arena, sql);
+    status = query_probe_units(db, query, sql->text, diag);
+    a.text = query_text_read(db, sql->text, arena);
+    query_types_mark(&a.types, &a.text);
+    query_exact_sums(&a.text);
+    if (query->is_shared)
+        query_exact_arithmetic(&a.text);
+    *sql = query_text_write(&a.text);
+    return status;
 }

@@ -16,16 +16,11 @@ bool query_decimal_any(const struct declaration_field *fields, size_t count);
 int query_decimal_scale(const struct query_declaration *query,
                         const char *table, const char *column);
 
-/** Adds the common table expressions to *sql, in `arena`. Returns the statuses
- * of db_query. */
-enum status query_decimal_tables(struct db *db,
-                                 const struct query_declaration *query,
-                                 struct arena *arena, struct db_sql *sql,
-                                 struct diag *diag) MUST_CHECK;
-
-/** Makes the arithmetic of *sql exact, if the query has decimals. */
-void query_decimal_arithmetic(const struct db *db,
-                              const struct query_declaration *query,
-                              struct arena *arena, struct db_sql *sql);
+/** Rewrites *sql in `arena`, if the query has decimals. Returns the statuses
+ * of db_query and query_probe_units. */
+enum status query_decimal_adapt(struct db *db,
+                                const struct query_declaration *query,
+                                struct arena *arena, struct db_sql *sql,
+                                struct diag *diag) MUST_CHECK;
 
 #endif

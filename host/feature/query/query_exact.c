@@ -1,17 +1,20 @@
 #include "feature/query/query_exact.h"
 
 #include "driver/db/exact.h"
+#include "feature/query/query_types.h"
 
 #include <stdio.h>
 
 #define PRODUCT "* / %"
 
-/* A common table expression with a list of columns starts like a call. */
+/* False for a call with doubles. A common table expression with a list of
+ * columns starts like a call. */
 static bool calls(const struct query_text *text, size_t at, const char *name)
 {
     const size_t end = text->tokens[at + 1].end;
 
-    return query_text_is(text, at, name) && query_text_is(text, at + 1, "(") &&
+    return !text->tokens[at].is_double && query_text_is(text, at, name) &&
+           query_text_is(text, at + 1, "(") &&
            !(query_text_is(text, end, "as") &&
              query_text_is(text, end + 1, "( not materialized"));
 }
@@ -33,6 +36,8 @@ static void replace_operators(struct query_text *text, size_t from, size_t to,
     size_t count = 0;
     char argument[8];
 
+    if (query_types_has_double(text, from, to))
+        return;
     for (size_t at = query_text_chain(text, from, tighter); at < to;
          at = query_text_chain(text, at + 1, tighter)) {
         if (count % EXACT_CALC_OPERATORS == 0) {

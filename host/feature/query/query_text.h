@@ -11,6 +11,7 @@ struct query_token {
     size_t end;       /* the next index, after the whole group for ( and CASE */
     const char *before, *instead; /* edits, or NULL */
     size_t closes;                /* parentheses to write after the token */
+    bool is_double;               /* see query_types_mark */
 };
 
 struct query_text {

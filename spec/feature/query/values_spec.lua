@@ -11,16 +11,19 @@ return {
   moontide.projection "orders" { fields = { net = money, tax = money, n = t.integer(), ref = t.uuid() },
     on = { Placed = keep } },
   moontide.projection "fortunes" { fields = { worth = money, yen = t.decimal(18, 0) }, on = { Made = keep } },
+  moontide.projection "parcels" { fields = { kg = t.double(), far = t.double(), fee = money }, on = { Sent = keep } },
   %s }]]
 local REF = "0195f3a0-7c1e-7000-8000-00000000000a"
 local EVENTS = {
   { "a", "Placed", { net = "0.70", tax = "0.10", n = 3, ref = REF } },
   { "b", "Placed", { net = "4.50", tax = "1.15", n = 1, ref = REF } },
   { "c", "Placed", { net = "61.70", tax = "0.00", n = 2, ref = REF } },
+  { "p", "Sent", { kg = 0.1, far = 123456789.5, fee = "0.70" } },
+  { "q", "Sent", { kg = 0.2, far = 0, fee = "0.10" } },
   { "15", "Made", { worth = "9999999999999.99", yen = "5" } },
   { "18", "Made", { worth = "1000000000000000.01", yen = "100000000000000002" } },
 }
-local ARGS = { least = "money", n = "t.integer { optional = true }", word = "t.text()" }
+local ARGS = { least = "money", n = "t.integer { optional = true }", word = "t.text()", rate = "t.double()" }
 
 -- A case has a statement with the column v, and its values or the text of its error. `type` is money by default.
 local function check(database, cases)
@@ -57,7 +60,7 @@ local function check(database, cases)
   end)
 end
 
-local INTEGER, TEXT = "t.integer()", "t.text()"
+local INTEGER, TEXT, DOUBLE, WHOLE = "t.integer()", "t.text()", "t.double()", "t.decimal(18, 0)"
 local TIMES_19683 = ("orders o%d, "):rep(9):format(1, 2, 3, 4, 5, 6, 7, 8, 9)
 
 dialect.each(function(database)
@@ -74,6 +77,16 @@ dialect.each(function(database)
     { "SELECT net" .. (" - tax"):rep(70) .. " AS v FROM orders WHERE n = 3", { "-6.30" } },
     { "SELECT " .. list .. "(net) AS v FROM orders WHERE n = 1", { { "4.50" } }, type = "t.list(money)" },
     { "SELECT " .. list .. "(net) AS v FROM orders WHERE n = 0", { {} }, type = "t.list(money)" },
+    { "SELECT p.kg + 0.2 AS v FROM parcels p WHERE fee + 0.10 = 0.80", { 0.1 + 0.2 }, type = DOUBLE },
+    { "SELECT far * far AS v FROM parcels WHERE fee = 0.70", { 123456789.5 ^ 2 }, type = DOUBLE },
+    { "SELECT sum(CASE WHEN fee > 0 THEN -abs(kg) END) AS v FROM parcels", { -0.1 - 0.2 }, type = DOUBLE },
+    { "SELECT sum(w) AS v FROM (SELECT kg AS w FROM parcels WHERE fee > 0) p", { 0.1 + 0.2 }, type = DOUBLE },
+    { "SELECT n * :rate AS v FROM orders WHERE net = 0.70", { 3 * 0.1 }, type = DOUBLE, args = { rate = 0.1 } },
+    { "SELECT fee AS v FROM parcels WHERE kg * 3 > 0.3 ORDER BY kg", { "0.70", "0.10" } },
+    { "SELECT sum(CASE WHEN kg > 0 THEN fee END) AS v FROM parcels", { 0.8 }, type = DOUBLE },
+    { "SELECT yen AS v FROM fortunes, orders WHERE n / 1 = 1 AND yen > 5", { "100000000000000002" }, type = WHOLE },
+    { "SELECT n / 2 AS v FROM (SELECT yen AS n FROM fortunes, orders WHERE fortunes.read_model_id = '15' LIMIT 1) f",
+      { "2.50" } },
     { "SELECT state AS v FROM orders", "'lost' is null", type = "t.record { lost = t.list(money) }" },
     { "SELECT n AS v FROM orders ORDER BY n LIMIT :n", { 1, 2, 3 }, type = INTEGER },
     { "SELECT n AS v FROM orders ORDER BY n LIMIT :n OFFSET 1", { 2, 3 }, type = INTEGER, args = { n = -1 } },
@@ -109,6 +122,9 @@ dialect.only("sqlite", function(database)
   local LONG, UNDIVIDED = "more than 15 digits", "gets orders.net undivided"
   check(database, {
     { "SELECT round(yen / 2) AS v FROM fortunes WHERE read_model_id = '15'", { "3" }, type = "t.decimal(18, 0)" },
+    { "SELECT yen / 2 AS v FROM fortunes ORDER BY 1", { "2", "50000000000000001" }, type = WHOLE },
+    { "SELECT yen / 2 * 2 AS v FROM fortunes WHERE read_model_id = '15'", { "5" }, type = WHOLE },
+    { "SELECT sum(kg * 3) AS v FROM " .. TIMES_19683 .. "parcels", { "17714.70" } },
     { "SELECT sum(yen) + 1 AS v FROM fortunes", { "100000000000000008" }, type = "t.decimal(18, 0)" },
     { "WITH x AS MATERIALIZED (SELECT CAST(1 AS DECIMAL(9, 2)) AS a) SELECT a / 2 AS v FROM x", { "0.50" } },
     { "SELECT worth AS v FROM fortunes", LONG },
