@@ -202,7 +202,9 @@ struct status_saga {
     const char *type;
     const char *state; /* OVERDUE, STUCK */
     int64_t count;
-    const char *example; /* id of one of the sagas */
+    const char *example;          /* id of one of the sagas */
+    const char *step, *rejection; /* of the example, or NULL if not rejected */
+    bool all_silent; /* none of these steps can have been rejected */
 };
 
 /** A problem in machine-readable form. */

@@ -3,6 +3,7 @@
 #include "app/status/status_problem.h"
 #include "app/status/status_word.h"
 #include "engine/rows/deadline.h"
+#include "model/saga/saga_flow.h"
 #include "sql_statements.h"
 
 #include <inttypes.h>
@@ -177,6 +178,16 @@ static void overdue_problem(const struct status_report *report,
                   d->type);
 }
 
+/* A plain confirmation would skip the step instead of doing what was asked. */
+static const char *remedy_of(const struct status_deadline_failure *last)
+{
+    if (last->saga != NULL && strcmp(last->name, SAGA_FLOW_CANCEL) == 0)
+        return "`cancel` repeats the request";
+    if (last->saga != NULL && strcmp(last->name, SAGA_FLOW_REPAIR) == 0)
+        return "`retry --fresh` or `confirm --payload` replaces the request";
+    return "`confirm` marks it as done";
+}
+
 static void dead_problem(const struct status_deadlines *d,
                          struct buffer *sentence)
 {
@@ -203,8 +214,8 @@ static void dead_problem(const struct status_deadlines *d,
                          d->dead_host > 1 ? "are internal" : "is internal");
     buffer_printf(sentence,
                   " and cannot be deleted: `moontide sagas show %s ID` shows "
-                  "the pending step, and `confirm` marks it as done",
-                  d->type);
+                  "the pending step, and %s",
+                  d->type, remedy_of(&d->last_dead));
 }
 
 /* Failed deadlines are retried automatically as long as the saga runs. */

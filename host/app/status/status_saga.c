@@ -5,7 +5,7 @@
 #include "app/deploy/plan/undeclared.h"
 #include "app/status/status_word.h"
 #include "model/saga/saga_restart.h"
-#include "model/saga/saga_steps.h"
+#include "model/saga/saga_step_store.h"
 #include "sql_statements.h"
 
 #include <inttypes.h>
@@ -120,6 +120,59 @@ static enum status note_ignored(struct application *app,
     return status;
 }
 
+static bool is_stuck(const struct status_saga *saga)
+{
+    return strcmp(saga->state, saga_step_state_word(SAGA_STEP_STUCK)) == 0;
+}
+
+static bool retries_rejection(const struct saga_step_rule *rule, bool back)
+{
+    if (back)
+        return rule->back.aggregate.data != NULL;
+    return rule->retriable &&
+           (rule->forward.aggregate.data != NULL || rule->nfails > 0);
+}
+
+/* A rejected step has the same state as one without a reply. */
+static enum status find_rejection(struct application *app,
+                                  const struct status_request *request,
+                                  struct status_saga *saga, struct arena *arena,
+                                  struct diag *diag)
+{
+    const struct declaration *d = NULL;
+    const bool back = is_stuck(saga);
+    struct saga_steps steps = {.arena = arena};
+    const struct saga_step_row *row;
+    bool rejected = !back;
+    enum status status = saga_step_store_read(
+        app->db, app->catalog, text_of(saga->type), text_of(saga->example),
+        &steps, diag);
+
+    /* An unreadable row must not fail the whole report. */
+    if (status != STATUS_OK)
+        return status == STATUS_REFUSED ? STATUS_OK : status;
+    row = saga_steps_awaited(&steps);
+    for (size_t i = 0; i < request->ndeclarations; i++)
+        if (request->declarations[i].nsteps > 0 &&
+            strcmp(request->declarations[i].name, saga->type) == 0)
+            d = &request->declarations[i];
+    saga->all_silent = d != NULL;
+    for (size_t i = 0; d != NULL && i < d->nsteps; i++) {
+        if (!retries_rejection(&d->steps[i], back))
+            continue;
+        saga->all_silent = false;
+        /* A remote compensation's row keeps the reason of its command. */
+        rejected |= row != NULL && text_equal(row->name, d->steps[i].name);
+    }
+    if (rejected && row != NULL && row->reason.data != NULL) {
+        saga->step = arena_string(arena, row->name);
+        saga->rejection = arena_string(arena, row->reason);
+    } else if (saga->count == 1 && (d != NULL || !back)) {
+        saga->all_silent = true;
+    }
+    return STATUS_OK;
+}
+
 enum status status_saga_read(struct application *app,
                              const struct status_request *request,
                              struct status_report *report, struct diag *diag)
@@ -136,28 +189,47 @@ enum status status_saga_read(struct application *app,
             status = undeclared_sagas(app, consumer->type, consumer->name,
                                       &consumer->sagas, diag);
     }
-    if (status != STATUS_OK)
-        return status;
-    return db_rows_each(app->db,
-                        catalog_sql(app->catalog, SQL_STATUS_SAGA_STEPS), NULL,
-                        0, take_row, &reading, diag);
+    if (status == STATUS_OK)
+        status = db_rows_each(app->db,
+                              catalog_sql(app->catalog, SQL_STATUS_SAGA_STEPS),
+                              NULL, 0, take_row, &reading, diag);
+    for (size_t i = 0; status == STATUS_OK && i < report->nsagas; i++)
+        status = find_rejection(app, request, &report->sagas[i], &report->arena,
+                                diag);
+    return status;
+}
+
+static void describe(const struct status_saga *saga, struct buffer *sentence)
+{
+    const bool rejected = saga->rejection != NULL;
+
+    buffer_printf(
+        sentence,
+        "saga '%s': %" PRId64 " %s%s %s (%s), for example in saga '%s': ",
+        saga->type, saga->count, is_stuck(saga) ? "compensation" : "command",
+        saga->count == 1 ? " has" : "s have",
+        saga->all_silent && !rejected ? "no reply" : "not succeeded",
+        saga->state, saga->example);
+    if (rejected)
+        buffer_printf(sentence, "step '%s' was rejected (%s); ", saga->step,
+                      saga->rejection);
+    buffer_printf(sentence,
+                  "`moontide sagas show` has details, `retry` resends it, "
+                  "%s`confirm` marks it as done",
+                  rejected ? "`retry --fresh` builds it again, " : "");
 }
 
 void status_saga_problems(struct status_report *report)
 {
     for (size_t i = 0; i < report->nsagas; i++) {
         const struct status_saga *saga = &report->sagas[i];
-        bool stuck = strcmp(saga->state,
-                            saga_step_state_word(SAGA_STEP_STUCK)) == 0;
+        struct buffer sentence = BUFFER_EMPTY;
 
-        status_word_say(
-            report, true,
-            "saga '%s': %" PRId64
-            " %s%s no reply (%s), for example in saga '%s': `moontide sagas "
-            "show` has details, `retry` resends it, `confirm` marks it as done",
-            saga->type, saga->count, stuck ? "compensation" : "command",
-            saga->count == 1 ? " has" : "s have", saga->state, saga->example);
-        status_word_classify(report, stuck ? "sagas_stuck" : "sagas_overdue",
+        describe(saga, &sentence);
+        status_word_keep(report, true, &sentence);
+        status_word_classify(report,
+                             is_stuck(saga) ? "sagas_stuck" : "sagas_overdue",
                              saga->type, saga->count, NULL);
+        buffer_free(&sentence);
     }
 }

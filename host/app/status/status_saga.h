@@ -1,5 +1,5 @@
 /*
- * Status saga -- steps of orchestrated sagas that get no reply. Part of
+ * Status saga -- steps of orchestrated sagas that do not succeed. Part of
  * status.c.
  */
 #ifndef HOST_APP_STATUS_STATUS_SAGA_H

@@ -42,6 +42,8 @@ void status_unattended_say(struct status_report *report, const char *owner,
         report, true,
         "%s '%s' has due %s, but none was attempted in the last %d s; %s",
         owner, name, work, (int)(STATUS_UNATTENDED_US / CLOCK_SECOND),
-        report->nscripts > 0 ? "check the logs and scripts of the running hosts"
-                             : "start a host with `moontide run`");
+        report->nscripts > 0
+            ? "check the logs and scripts of the running hosts"
+            : "start a host with `moontide run`, or wait for the hosts to "
+              "reconnect after a database outage");
 }

@@ -137,7 +137,7 @@ export async function sagas({ query, status, declarations }) {
       "Overdue": steps("overdue"),
       "Dead deadlines": (name) => link(count(status.deadlines.find((d) => d.saga_type === name)?.dead_letters ?? 0),
         "deadlines", { type: name, status: "DEAD_LETTER" }),
-    }), muted("Stuck: a compensation has no reply. Overdue: a command has none.")),
+    }), muted("A compensation is stuck, and a command overdue, if it is unanswered or rejected.")),
     filters("sagas", query, {
       type: ["", ...names], state: ["", "active", "stuck", "overdue", "unanswered", "completed"],
       outcome: ["", "completed", "compensated", "cancelled"], id: "", text: "Id, state", ...PERIOD,

@@ -69,7 +69,7 @@ static void log_step(const struct saga_batch *b, const struct saga_slot *slot,
             log_write(
                 b->options.log, LOG_ERROR, &about,
                 "the %s of step '%.*s' of saga '%.*s' was sent %d times "
-                "without a reply; resending continues; see `moontide sagas "
+                "without success; resending continues; see `moontide sagas "
                 "show`, retry and confirm",
                 back ? "compensation" : "command", TEXT_ARGS(step),
                 TEXT_ARGS(saga), sends);

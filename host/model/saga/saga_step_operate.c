@@ -132,6 +132,11 @@ static enum status check_order(const struct order *o, struct diag *diag)
     }
     if (row == NULL)
         return refuse(o, "is not waiting for a reply", diag);
+    /* The host would cancel the saga instead of carrying out the order. */
+    o->receipt->unchanged = course == SAGA_STEPS_CAN_CANCEL &&
+                            saga_step_is_marked(row);
+    if (o->receipt->unchanged)
+        return refuse(o, "has a pending cancellation", diag);
     if (step.data != NULL && !text_equal(row->name, step))
         return diag_set(diag, STATUS_FAILED,
                         "saga '%.*s' of type '%.*s' is waiting for a reply to "

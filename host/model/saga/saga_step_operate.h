@@ -37,7 +37,7 @@ struct saga_step_request {
 
 struct saga_step_receipt {
     struct saga_step_row row; /* the awaited row, or else the last one */
-    bool unchanged; /* CANCEL: it was already requested, or the saga failed */
+    bool unchanged; /* a cancellation is pending, or CANCEL is needless */
 };
 
 /**

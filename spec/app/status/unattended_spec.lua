@@ -55,7 +55,7 @@ dialect.each(function(database)
       listen ""
       emit "a b"
       assert.same({ "", "jobs_overdue" }, { kinds(), kinds "31s" })
-      assert.matches("listener 'mail' has due jobs, but none was attempted.*start a host", app:ok "status")
+      assert.matches("listener 'mail' has due jobs, but none was attempted.*start a host.*reconnect", app:ok "status")
       app:ok("jobs", "pause", "mail")
       assert.equal("jobs_paused", kinds())
       app:ok("jobs", "resume", "mail")

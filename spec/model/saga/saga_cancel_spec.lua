@@ -40,11 +40,43 @@ dialect.each(function(database)
     it("follows an operator's order, which survives later orders", function()
       assert.equal(1, order:call("cancel").changed)
       assert.equal(0, order:call("cancel").changed)
+      -- Hiding the mark lets the orders in, as a concurrent command or an older program would.
+      local mark = rig:value "SELECT failure_reason AS value FROM SAGA_STEPS"
+      rig:query "UPDATE SAGA_STEPS SET failure_reason = NULL"
       order:call("retry", { fresh = true })
       order:call("confirm", { step = "pay" })
+      rig:query("UPDATE SAGA_STEPS SET failure_reason = ?", mark)
       rig:run()
       assert.equal("pay COMPENSATING", order:states())
       assert.equal("Pay Void", order:sent())
+    end)
+
+    it("refuses other orders only while the cancellation is pending", function()
+      order:call "cancel"
+      refused("has a pending cancellation", "retry")
+      refused("has a pending cancellation", "retry", { fresh = true })
+      refused("has a pending cancellation", "confirm", { step = "pay" })
+      assert.equal(1, rig.host:call("sagas.retry-many", { all = true }).skipped)
+      rig:run()
+      assert.is_true(order:call("retry").compensation)
+    end)
+
+    it("gets no advice to skip the step when an order has failed", function()
+      local function problems()
+        rig:query "UPDATE SAGA_DEADLINES SET status = 'DEAD_LETTER' WHERE name <> 'moontide:step'"
+        return (rig.app:ok "status")
+      end
+      order:call("retry", { fresh = true })
+      assert.matches("`confirm --payload` replaces the request", problems(), 1, true)
+      order:call "cancel"
+      assert.matches("`cancel` repeats the request", problems(), 1, true)
+    end)
+
+    it("does not report its reason as a rejection of the compensation", function()
+      order:give "Stop"
+      rig.host:advance "3h"
+      rig:run()
+      assert.matches("1 compensation has no reply", (rig.app:ok "status"))
     end)
 
     it("never sends the pivot after an operator's order was accepted", function()

@@ -218,10 +218,12 @@ static enum status retry_each(struct op_call *call,
                               struct arena *arena, bool *changed,
                               struct diag *diag)
 {
-    struct saga_step_receipt receipt;
+    struct saga_step_receipt receipt = {.unchanged = false};
+    enum status status = store_order(call, SAGA_STEP_RETRY, subject, arena,
+                                     &receipt, diag);
 
-    *changed = true;
-    return store_order(call, SAGA_STEP_RETRY, subject, arena, &receipt, diag);
+    *changed = !receipt.unchanged;
+    return receipt.unchanged ? STATUS_OK : status;
 }
 
 static enum status cancel_each(struct op_call *call,
