@@ -1,5 +1,6 @@
 #include "app/application.h"
 
+#include "app/rollout.h"
 #include "app/tagging.h"
 #include "driver/db/url.h"
 #include "driver/net/http_client.h"
@@ -189,6 +190,7 @@ static enum status read_installation(struct application *app, struct diag *diag)
     if (status == STATUS_OK)
         status = installation_read(&app->installation, &state, diag);
     db_rollback(app->db);
+    rollout_apply(app);
     return status;
 }
 

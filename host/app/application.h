@@ -42,6 +42,10 @@ struct application {
     struct notes *notes;        /* base/telemetry/notes.h */
     struct chain_watch *chains; /* set while a host runs */
     struct uuid_source ids;
+    struct {
+        int64_t reviewed_at;
+        bool has_older;
+    } rollout;                        /* see app/rollout.h */
     struct installation installation; /* valid if `db` is set */
     unsigned reconnects;
     struct effects_second second; /* see app/call_connection.h */

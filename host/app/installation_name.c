@@ -1,13 +1,11 @@
 #include "app/installation_name.h"
 
 #include "app/optional_tables.h"
+#include "app/rollout.h"
 #include "app/running_hosts.h"
 #include "engine/rows/registry.h"
 #include "model/delivery_id.h"
 #include "store/topic/topic_mark.h"
-
-/* The time that hosts before 0.6.0 have to stop, or to return in a rollback. */
-#define UPGRADE_US (7 * 86400 * CLOCK_SECOND)
 
 static bool is_stored(const struct application *app)
 {
@@ -91,7 +89,7 @@ static enum status begin_causes(struct application *app,
     return status == STATUS_OK
                ? installation_begin_name(
                      &app->installation, state, "", DELIVERY_ID_SCOPE,
-                     has_run ? clock_now(&app->clock) + UPGRADE_US : 0, diag)
+                     has_run ? clock_now(&app->clock) + ROLLOUT_US : 0, diag)
                : status;
 }
 

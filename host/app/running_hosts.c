@@ -7,7 +7,7 @@
 
 #define KIND "host-release"
 #define RELEASE                                                                \
-    "0.5.0" /* or later; raise it when hosts must be distinguished */
+    "0.6.0" /* or later; raise it when hosts must be distinguished */
 
 #define INTERVAL_MIN_US CLOCK_SECOND
 #define INTERVAL_MAX_US (30 * CLOCK_SECOND)
@@ -84,13 +84,14 @@ static enum status find_older(struct application *app,
             app->db, catalog_sql(app->catalog, SQL_SCRIPT_VERSION_HOSTS),
             &since, 1, take_host, &hosts, diag);
     *has = *certain = false;
-    for (size_t i = 0; status == STATUS_OK && !*has && i < hosts.count; i++) {
+    for (size_t i = 0; status == STATUS_OK && !*certain && i < hosts.count;
+         i++) {
         const char *its = NULL;
 
         status = state_table_get(state, KIND, hosts.ids[i].data, "",
                                  &hosts.arena, &its, diag);
-        *has = its == NULL || strverscmp(its, release) < 0;
-        *certain = *has && its != NULL;
+        *certain = its != NULL && strverscmp(its, release) < 0;
+        *has |= its == NULL || *certain;
     }
     arena_free(&hosts.arena);
     return status;
@@ -106,6 +107,19 @@ enum status running_hosts_has_older(struct application *app, bool *has,
     return status == STATUS_OK
                ? find_older(app, &state, "0.4.0", has, &certain, diag)
                : status;
+}
+
+enum status running_hosts_before(struct application *app,
+                                 const struct state_table *state,
+                                 const char *release, bool *runs,
+                                 struct diag *diag)
+{
+    bool possible;
+
+    *runs = false;
+    return state->readable
+               ? find_older(app, state, release, &possible, runs, diag)
+               : STATUS_OK;
 }
 
 enum status running_hosts_review(struct application *app,

@@ -28,6 +28,12 @@ enum status running_hosts_record(struct application *app,
 enum status running_hosts_has_older(struct application *app, bool *has,
                                     struct diag *diag) MUST_CHECK;
 
+/** Whether a running host has recorded a release before this one. */
+enum status running_hosts_before(struct application *app,
+                                 const struct state_table *state,
+                                 const char *release, bool *runs,
+                                 struct diag *diag) MUST_CHECK;
+
 /** Turns on what needs every host to have this release, or turns it off. */
 enum status running_hosts_review(struct application *app,
                                  const struct state_table *state,

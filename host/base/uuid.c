@@ -36,7 +36,8 @@ struct uuid uuid_v7(struct uuid_source *source, int64_t now_us)
     if (now_ms > source->last_ms || source->counter == COUNTER_MAX) {
         source->last_ms = now_ms > source->last_ms ? now_ms
                                                    : source->last_ms + 1;
-        source->counter = COUNTER_HIGH | (next_random(source) & 0xfff);
+        source->counter = (source->unmarked ? 0 : COUNTER_HIGH) |
+                          (next_random(source) & 0xfff);
     } else {
         source->counter++;
     }

@@ -1,6 +1,8 @@
 -- A host of the last release meets cancellations and repairs. scripts/rolling-upgrade runs this file.
 local application = require "spec.support.application"
+local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
+local folder = require "spec.support.folder"
 
 local OLD = assert(os.getenv "MOONTIDE_FORMER", "run scripts/rolling-upgrade")
 
@@ -11,6 +13,12 @@ return { m.publisher "out" { to = "stdout:" },
     { name = "pay", to = "out", command = "Pay", succeeds = "Paid", timeout = "1h",
       message = function(_, event) return event.payload end, compensate = { command = "Void", succeeds = "Voided" } },
     { name = "ship", to = "out", command = "Ship", succeeds = "Shipped", timeout = "1h", pivot = true } } } }]]
+
+local BILL = [[
+return require("moontide").listener "bill" { start = "beginning", source = { "event-store", "event-capture" },
+  retry = { attempts = 1 }, on_error = "dead_letter", on = {
+    Due = function(_, ctx) ctx:emit("Billed", {}, { key = "B" }) end,
+    Billed = function(_, ctx) error(("key<%s>"):format(ctx.delivery_id)) end } }]]
 
 dialect.each(function(database)
   it("takes no order for a timeout, and continues cancelled and repaired sagas", function()
@@ -40,7 +48,7 @@ dialect.each(function(database)
     app:ok("sagas", "confirm", "order", "confirmed", "pay", "--payload", "{}")
     after_old_host { "SENT", "SENT", "SENT", "SENT" }
 
-    assert.equal(4, app:json("deadlines", "retry", "order").changed)
+    assert.matches("requested a cancellation, which failed", (app:ok("sagas", "show", "order", "cancelled")))
     app:ok("run", "--until-idle")
     give("cancelled", "Paid")
     give("cancelled", "Voided")
@@ -48,5 +56,26 @@ dialect.each(function(database)
     give("fresh", "Paid", steps("fresh")[2].command_id)
     after_old_host {
       "COMPENSATED COMPENSATING", "REPLACED SUCCEEDED SENT", "REPLACED SUCCEEDED SENT", "SUCCEEDED SENT" }
+  end)
+
+  it("gets no order while it runs, and derives the same delivery ids in a new database", function()
+    local app = application.new { database = database, handlers = { ["all.lua"] = HANDLERS, ["bill.lua"] = BILL } }
+    finally(function() app:close() end)
+    app:append { { type = "Placed", payload = '{"order":"A"}' } }
+    app:ok("run", "--until-idle")
+    local old = await.ready(await.launch(app, OLD, "run", "--workers", "1"))
+    await.value(old, app.db, "SELECT count(*) FROM MOONTIDE_STATE WHERE kind = 'host-release'", "1")
+    assert.matches("older than 0.6.0", app:expect(1, "sagas", "cancel", "order", "A").err)
+    for _, host in ipairs { await.ready(await.launch(app, folder.program, "run", "--workers", "1")), old } do
+      host:signal "TERM"
+      assert.equal(0, host:wait(60).code, host:err())
+    end
+    app:ok("sagas", "cancel", "order", "A")
+
+    local function key(program) return assert(app:exec(program, "run", "--until-idle").err:match "key<(.-)>") end
+    app:append { { type = "Due" } }
+    local first = key(folder.program)
+    app.db:execute "UPDATE CONSUMER_UNDELIVERED_MESSAGES SET status = 'FAILED', failure_count = 0"
+    assert.equal(first, key(OLD))
   end)
 end)

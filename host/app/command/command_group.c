@@ -1,6 +1,7 @@
 #include "app/command/command_group.h"
 
 #include "app/command/repeat.h"
+#include "app/rollout.h"
 #include "app/tries.h"
 #include "base/backoff.h"
 #include "base/map.h"
@@ -284,6 +285,11 @@ static void run_round(struct group *group)
         aggregates_reset(group->aggregates);
 }
 
+static enum status follow_rollout(void *app, struct diag *diag)
+{
+    return rollout_step(app, true, diag);
+}
+
 void command_group_run(struct application *app,
                        struct aggregate_command *commands, size_t count,
                        command_done_fn done, void *arg)
@@ -304,7 +310,11 @@ void command_group_run(struct application *app,
         commands[i].command_id = uuid_v7(&app->ids, clock_now(&app->clock));
         commands[i].has_command_id = commands[i].fresh_id = true;
     }
-    group.outage.status = command_open(app, &group.aggregates, &group.outage);
+    group.outage.status = tries_run(app->db, follow_rollout, app,
+                                    &group.outage);
+    if (group.outage.status == STATUS_OK)
+        group.outage.status = command_open(app, &group.aggregates,
+                                           &group.outage);
     while (group.left > 0)
         run_round(&group);
     dispatch_buffer_free(&group.buffer);

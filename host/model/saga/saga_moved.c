@@ -78,7 +78,7 @@ enum status saga_moved_admit(const struct saga_moved *m,
         failure_set(failure, false, "held",
                     "the saga would skip the step '" TEXT_FORMAT
                     "', which was moved before '" TEXT_FORMAT
-                    "'; restore the order of these steps",
+                    "'; restore the order of these steps, or cancel the saga",
                     TEXT_ARGS(steps->rules[m->items[i].moved].name),
                     TEXT_ARGS(steps->rules[awaited].name));
         failure->waits = true;

@@ -331,3 +331,37 @@ enum status saga_step_operate(const struct operate_env *env,
     buffer_free(&o.metadata);
     return status;
 }
+
+/* --- after a rollback ----------------------------------------------------- */
+
+/* A part of the reason that releases before 0.6.0 store. */
+#define UNKNOWN_ORDER "has no handler for its deadline '" DEADLINE_OF_HOST
+
+enum status saga_step_operate_revive(const struct operate_env *env,
+                                     const char *saga_type, struct diag *diag)
+{
+    struct db_value params[14];
+    int64_t count = 0, now = 0;
+    bool found;
+    enum status status;
+
+    for (size_t i = 0; i < 9; i++)
+        params[i] = db_null();
+    params[1] = db_string(saga_type);
+    params[6] = db_string(UNKNOWN_ORDER);
+    /* Counting first spares the usual start a write lock. */
+    status = db_query_int64(env->db,
+                            catalog_sql(env->catalog, SQL_DEADLINES_COUNT_HOST),
+                            params, 9, &count, &found, diag);
+    if (status == STATUS_OK && count > 0)
+        status = deadline_clock(env->db, env->clock, &now, diag);
+    if (status != STATUS_OK || count == 0)
+        return status;
+    params[9] = db_timestamp(now);
+    params[10] = db_string("00000000-0000-0000-0000-000000000000");
+    params[11] = db_string("ffffffff-ffff-ffff-ffff-ffffffffffff");
+    params[12] = db_boolean(true);
+    params[13] = db_texts(NULL, 0);
+    return db_execute(env->db, catalog_sql(env->catalog, SQL_DEADLINES_RETRY),
+                      params, 14, NULL, diag);
+}

@@ -60,4 +60,9 @@ enum status saga_step_operate(const struct operate_env *env,
                               struct saga_step_receipt *receipt,
                               struct diag *diag) MUST_CHECK;
 
+/** Makes the orders due again that an earlier release did not know. */
+enum status saga_step_operate_revive(const struct operate_env *env,
+                                     const char *saga_type,
+                                     struct diag *diag) MUST_CHECK;
+
 #endif

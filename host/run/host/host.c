@@ -3,6 +3,7 @@
 #include "app/call_connection.h"
 #include "app/deploy/apply/deploy_tables.h"
 #include "app/deploy/apply/deployment.h"
+#include "app/rollout.h"
 #include "app/running_hosts.h"
 #include "base/memory.h"
 #include "engine/batch/pending_commit.h"
@@ -109,8 +110,10 @@ enum status host_open(struct application *app,
         consumer_join(&host->consumers[i].declared.consumer);
     host_shadow_open(host, NULL);
     deployment.newest = host->options.newest;
-    status = host_start_all(host, host->options.deployed ? NULL : &deployment,
-                            diag);
+    status = rollout_start(app, diag);
+    if (status == STATUS_OK)
+        status = host_start_all(
+            host, host->options.deployed ? NULL : &deployment, diag);
     if (status == STATUS_OK)
         status = host_rollback_open(host, diag);
     if (status == STATUS_OK)
@@ -259,6 +262,8 @@ enum status host_step(struct host *host, struct host_progress *progress,
         status = host_tasks_open(host, false, diag);
     if (status == STATUS_OK)
         status = host_lease_step(host, diag);
+    if (status == STATUS_OK)
+        status = rollout_step(host->app, host->worked, diag);
     if (status == STATUS_OK)
         status = host_advance_marks(host, diag);
     if (refreshes)

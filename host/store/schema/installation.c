@@ -106,3 +106,13 @@ enum status installation_begin_name(const struct installation *installation,
     buffer_free(&value);
     return status;
 }
+
+enum status installation_set_time(const struct state_table *state,
+                                  const char *scope, int64_t time_us,
+                                  struct diag *diag)
+{
+    char value[24];
+
+    snprintf(value, sizeof(value), "%" PRId64, time_us);
+    return state_table_put(state, KIND, scope, "", value, diag);
+}

@@ -49,4 +49,9 @@ enum status installation_begin_name(const struct installation *installation,
                                     int64_t after,
                                     struct diag *diag) MUST_CHECK;
 
+/** Replaces the only point of a scope that belongs to no name. */
+enum status installation_set_time(const struct state_table *state,
+                                  const char *scope, int64_t time_us,
+                                  struct diag *diag) MUST_CHECK;
+
 #endif

@@ -148,6 +148,30 @@ dialect.each(function(database)
       assert.equal(1, #rig.host:emitted "order.Cancelled")
     end)
 
+    for held, hold in pairs {
+      success = function() rig:append("O-1", "stock.Reserved", { order = "O-1" }) end,
+      confirmation = function() rig.host:call("sagas.confirm", { type = "order", id = "O-1", step = "stock" }) end,
+    } do
+      it(("can be cancelled while its %s waits at a moved step"):format(held), function()
+        start("stock", "payment")
+        tell "order.Placed"
+        declare("payment", "stock")
+        hold()
+        for _ = 1, 10 do -- the wait between attempts must not grow
+          rig.host:advance "10s"
+          rig:run()
+        end
+        assert.matches("moontide sagas cancel order ID", table.concat(rig.host:call("status").problems))
+        rig.host:call("sagas.cancel", { type = "order", id = "O-1" })
+        rig.host:advance "10s"
+        rig:run()
+        tell "stock.Released"
+        assert.equal("stock.Release stock.Reserve", sent())
+        assert.equal(1, #rig.host:emitted "order.Cancelled")
+        assert.is_nil(skipping())
+      end)
+    end
+
     it("finds a moved step in the manifest of 0.5.0", function()
       start("stock", "payment")
       tell "order.Placed"

@@ -97,7 +97,10 @@ dialect.each(function(database)
         rig = kit.start(database, script)
         local function warns(...)
           for _, type in ipairs { ... } do rig:append("A", type, {}) end
-          return rig.app:moontide("run", "--until-idle").err:find "level=warn[^\n]*ignored the start event" ~= nil
+          rig.host:close() -- or the program waits for its leases
+          local log = rig.app:moontide("run", "--until-idle").err
+          rig:open()
+          return log:find "level=warn[^\n]*ignored the start event" ~= nil
         end
         assert.is_false(warns("Placed", "Paid", "Shipped", "Placed"))
         rig:append_all { { "B", "Placed", {} }, { "B", "Placed", {} } }

@@ -77,9 +77,11 @@ static enum status refuse(void *arg, struct db_rows *row, struct diag *diag)
         "saga '%s': %lld active saga%s, for example '" TEXT_FORMAT
         "', would skip the step '" TEXT_FORMAT
         "', which was moved before '" TEXT_FORMAT
-        "'; such sagas wait until the order of these steps is restored",
+        "'; such sagas wait until the order of these steps is restored; "
+        "`moontide sagas cancel %s ID` cancels one that has not reached its "
+        "pivot",
         s->saga, count, count == 1 ? "" : "s", TEXT_ARGS(db_get_text(row, 1)),
-        TEXT_ARGS(s->moved), TEXT_ARGS(s->awaited));
+        TEXT_ARGS(s->moved), TEXT_ARGS(s->awaited), s->saga);
 }
 
 enum status step_order_check(const struct application *app,

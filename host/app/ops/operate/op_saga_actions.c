@@ -1,5 +1,6 @@
 /* An operator's actions on one saga, and on all that match a filter. */
 #include "app/ops/operate/saga_sweep.h"
+#include "app/rollout.h"
 #include "model/saga/saga_delete.h"
 
 #define TRY_FOR_US (10 * CLOCK_SECOND)
@@ -44,6 +45,19 @@ static enum status check_retry(struct op_call *call, struct diag *diag)
         return diag_set(diag, STATUS_USAGE, "--force requires --fresh");
     return call->op->subject != NULL ? op_selection_check(call, diag)
                                      : STATUS_OK;
+}
+
+static enum status check_hosts(struct op_call *call, enum saga_step_order order,
+                               struct diag *diag)
+{
+    const char *what = order == SAGA_STEP_CANCEL ? "a cancellation"
+                       : op_flag(call, "fresh")  ? "a retry with --fresh"
+                       : op_text(call, "payload") != NULL
+                           ? "a confirmation with --payload"
+                           : NULL;
+
+    return what != NULL ? rollout_require_end(call->context.app, what, diag)
+                        : STATUS_OK;
 }
 
 /* --- results -------------------------------------------------------------- */
@@ -165,7 +179,10 @@ static enum status run_order(struct op_call *call, enum saga_step_order order,
                              struct diag *diag)
 {
     const struct saga_step_subject subject = subject_of(call);
+    enum status status = check_hosts(call, order, diag);
 
+    if (status != STATUS_OK)
+        return status;
     return store_order(call, order, &subject, &call->arena,
                        op_data(call, sizeof(struct saga_step_receipt)), diag);
 }
@@ -253,15 +270,17 @@ static enum status delete_each(struct op_call *call,
 static enum status run_retry_many(struct op_call *call, struct diag *diag)
 {
     static const struct saga_sweep_action action = {awaits_reply, retry_each};
+    enum status status = check_hosts(call, SAGA_STEP_RETRY, diag);
 
-    return saga_sweep(call, &action, diag);
+    return status == STATUS_OK ? saga_sweep(call, &action, diag) : status;
 }
 
 static enum status run_cancel_many(struct op_call *call, struct diag *diag)
 {
     static const struct saga_sweep_action action = {is_active, cancel_each};
+    enum status status = check_hosts(call, SAGA_STEP_CANCEL, diag);
 
-    return saga_sweep(call, &action, diag);
+    return status == STATUS_OK ? saga_sweep(call, &action, diag) : status;
 }
 
 static enum status run_delete_many(struct op_call *call, struct diag *diag)
