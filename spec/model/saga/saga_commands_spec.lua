@@ -89,7 +89,7 @@ dialect.each(function(database)
       assert.same({ "other", "other" }, { rig:query("SELECT saga_type AS t FROM SAGA_DEADLINES")[1].t,
         rig:query("SELECT saga_type AS t FROM SAGA_DEADLINES")[2].t })
       assert.matches("there is no saga 'A' of type 'order'", rig.app:fails(1, "sagas", "delete", "order", "A"))
-      assert.matches("missing argument 'id'",
+      assert.matches("specify which sagas: a type and an id",
         rig.app:fails(64, "sagas", "delete", "order"), 1, true)
       assert.matches("--force is for sagas delete",
         rig.app:fails(64, "sagas", "show", "order", "A", "--force"), 1, true)
