@@ -304,3 +304,21 @@ return moontide.sql_projection "ids" { tables = "sql/ids.sql", on = {
     assert.same({ { n = 4 } }, rows)
   end)
 end)
+
+dialect.only("sqlite", function(database)
+  it("ctx:upsert continues a row whose DATE key has a time, and gives other rows the date", function()
+    local rig = kit.new { database = database,
+      files = { ["days.sql"] = "CREATE TABLE IF NOT EXISTS days (day DATE, k TEXT, n INT, PRIMARY KEY (day, k));" },
+      handlers = [[return moontide.listener "days" { start = "beginning", tables = "days.sql", on = {
+        Sold = function(_, ctx)
+          local day = "2025-03-01T00:00:00Z"
+          ctx:execute("INSERT INTO days VALUES (?, 'a', 5)", day)
+          for k in ("abab"):gmatch "." do ctx:upsert("days", { day = day, k = k }, { n = moontide.add(1) }) end
+        end } }]] }
+    finally(function() rig:close() end)
+    rig:append_all { { "A", "Sold", {} } }
+    rig:run()
+    assert.equal("2025-03-01T00:00:00Z a7,2025-03-01 b2",
+      rig:value "SELECT group_concat(day || ' ' || k || n) AS value FROM (SELECT * FROM days ORDER BY k)")
+  end)
+end)

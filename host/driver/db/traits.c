@@ -87,7 +87,8 @@ static enum status load(struct db *db, struct traits_entry *entry,
     rows->db = db;
     arena_reset(&entry->arena);
     entry->traits = (struct traits){.reach = TRAITS_ANYTHING,
-                                    .sequential = source->sequential};
+                                    .sequential = source->sequential,
+                                    .keeps_times = source->keeps_times};
     while ((status = db_next(rows, &more, diag)) == STATUS_OK && more)
         take_row(entry, rows);
     db_rows_close(rows);

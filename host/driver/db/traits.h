@@ -48,7 +48,8 @@ struct traits {
     size_t ncolumns;
     bool checked; /* has CHECK constraints or generated columns */
     enum traits_reach reach;
-    bool sequential; /* a bulk upsert acts like one statement per row */
+    bool sequential;  /* a bulk upsert acts like one statement per row */
+    bool keeps_times; /* a DATE column can hold a time */
 };
 
 /** A driver's catalog query. Its parameter is the table's name. Each row has
@@ -56,7 +57,7 @@ struct traits {
  * and `reach`. Flags are integers. */
 struct traits_source {
     const char *query; /* NULL: the dialect's table_traits.sql */
-    bool sequential;
+    bool sequential, keeps_times;
 };
 
 extern const struct traits_source sqlite_traits, postgres_traits, mysql_traits;

@@ -3,6 +3,7 @@
 #include "base/map.h"
 #include "base/sizes.h"
 #include "driver/db/driver_bulk.h"
+#include "driver/db/shape.h"
 #include "model/sql/upsert_value.h"
 
 #include <stdlib.h>
@@ -350,6 +351,55 @@ static void identify(struct upsert_plan *plan, struct call *call)
     call->previous = row == MAP_ABSENT ? NONE : (size_t)row;
 }
 
+static bool loses_time(const struct call *call, size_t i)
+{
+    return i < call->form->nkeys && call->form->target->traits->keeps_times &&
+           call->form->columns[i]->kind == TRAITS_DATE &&
+           upsert_value_has_time(&call->values[i]);
+}
+
+/* Whether a row has the key with its time, as from ctx:execute or an earlier
+ * release. The date alone would add a second row for that key. */
+static enum status find_timed_row(struct upsert_plan *plan,
+                                  const struct call *call, bool *found,
+                                  struct diag *diag)
+{
+    const struct db_table *shape = call->form->shape;
+    struct buffer text = BUFFER_EMPTY;
+    struct db_sql sql;
+    int64_t one;
+    enum status status;
+
+    buffer_append_string(&text, "SELECT 1 FROM ");
+    db_print_name(plan->db, shape->name, &text);
+    for (size_t i = 0; i < call->form->nkeys; i++) {
+        buffer_append_string(&text, i == 0 ? " WHERE " : " AND ");
+        db_print_name(plan->db, shape->columns[i].name, &text);
+        buffer_append_string(&text, " = ?");
+    }
+    sql = db_sql_make(buffer_text(&text), DB_SCRIPT_READ);
+    status = db_query_int64(plan->db, &sql, call->values, call->form->nkeys,
+                            &one, found, diag);
+    buffer_free(&text);
+    return status;
+}
+
+static enum status convert(struct upsert_plan *plan, struct call *call,
+                           struct diag *diag)
+{
+    bool timed = false, keeps = false;
+    enum status status;
+
+    for (size_t i = 0; i < call->form->nkeys; i++)
+        timed |= loses_time(call, i);
+    status = timed ? find_timed_row(plan, call, &keeps, diag) : STATUS_OK;
+    for (size_t i = 0; i < call->form->shape->ncolumns; i++)
+        if (!keeps || !loses_time(call, i))
+            upsert_value_convert(call->form->columns[i], &call->values[i],
+                                 plan->arena);
+    return status;
+}
+
 enum status upsert_plan_add(struct upsert_plan *plan,
                             const struct db_table *shape,
                             struct db_value *values, int64_t tag,
@@ -358,10 +408,10 @@ enum status upsert_plan_add(struct upsert_plan *plan,
     struct call call = {.values = values, .tag = tag};
     enum status status = form_of(plan, shape, &call.form, diag);
 
+    if (status == STATUS_OK)
+        status = convert(plan, &call, diag);
     if (status != STATUS_OK)
         return status;
-    for (size_t i = 0; i < shape->ncolumns; i++)
-        upsert_value_convert(call.form->columns[i], &values[i], plan->arena);
     call.update_first = needs_update_first(&call);
     identify(plan, &call);
     if (!merge(plan, &call))

@@ -49,8 +49,7 @@ static bool is_date(const struct db_value *value)
     return midnight[0] != '0' && is_time(&time, &us);
 }
 
-/* Whether the value is a date with a time, with or without a zone. */
-static bool has_time(const struct db_value *value)
+bool upsert_value_has_time(const struct db_value *value)
 {
     char zoned[2 * CLOCK_TEXT_SIZE];
     int64_t us;
@@ -92,7 +91,7 @@ void upsert_value_convert(const struct traits_column *column,
         *value = db_text_value(arena_copy(arena, text_of(digits)));
         break;
     case TRAITS_DATE:
-        if (has_time(value))
+        if (upsert_value_has_time(value))
             value->as.text.len = DATE_LEN;
         break;
     case TRAITS_DATETIME:

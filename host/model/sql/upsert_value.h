@@ -12,6 +12,9 @@
 void upsert_value_convert(const struct traits_column *column,
                           struct db_value *value, struct arena *arena);
 
+/** Whether the value is a date with a time, with or without a zone. */
+bool upsert_value_has_time(const struct db_value *value);
+
 /** Appends the key value's identity: bytes that are equal exactly when the
  * database considers the keys equal. */
 bool upsert_value_identify(const struct traits_column *column,

@@ -4,6 +4,7 @@
  * so the DDL is searched for the word; a false match only costs speed. */
 const struct traits_source sqlite_traits = {
     .sequential = true,
+    .keeps_times = true,
     .query =
         "SELECT c.name,"
         " CASE WHEN c.type LIKE '%INT%' THEN 'integer'"

@@ -58,14 +58,15 @@ host:query "CREATE VIEW seen AS SELECT k FROM items"
 local function upsert()
   local payload, names = { key = kit.pick(KEYS[key_type]), set = {}, add = {} }, kit.pick { "n", "n", "nsb", "rd", "" }
   for _ = 1, math.random(3) do
-    host:query("INSERT OR IGNORE INTO sums_model (k) VALUES (?)", payload.key)
+    local key = payload.key == kit.START and kit.START:sub(1, 10) or payload.key -- a DATE column drops the time
+    host:query("INSERT OR IGNORE INTO sums_model (k) VALUES (?)", key)
     for name in names:gmatch "." do
       local adds = name:find "[nrd]" and kit.maybe(true, 0.8)
       local value = not adds and kit.maybe(moontide.null, 0.2) or kit.pick(VALUES[name])
       payload[adds and "add" or "set"][name] = value
       local sql = adds and "UPDATE sums_model SET @ = coalesce(@, 0) + ? WHERE k = ?"
         or "UPDATE sums_model SET @ = ? WHERE k = ?"
-      host:query(sql:gsub("@", name), value, payload.key)
+      host:query(sql:gsub("@", name), value, key)
     end
     kit.append("s", "Upserted", payload)
     payload = { key = kit.maybe(payload.key) or kit.pick(KEYS[key_type]), set = {}, add = {} }
