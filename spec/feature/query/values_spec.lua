@@ -128,6 +128,7 @@ dialect.only("sqlite", function(database)
     { "SELECT sum(yen) + 1 AS v FROM fortunes", { "100000000000000008" }, type = "t.decimal(18, 0)" },
     { "WITH x AS MATERIALIZED (SELECT CAST(1 AS DECIMAL(9, 2)) AS a) SELECT a / 2 AS v FROM x", { "0.50" } },
     { "SELECT worth AS v FROM fortunes", LONG },
+    { "SELECT count(*) AS v FROM fortunes WHERE worth > 1000000000000000", LONG, type = INTEGER },
     { "SELECT worth + 0.02 - worth AS v FROM fortunes WHERE read_model_id = '15'", LONG },
     { "SELECT sum(worth) AS v FROM fortunes f, orders WHERE f.read_model_id = '15'", LONG },
     { "SELECT net AS v FROM orders WHERE net < :least", LONG, args = { least = "1000000000000000.01" } },
