@@ -22,7 +22,7 @@ int64_t delivery_id_since(const struct installation *installation);
 /** That time, or INT64_MIN if none is stored. */
 int64_t delivery_id_deferral(const struct installation *installation);
 
-struct uuid delivery_id_of(const struct delivery_of *delivery,
+struct uuid delivery_id_of(const struct delivery_of *given,
                            struct buffer *scratch);
 
 #endif
