@@ -84,14 +84,16 @@ static void take(struct activity *a, const struct figure *f, int64_t now,
             a->items[item] = f->amount;
 }
 
-enum status activity_read(struct application *app, const char *consumer,
+enum status activity_read(struct application *app,
+                          const struct state_table *state, const char *consumer,
                           struct arena *arena, struct activity **list,
                           size_t *count, struct diag *diag)
 {
     struct activity *last = NULL;
     struct busy_key sum = {.messages = 0};
     struct figures figures;
-    enum status status = figures_read(app, &ACTIVITY, arena, &figures, diag);
+    enum status status = figures_read(app, state, &ACTIVITY, arena, &figures,
+                                      diag);
 
     *list = NULL;
     *count = 0;

@@ -7,6 +7,7 @@
 
 #include "app/application.h"
 #include "base/telemetry/meter.h"
+#include "store/schema/state_table.h"
 
 #define ACTIVITY_KEEP_US (60 * CLOCK_SECOND)
 
@@ -26,7 +27,8 @@ enum status activity_add(struct application *app, const struct activity *list,
                          size_t count, struct diag *diag) MUST_CHECK;
 
 /** Reads one consumer, or all if it is NULL, into `arena`, sorted by name. */
-enum status activity_read(struct application *app, const char *consumer,
+enum status activity_read(struct application *app,
+                          const struct state_table *state, const char *consumer,
                           struct arena *arena, struct activity **list,
                           size_t *count, struct diag *diag) MUST_CHECK;
 

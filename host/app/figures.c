@@ -156,17 +156,15 @@ enum status figures_add(struct application *app, const struct figure_set *set,
     return status;
 }
 
-enum status figures_read(struct application *app, const struct figure_set *set,
-                         struct arena *arena, struct figures *sums,
-                         struct diag *diag)
+enum status figures_read(struct application *app,
+                         const struct state_table *state,
+                         const struct figure_set *set, struct arena *arena,
+                         struct figures *sums, struct diag *diag)
 {
-    struct state_table state;
-    enum status status = state_table_open(&state, app->db, app->catalog,
-                                          &app->settings->names, diag);
+    enum status status;
 
     *sums = (struct figures){.count = 0};
-    if (status == STATUS_OK)
-        status = load(app, &state, set, arena, sums, diag);
+    status = load(app, state, set, arena, sums, diag);
     merge(sums, INT64_MAX);
     return status;
 }

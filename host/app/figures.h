@@ -10,6 +10,7 @@
 #define HOST_APP_FIGURES_H
 
 #include "app/application.h"
+#include "store/schema/state_table.h"
 
 struct figure_set {
     const char *name;
@@ -36,8 +37,9 @@ enum status figures_add(struct application *app, const struct figure_set *set,
                         struct diag *diag) MUST_CHECK;
 
 /** Reads the sum of each figure into `arena`, sorted by the texts. */
-enum status figures_read(struct application *app, const struct figure_set *set,
-                         struct arena *arena, struct figures *sums,
-                         struct diag *diag) MUST_CHECK;
+enum status figures_read(struct application *app,
+                         const struct state_table *state,
+                         const struct figure_set *set, struct arena *arena,
+                         struct figures *sums, struct diag *diag) MUST_CHECK;
 
 #endif

@@ -30,8 +30,10 @@ void note_store_save(struct application *app)
         notes_clear(notes);
 }
 
-enum status note_store_read(struct application *app, struct arena *arena,
-                            struct figures *notes, struct diag *diag)
+enum status note_store_read(struct application *app,
+                            const struct state_table *state,
+                            struct arena *arena, struct figures *notes,
+                            struct diag *diag)
 {
-    return figures_read(app, &NOTES, arena, notes, diag);
+    return figures_read(app, state, &NOTES, arena, notes, diag);
 }

@@ -12,8 +12,9 @@
 void note_store_save(struct application *app);
 
 /** Reads the notes of the last hour. */
-enum status note_store_read(struct application *app, struct arena *arena,
-                            struct figures *notes,
+enum status note_store_read(struct application *app,
+                            const struct state_table *state,
+                            struct arena *arena, struct figures *notes,
                             struct diag *diag) MUST_CHECK;
 
 #endif

@@ -222,6 +222,9 @@ enum status status_read(struct application *app,
     status_report_init(report, app);
     status = db_begin_read(app->db, diag);
     if (status == STATUS_OK)
+        status = state_table_open(&report->state, app->db, app->catalog,
+                                  &app->settings->names, diag);
+    if (status == STATUS_OK)
         status = read_topics(&reading, diag);
     if (status == STATUS_OK)
         status_table_source_read(app, report);

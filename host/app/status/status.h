@@ -9,6 +9,7 @@
 #include "app/application.h"
 #include "base/arena.h"
 #include "engine/rows/fingerprint.h"
+#include "store/schema/state_table.h"
 
 /** Lag is counted up to this limit; more is shown as "at least". */
 #define STATUS_LAG_LIMIT INT64_C(1000000)
@@ -219,9 +220,10 @@ struct status_finding {
 /** Memory comes from `arena`. Free with status_report_free. */
 struct status_report {
     struct arena arena;
-    bool alone;       /* one consumer was requested */
-    int64_t now_us;   /* report time, by the host's clock */
-    int64_t taken_us; /* report time, by clock_monotonic */
+    struct state_table state; /* usable while the report is read */
+    bool alone;               /* one consumer was requested */
+    int64_t now_us;           /* report time, by the host's clock */
+    int64_t taken_us;         /* report time, by clock_monotonic */
     struct status_topic *topics;
     size_t ntopics;
     const char *wal_growth; /* WAL growth caused by another program, or NULL */

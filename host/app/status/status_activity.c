@@ -135,9 +135,9 @@ enum status status_activity_read(const struct status_reading *reading,
                                  struct diag *diag)
 {
     struct status_report *report = reading->report;
-    enum status status = activity_read(reading->app, reading->request->consumer,
-                                       &report->arena, &report->activity,
-                                       &report->nactivity, diag);
+    enum status status = activity_read(
+        reading->app, &report->state, reading->request->consumer,
+        &report->arena, &report->activity, &report->nactivity, diag);
 
     for (size_t a = 0; a < report->nactivity; a++)
         for (size_t c = 0; c < report->nconsumers; c++)

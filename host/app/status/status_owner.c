@@ -92,17 +92,13 @@ static enum status read_reservation(struct status_reading *reading,
     struct arena *arena = &reading->report->arena;
     struct buffer cause = BUFFER_EMPTY;
     struct reservation all;
-    struct state_table state;
     struct owner owner;
     enum status status = owner_read(app->db, app->catalog, &name, &owner, diag);
 
     if (status != STATUS_OK || !owner.is_reserved)
         return status;
-    status = state_table_open(&state, app->db, app->catalog,
-                              &app->settings->names, diag);
-    if (status == STATUS_OK)
-        status = reservation_read(&state, &owner, owner.version, arena, &all,
-                                  diag);
+    status = reservation_read(&reading->report->state, &owner, owner.version,
+                              arena, &all, diag);
     if (status != STATUS_OK || all.awaited.count == 0)
         return status;
     buffer_printf(&cause,

@@ -65,11 +65,9 @@ enum status status_plan_failing(struct application *app,
         (void)script_aggregates(plan.script, &count);
     if (count == 0)
         return STATUS_OK;
-    status = state_table_open(&plan.state, app->db, app->catalog,
-                              &app->settings->names, diag);
-    if (status == STATUS_OK)
-        status = plan_take(&plan, CHANGE_ENVIRONMENT, NULL,
-                           plan_aggregates(&plan, diag), diag);
+    plan.state = report->state;
+    status = plan_take(&plan, CHANGE_ENVIRONMENT, NULL,
+                       plan_aggregates(&plan, diag), diag);
     for (size_t i = 0; i < plan.count; i++)
         if (plan.findings[i].change == CHANGE_FAILING)
             status_word_say(report, true, "%s", plan.findings[i].message);

@@ -41,14 +41,10 @@ static enum status find_skipping(struct application *app,
                                  struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
-    struct state_table state;
     const char *order = NULL;
-    enum status status = state_table_open(&state, app->db, app->catalog,
-                                          &app->settings->names, diag);
+    enum status status = manifest_read_entry(
+        &report->state, d->name, SAGA_MOVED_KEY, &arena, &order, diag);
 
-    if (status == STATUS_OK)
-        status = manifest_read_entry(&state, d->name, SAGA_MOVED_KEY, &arena,
-                                     &order, diag);
     if (status == STATUS_OK)
         status = step_order_check(app, d, order, diag);
     arena_free(&arena);
@@ -89,11 +85,9 @@ static enum status find_undeclared(struct application *app,
     return status;
 }
 
-static enum status note_ignored(struct application *app,
-                                const struct status_request *request,
+static enum status note_ignored(const struct status_request *request,
                                 struct status_report *report, struct diag *diag)
 {
-    struct state_table state = {.db = NULL};
     enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && i < request->ndeclarations; i++) {
@@ -103,11 +97,7 @@ static enum status note_ignored(struct application *app,
         if (!d->reports_starts || (request->consumer != NULL &&
                                    strcmp(request->consumer, d->name) != 0))
             continue;
-        if (state.db == NULL)
-            status = state_table_open(&state, app->db, app->catalog,
-                                      &app->settings->names, diag);
-        if (status == STATUS_OK)
-            status = saga_restart_ignored(&state, d->name, &ignored, diag);
+        status = saga_restart_ignored(&report->state, d->name, &ignored, diag);
         if (ignored.count > 0)
             status_word_say(
                 report, false,
@@ -181,7 +171,7 @@ enum status status_saga_read(struct application *app,
     enum status status = find_undeclared(app, request, report, diag);
 
     if (status == STATUS_OK)
-        status = note_ignored(app, request, report, diag);
+        status = note_ignored(request, report, diag);
     for (size_t i = 0; status == STATUS_OK && i < report->nconsumers; i++) {
         struct status_consumer *consumer = &report->consumers[i];
 

@@ -27,8 +27,8 @@ static enum status read_notes(void *self, const struct status_reading *reading,
     const char *only = reading->request->consumer;
     struct figures *notes = self;
     size_t kept = 0;
-    enum status status = note_store_read(reading->app, &reading->report->arena,
-                                         notes, diag);
+    enum status status = note_store_read(reading->app, &reading->report->state,
+                                         &reading->report->arena, notes, diag);
 
     for (size_t i = 0; i < notes->count; i++)
         if (only == NULL || strcmp(only, notes->items[i].consumer) == 0) {
