@@ -66,7 +66,7 @@ end
 dialect.only("postgres", function(database)
   -- Every recipe must run to its last command, and leave no problem.
   local function incident(heading, result, run, example)
-    it(("the recipe '%s' %s #slow"):format(heading, result), function()
+    it(("the recipe '%s' %s%s"):format(heading, result, result:find "#wide" and "" or " #slow"), function()
       stage = new_stage(database, example or "orders")
       app = stage.app
       finally(function() app:close() end)
@@ -77,7 +77,7 @@ dialect.only("postgres", function(database)
     end)
   end
 
-  incident("What happened to this order?", "shows an operator's confirmation", function()
+  incident("What happened to this order?", "shows an operator's confirmation #wide", function()
     stage.faults["shipment.Accepted"] = lose
     stage:start()
     stage:place "O-17"
@@ -236,16 +236,29 @@ dialect.only("postgres", function(database)
   end, "delivery")
 
   incident("Jobs wait and none fails", "completes the interrupted jobs too", function()
+    local function jobs(listener, status) return app:json("jobs", "--listener", listener, "--status", status).jobs end
+    -- This listener has only one attempt.
+    stage:edit("listeners", 'ctx:upsert%("fees"',
+      ('ctx:http { url = %q, json = { text = event.id } } %%0'):format(stage.sink.url))
     stage.sink:answer { ["*"] = "hang" }
     stage:start()
     move_stops(100)
     stage.sink:wait(1)
+    stage:await("both listeners' calls", function()
+      return jobs("notify-driver", "running")[1] and jobs("redirect-fee", "running")[1]
+    end)
     for _, host in ipairs(stage.hosts) do host:signal_all "KILL" end
     recipe:shows()
     recipe:shows "S%-%d+"
     stage.sink:answer(SERVICE_UP)
     stage.hosts = { await.running(app, "run") }
     notified_once(100)
+    stage:await("the end of all attempts", function()
+      local failed = #jobs("redirect-fee", "failed")
+      return failed > 0 and failed + app:count "fees" == 100
+    end)
+    recipe:run()
+    stage:value("SELECT count(*) FROM fees", 100)
   end, "delivery")
 
   incident("The pivot's reply never arrives", "completes the orders", function()
