@@ -91,7 +91,7 @@ dialect.each(function(database)
       assert.matches("there is no saga 'A' of type 'order'", rig.app:fails(1, "sagas", "delete", "order", "A"))
       assert.matches("specify which sagas: a type and an id",
         rig.app:fails(64, "sagas", "delete", "order"), 1, true)
-      assert.matches("--force is for sagas delete",
+      assert.matches("--force is for sagas retry",
         rig.app:fails(64, "sagas", "show", "order", "A", "--force"), 1, true)
     end)
 
