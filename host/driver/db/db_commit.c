@@ -54,9 +54,17 @@ static void set_out(struct db *db, bool answered)
     db->pending_commit.time = db->deadline == 0 ? 0 : left > 0 ? left : 1;
 }
 
+static bool may_leave(const struct db *db)
+{
+    for (size_t i = 0; i < db->queue.count; i++)
+        if (db->queue.items[i].reader.fn != NULL)
+            return false;
+    return db->driver->leaves != NULL && db->driver->leaves(db->session);
+}
+
 enum status db_commit_begin(struct db *db, struct diag *diag)
 {
-    bool leave = db->driver->leaves != NULL && db->driver->leaves(db->session);
+    const bool leave = may_leave(db);
     enum status status;
 
     diag = db_core_diag(db, diag);

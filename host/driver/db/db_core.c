@@ -79,7 +79,7 @@ static void item_failed(struct db *db, const struct db_queued *item,
 {
     db_core_blame(item->bulk ? item->table->origin : item->sql.origin, status,
                   diag);
-    if (!db->doomed)
+    if (db->in_transaction && !db->doomed)
         db->failed_tag = item->tag;
     if (item->bulk && status == STATUS_PERMANENT &&
         strstr(diag->message, item->table->name) == NULL)
@@ -133,7 +133,8 @@ enum status db_core_run(struct db *db, const struct db_sql *sql,
                         struct db_rows **rows, int64_t *affected,
                         struct diag *diag)
 {
-    const bool along = db->driver->behind != NULL && db->queue.count > 0;
+    const bool along = db->driver->behind != NULL && db->queue.count > 0 &&
+                       !sql->alone;
     struct db_lead lead = {db->queue.items, db->queue.count, db->queue.count};
     enum meter_item phase;
     enum status status = along ? db_core_clear(db, diag)

@@ -14,8 +14,8 @@ enum status db_query(struct db *db, const struct db_sql *sql,
 
     *rows = NULL;
     diag = db_core_diag(db, diag);
-    if (!db->in_transaction && db->driver->announced != NULL &&
-        db_core_ready(db, diag) == STATUS_OK)
+    if (!db->in_transaction && db->queue.count == 0 &&
+        db->driver->announced != NULL && db_core_ready(db, diag) == STATUS_OK)
         *rows = db->driver->announced(db->session, sql, params, nparams);
     if (*rows != NULL) {
         (*rows)->db = db;
@@ -188,6 +188,22 @@ enum status db_rows_each(struct db *db, const struct db_sql *sql,
             status = fn(arg, rows, diag);
     }
     db_rows_close(rows);
+    return status;
+}
+
+enum status db_rows_deliver(struct db_rows *rows,
+                            const struct db_reader *reader, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    rows->db = reader->db;
+    for (bool more = true; status == STATUS_OK && more;) {
+        status = rows->driver->next(rows, &more, diag);
+        if (status == STATUS_OK && more)
+            status = reader->fn(reader->arg, rows, diag);
+        if (status == STATUS_OK && rows->mismatch)
+            status = db_rows_mismatch_error(rows, diag);
+    }
     return status;
 }
 

@@ -69,8 +69,10 @@ enum status db_begin_schema(struct db *db, struct diag *diag)
 
 void db_rollback(struct db *db)
 {
-    if (!db->in_transaction)
+    if (!db->in_transaction) {
+        queue_clear(&db->queue);
         return;
+    }
     if (!db->lost) {
         const enum meter_item phase = db_meter_begin(db);
         struct diag why = {0};

@@ -24,6 +24,13 @@ struct listener_kind; /* driver/db/listener_kind.h */
  */
 enum db_step { DB_STEP_NONE, DB_STEP_SAVEPOINT, DB_STEP_RELEASE };
 
+/* Receives the rows of a queued query; only for a driver with `behind`. */
+struct db_reader {
+    struct db *db;
+    db_row_fn fn; /* NULL: any rows are dropped */
+    void *arg;
+};
+
 struct db_queued {
     enum db_step step; /* if set, `count` is the savepoint's depth */
     bool bulk;
@@ -34,6 +41,7 @@ struct db_queued {
     struct db_sql sql;             /* single statements only */
     int64_t expect;
     int64_t tag;
+    struct db_reader reader;
 };
 
 /* The queue that precedes a statement in the same round trip. */
@@ -258,6 +266,10 @@ static inline void db_rows_mismatch(struct db_rows *rows, size_t column,
 /** Returns PERMANENT, naming the column, the expected type, the value and the
  * row. */
 enum status db_rows_mismatch_error(struct db_rows *rows, struct diag *diag);
+
+/** Gives the reader each row. The caller closes `rows`. */
+enum status db_rows_deliver(struct db_rows *rows,
+                            const struct db_reader *reader, struct diag *diag);
 
 /** The start of the message of a LOST error that a read-only server caused. */
 #define DRIVER_READ_ONLY "the server is not accepting writes"

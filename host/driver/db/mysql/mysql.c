@@ -268,30 +268,35 @@ static enum status run(struct db_session *session,
                        const struct db_queued *queue, size_t count,
                        enum db_end end, size_t *failed, struct diag *diag)
 {
-    enum status status = mysql_queue_run(session, queue, count, failed, diag);
+    enum status status;
 
+    mysql_connect_revive(session);
+    status = mysql_queue_run(session, queue, count, failed, diag);
     if (status != STATUS_OK || end == DB_END_NONE)
-        return status;
+        return end_alone(session, status, diag);
     return commit(session, diag);
 }
 
-static enum status execute(struct db_session *session, const struct db_sql *sql,
-                           const struct db_value *params, size_t nparams,
-                           int64_t *affected, struct diag *diag)
+static enum status execute_behind(struct db_session *session,
+                                  struct db_lead *lead,
+                                  const struct db_sql *sql,
+                                  const struct db_value *params, size_t nparams,
+                                  int64_t *affected, struct diag *diag)
 {
     enum status status = check_usable(session, diag);
 
     if (status == STATUS_OK)
-        status = mysql_statement_execute(session, NULL, sql, params, nparams,
+        status = mysql_statement_execute(session, lead, sql, params, nparams,
                                          affected, diag);
     if (status == STATUS_OK && !session->in_transaction)
         status = mysql_fence_check(session, diag);
     return end_alone(session, status, diag);
 }
 
-static enum status query(struct db_session *session, const struct db_sql *sql,
-                         const struct db_value *params, size_t nparams,
-                         struct db_rows **rows, struct diag *diag)
+static enum status query_behind(struct db_session *session,
+                                struct db_lead *lead, const struct db_sql *sql,
+                                const struct db_value *params, size_t nparams,
+                                struct db_rows **rows, struct diag *diag)
 {
     enum status status = check_usable(session, diag);
 
@@ -300,7 +305,7 @@ static enum status query(struct db_session *session, const struct db_sql *sql,
         status = mysql_fence_check(session, diag);
     if (status != STATUS_OK)
         return status;
-    status = mysql_rows_query(session, sql, params, nparams, rows, diag);
+    status = mysql_rows_behind(session, lead, sql, params, nparams, rows, diag);
     /* Rows are still streaming, so the transaction ends when the result is
      * closed. */
     if (status == STATUS_OK && session->streaming != NULL &&
@@ -316,16 +321,30 @@ static enum status query(struct db_session *session, const struct db_sql *sql,
     return status;
 }
 
+static enum status execute(struct db_session *session, const struct db_sql *sql,
+                           const struct db_value *params, size_t nparams,
+                           int64_t *affected, struct diag *diag)
+{
+    return execute_behind(session, NULL, sql, params, nparams, affected, diag);
+}
+
+static enum status query(struct db_session *session, const struct db_sql *sql,
+                         const struct db_value *params, size_t nparams,
+                         struct db_rows **rows, struct diag *diag)
+{
+    return query_behind(session, NULL, sql, params, nparams, rows, diag);
+}
+
 static enum status behind(struct db_session *session, struct db_lead *lead,
                           const struct db_sql *sql,
                           const struct db_value *params, size_t nparams,
                           struct db_rows **rows, int64_t *affected,
                           struct diag *diag)
 {
-    return rows != NULL ? mysql_rows_behind(session, lead, sql, params, nparams,
-                                            rows, diag)
-                        : mysql_statement_execute(session, lead, sql, params,
-                                                  nparams, affected, diag);
+    return rows != NULL
+               ? query_behind(session, lead, sql, params, nparams, rows, diag)
+               : execute_behind(session, lead, sql, params, nparams, affected,
+                                diag);
 }
 
 static void close_rows(struct db_rows *rows)

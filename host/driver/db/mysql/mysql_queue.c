@@ -14,6 +14,10 @@
  */
 #define UNANSWERED_MAX 64
 
+/* The server reads nothing while it waits to send a query's rows, so whatever
+ * follows that query must fit into the socket buffers. */
+#define BEHIND_QUERY_BYTES 32768
+
 #define ORDER_MAX 1024 /* maximum parameters per row of a bulk statement */
 
 struct sent {
@@ -25,6 +29,7 @@ struct sent {
     /* The bulk statement's row if it has only one, or NULL. */
     const struct db_value *row;
     bool *found; /* set to whether a row matched; may be NULL */
+    const struct db_reader *reader; /* of a queued query, or NULL */
 };
 
 struct run {
@@ -32,6 +37,8 @@ struct run {
     const struct db_queued *queue;
     struct sent sent[UNANSWERED_MAX];
     size_t nsent;
+    bool awaits_rows;      /* a query is unanswered */
+    uint64_t bytes_behind; /* sent after that query */
     size_t failed;
     enum status status; /* the first failure */
     int64_t failed_at;  /* monotonic time of the first failure */
@@ -100,11 +107,13 @@ static enum status explain_upsert(const struct db_queued *item, unsigned code,
     return status;
 }
 
-/* Reads the answer of the last statement, up to its rows. */
-static void take_last(struct run *run, const struct sent *sent)
+/* Reads the answer of a queued query, or that of the last statement up to its
+ * rows. */
+static void take_result(struct run *run, const struct sent *sent)
 {
     struct db_session *session = run->session;
     MYSQL_STMT *stmt = sent->statement->handle;
+    enum status status = STATUS_OK;
     int failed;
 
     session->handle->info = NULL;
@@ -116,7 +125,12 @@ static void take_last(struct run *run, const struct sent *sent)
         return;
     }
     if (mysql_watch_disarm(session->watch) || failed != 0)
-        fail(run, sent->item, mysql_fault_statement(session, stmt, run->diag));
+        status = mysql_fault_statement(session, stmt, run->diag);
+    else if (sent->reader != NULL)
+        status = mysql_rows_deliver(session, sent->statement, sent->reader,
+                                    run->diag);
+    if (status != STATUS_OK)
+        fail(run, sent->item, status);
 }
 
 static void take_answer(struct run *run, const struct sent *sent)
@@ -171,6 +185,25 @@ static bool gives_up(const struct run *run)
                run->session->busy_timeout + CLOCK_SECOND;
 }
 
+/* Returns the queue's statements to the cache. That would discard the rows of
+ * the last statement, so it precedes that answer. */
+static void give_back(struct run *run)
+{
+    for (size_t i = 0; i < run->nsent && !run->sent[i].last; i++) {
+        struct mysql_statement *statement = run->sent[i].statement;
+
+        if (statement == NULL)
+            continue;
+        for (size_t j = i; j < run->nsent; j++)
+            if (run->sent[j].statement == statement)
+                run->sent[j].statement = NULL;
+        if (run->status != STATUS_OK && statement->gives_rows)
+            mysql_cache_drop(run->session, statement);
+        else
+            mysql_cache_give(run->session, statement);
+    }
+}
+
 /*
  * Reads the outstanding answers. Statements sent after a deadlock started a new
  * transaction, which is rolled back too. If the connection is dropped, the
@@ -184,28 +217,40 @@ static void drain(struct run *run)
     if (run->nsent > 0)
         session->round_trips++;
     while (answered < run->nsent && !session->broken) {
+        const struct sent *sent = &run->sent[answered];
+
         session->unanswered = run->nsent - answered - 1;
-        (run->sent[answered].last ? take_last
-                                  : take_answer)(run, &run->sent[answered]);
+        if (sent->last)
+            give_back(run);
+        if (sent->last || sent->reader != NULL)
+            take_result(run, sent);
+        else
+            take_answer(run, sent);
         if (++answered < run->nsent && run->status == STATUS_OK)
             mysql_connect_watch(session, true);
         if (answered < run->nsent && gives_up(run))
             session->broken = true;
     }
-    for (size_t i = 0; i < run->nsent; i++) {
-        bool again = run->sent[i].statement == NULL || run->sent[i].last;
-
-        for (size_t j = 0; j < i; j++)
-            again = again || run->sent[j].statement == run->sent[i].statement;
-        if (!again)
-            mysql_cache_give(session, run->sent[i].statement);
-    }
+    give_back(run);
     mysql_watch_disarm(session->watch);
     run->nsent = 0;
+    run->awaits_rows = false;
+    run->bytes_behind = 0;
     session->unanswered = 0;
 }
 
 /* --- sending -------------------------------------------------------------- */
+
+/* Reads the outstanding rows first, unless these values fit behind them. */
+static void make_room(struct run *run, const struct db_value *values,
+                      size_t count)
+{
+    for (size_t i = 0; i < count && run->awaits_rows; i++) {
+        run->bytes_behind += mysql_param_size(&values[i]);
+        if (run->bytes_behind > BEHIND_QUERY_BYTES)
+            drain(run);
+    }
+}
 
 /* Reuses a statement that is already being sent, or a cached one. Preparing a
  * new one first requires reading all outstanding answers. */
@@ -262,6 +307,7 @@ static enum status send(struct run *run, const struct sent *sent)
         return status;
     }
     run->sent[run->nsent++] = *sent;
+    run->awaits_rows |= sent->reader != NULL && sent->statement->gives_rows;
     if (run->nsent == UNANSWERED_MAX)
         drain(run);
     return run->status;
@@ -311,7 +357,7 @@ static enum status send_limits(struct run *run, size_t item,
     return status;
 }
 
-/* A statement with a result cannot be pipelined, so it runs on its own. */
+/* A statement whose rows are dropped runs on its own. */
 static enum status run_with_result(struct run *run, size_t index,
                                    struct mysql_statement *statement)
 {
@@ -355,9 +401,18 @@ static enum status run_statement(struct run *run, size_t index)
 
     if (status != STATUS_OK)
         return status;
-    if (sent.statement->gives_rows)
+    if (item->reader.fn != NULL)
+        sent.reader = &item->reader;
+    else if (sent.statement->gives_rows)
         return run_with_result(run, index, sent.statement);
-    return send_with(run, &sent, item->values, item->count);
+    status = send_with(run, &sent, item->values, item->count);
+    if (status != STATUS_OK || sent.reader == NULL || !run->session->galera)
+        return status;
+    drain(run);
+    return run->status != STATUS_OK
+               ? run->status
+               : mysql_galera_touch(run->session, &item->sql, item->values,
+                                    item->count, run->diag);
 }
 
 static enum status row_too_large(struct run *run, const struct db_table *table,
@@ -614,6 +669,19 @@ static void fail_to_send(struct run *run, size_t item, enum status status)
     }
 }
 
+static enum status run_item(struct run *run, size_t index)
+{
+    const struct db_queued *item = &run->queue[index];
+
+    if (item->step != DB_STEP_NONE)
+        return run_step(run, index);
+    make_room(run, item->values,
+              item->count * (item->bulk ? item->table->ncolumns : 1));
+    if (run->status != STATUS_OK)
+        return run->status;
+    return item->bulk ? run_bulk(run, index) : run_statement(run, index);
+}
+
 static void send_queue(struct run *run, size_t count)
 {
     const struct db_queued *queue = run->queue;
@@ -632,10 +700,7 @@ static void send_queue(struct run *run, size_t count)
         fail_to_send(run, 0,
                      send_limits(run, 0, of_script ? DB_SCRIPT : DB_HOST));
     for (size_t i = 0; i < count && run->status == STATUS_OK; i++)
-        fail_to_send(run, i,
-                     queue[i].step != DB_STEP_NONE ? run_step(run, i)
-                     : queue[i].bulk               ? run_bulk(run, i)
-                                                   : run_statement(run, i));
+        fail_to_send(run, i, run_item(run, i));
 }
 
 enum status mysql_queue_run(struct db_session *session,
@@ -658,6 +723,7 @@ static enum status send_last(struct run *run, struct sent *sent,
     struct db_session *session = run->session;
     enum status status;
 
+    make_room(run, params, nparams);
     sent->statement = mysql_cache_find(session, sql, params, nparams);
     /* A failure is judged by the lock wait that is set; see mysql_fault.c. */
     if (sent->statement == NULL ||

@@ -38,6 +38,53 @@ static void return_insert_id(struct mysql_rows *rows)
     save(rows);
 }
 
+static enum status bind_cells(struct db_session *session,
+                              struct mysql_statement *statement,
+                              struct diag *diag)
+{
+    if (mysql_stmt_field_count(statement->handle) > 0)
+        return mysql_cell_bind_result(session, statement, diag);
+    mysql_cell_free_all(statement); /* the statement returns no rows */
+    return STATUS_OK;
+}
+
+static struct mysql_rows *open_rows(struct db_session *session,
+                                    struct mysql_statement *statement)
+{
+    struct mysql_rows *result = mem_alloc(sizeof(*result));
+
+    result->base.driver = &db_mysql_driver;
+    result->session = session;
+    result->statement = statement;
+    result->next = session->open;
+    result->last_saved = &result->saved;
+    session->open = result;
+    if (statement->ncells > 0)
+        session->streaming = result;
+    else if (statement->origin == DB_HOST)
+        return_insert_id(result);
+    return result;
+}
+
+enum status mysql_rows_deliver(struct db_session *session,
+                               struct mysql_statement *statement,
+                               const struct db_reader *reader,
+                               struct diag *diag)
+{
+    struct mysql_rows *result;
+    enum status status = bind_cells(session, statement, diag);
+
+    if (status != STATUS_OK) {
+        (void)mysql_stmt_free_result(statement->handle);
+        return status;
+    }
+    result = open_rows(session, statement);
+    result->borrows = true;
+    status = db_rows_deliver(&result->base, reader, diag);
+    mysql_rows_close(&result->base);
+    return status;
+}
+
 enum status mysql_rows_behind(struct db_session *session, struct db_lead *lead,
                               const struct db_sql *sql,
                               const struct db_value *params, size_t nparams,
@@ -51,25 +98,12 @@ enum status mysql_rows_behind(struct db_session *session, struct db_lead *lead,
                                diag);
     if (status != STATUS_OK)
         return status;
-    if (mysql_stmt_field_count(statement->handle) == 0)
-        mysql_cell_free_all(statement); /* the statement returns no rows */
-    else
-        status = mysql_cell_bind_result(session, statement, diag);
+    status = bind_cells(session, statement, diag);
     if (status != STATUS_OK) {
         mysql_cache_drop(session, statement);
         return status;
     }
-    result = mem_alloc(sizeof(*result));
-    result->base.driver = &db_mysql_driver;
-    result->session = session;
-    result->statement = statement;
-    result->next = session->open;
-    result->last_saved = &result->saved;
-    session->open = result;
-    if (statement->ncells > 0)
-        session->streaming = result;
-    else if (sql->origin == DB_HOST)
-        return_insert_id(result);
+    result = open_rows(session, statement);
     status = mysql_galera_touch(session, sql, params, nparams, diag);
     if (status == STATUS_OK)
         *rows = &result->base;
@@ -111,7 +145,8 @@ static void end(struct mysql_rows *rows)
     if (rows->session->streaming == rows)
         discard(rows);
     mysql_cell_shrink(rows->statement);
-    mysql_cache_give(rows->session, rows->statement);
+    if (!rows->borrows)
+        mysql_cache_give(rows->session, rows->statement);
     rows->statement = NULL;
     arena_free(&rows->arena);
 }

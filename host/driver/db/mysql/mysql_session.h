@@ -76,6 +76,7 @@ struct mysql_rows {
     struct mysql_statement *statement; /* NULL: ended with its transaction */
     struct mysql_rows *next;           /* list of open results */
     bool ended;
+    bool borrows;              /* the queue gives the statement back */
     struct mysql_saved *saved; /* the remaining rows, if they were buffered */
     struct mysql_saved **last_saved;
     struct arena arena;    /* holds `saved` */
@@ -314,6 +315,11 @@ enum status mysql_rows_query(struct db_session *session,
                              const struct db_value *params, size_t nparams,
                              struct db_rows **rows,
                              struct diag *diag) MUST_CHECK;
+/** Gives the reader the rows of a statement whose answer has just begun. */
+enum status mysql_rows_deliver(struct db_session *session,
+                               struct mysql_statement *statement,
+                               const struct db_reader *reader,
+                               struct diag *diag) MUST_CHECK;
 enum status mysql_rows_next(struct db_rows *rows, bool *more,
                             struct diag *diag) MUST_CHECK;
 enum status mysql_rows_stop(struct db_rows *rows, struct diag *diag) MUST_CHECK;

@@ -438,6 +438,8 @@ static enum status send_all(struct db_session *session,
             *failed = i;
             return status;
         }
+        if (item->reader.fn != NULL)
+            session->commands[session->ncommands - 1].reader = &item->reader;
     }
     return STATUS_OK;
 }

@@ -198,6 +198,7 @@ struct answers {
     PGresult *last;
     size_t *failed;
     bool committed;
+    bool refused; /* by a reader, which the server does not know */
     enum status status;
     struct diag *diag;
 };
@@ -232,6 +233,19 @@ enum status postgres_pipe_judge(struct db_session *session,
     return STATUS_OK;
 }
 
+/* Takes over `result`. */
+static void deliver(struct answers *answers,
+                    const struct postgres_command *command, PGresult *result)
+{
+    struct db_rows *rows = postgres_rows_new(result);
+
+    answers->status = db_rows_deliver(rows, command->reader, answers->diag);
+    postgres_rows_close(rows);
+    answers->refused = answers->status != STATUS_OK;
+    if (answers->refused && answers->failed != NULL)
+        *answers->failed = command->item;
+}
+
 static void take_answer(struct answers *answers,
                         const struct postgres_command *command,
                         PGresult *result)
@@ -256,6 +270,9 @@ static void take_answer(struct answers *answers,
             PQclear(result);
         return;
     }
+    /* A reader has failed too late to stop the commit. */
+    if (command->sent == PG_SENT_COMMIT && good && answers->refused)
+        answers->status = answers->diag->status = STATUS_LOST;
     answers->committed = command->sent == PG_SENT_COMMIT && good &&
                          answers->status == STATUS_OK &&
                          strcmp(PQcmdStatus(result), "COMMIT") == 0;
@@ -265,6 +282,10 @@ static void take_answer(struct answers *answers,
         if (status != STATUS_OK && command->item != PG_NO_ITEM &&
             answers->failed != NULL)
             *answers->failed = command->item;
+    }
+    if (command->reader != NULL && good && answers->status == STATUS_OK) {
+        deliver(answers, command, result);
+        return;
     }
     if (command->sent == PG_SENT_STATEMENT && answers->status == STATUS_OK) {
         PQclear(answers->last);

@@ -89,8 +89,9 @@ enum postgres_sent {
 
 struct postgres_command {
     enum postgres_sent sent;
-    int place;   /* cache slot; -1: none */
-    size_t item; /* queue index, or PG_NO_ITEM */
+    int place;                      /* cache slot; -1: none */
+    size_t item;                    /* queue index, or PG_NO_ITEM */
+    const struct db_reader *reader; /* of a queued query, or NULL */
     enum db_origin origin;
 };
 

@@ -1,0 +1,32 @@
+/*
+ * Queued queries -- several queries in one round trip.
+ */
+#ifndef HOST_DRIVER_DB_DB_QUEUE_QUERY_H
+#define HOST_DRIVER_DB_DB_QUEUE_QUERY_H
+
+#include "driver/db/db.h"
+
+/**
+ * Like db_queue, for a statement of the host that returns rows. `fn` receives
+ * them during the call that sends the queue, or at once if the driver has no
+ * pipeline. It must not use the connection. The whole result may be held in
+ * memory.
+ *
+ * A failure of `fn` is that of the statement, but later statements may have
+ * run. If COMMIT was among them, db_commit returns LOST.
+ *
+ * Outside a transaction, the statement may only read. `arg` must stay valid
+ * until the queue is sent, or until db_rollback drops it, which it also does
+ * outside a transaction.
+ */
+enum status db_queue_query(struct db *db, const struct db_sql *sql,
+                           const struct db_value *params, size_t nparams,
+                           db_row_fn fn, void *arg, int64_t tag,
+                           struct diag *diag) MUST_CHECK;
+
+/** A db_row_fn that stores the first column in an int64_t, unless it is NULL.
+ */
+enum status db_queue_query_int64(void *value, struct db_rows *row,
+                                 struct diag *diag);
+
+#endif

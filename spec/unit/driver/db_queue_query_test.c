@@ -1,0 +1,154 @@
+/* Queries that wait in the queue and share a round trip. */
+/* Tags: #wide */
+#include "db_support.h"
+#include "driver/db/db_queue_query.h"
+
+#define ABOVE "SELECT a FROM t WHERE a > ?1"
+
+static enum status add(void *sum, struct db_rows *row, struct diag *diag)
+{
+    if (sum == NULL)
+        return diag_set(diag, STATUS_CONFLICT, "refused");
+    *(int64_t *)sum += db_get_int64(row, 0);
+    return STATUS_OK;
+}
+
+static enum status sum_later(struct fixture *f, const char *text, int64_t above,
+                             int64_t *sum, int64_t tag)
+{
+    const struct db_sql sql = sql_of(text);
+    const struct db_value param = db_integer(above);
+
+    return db_queue_query(f->db, &sql, &param, 1, add, sum, tag, &f->diag);
+}
+
+static void fill(struct fixture *f)
+{
+    make_table(f);
+    begin(f);
+    for (int i = 1; i <= 3; i++)
+        insert_later(f, i, 0);
+    commit(f);
+}
+
+static void queries_run_in_order_in_one_round_trip(void **state)
+{
+    struct fixture *f = *state;
+
+    fill(f);
+    for (int prepared = 0; prepared < 2; prepared++) {
+        int64_t before = 0, none = 0, after = 0, trips;
+
+        begin(f);
+        trips = db_round_trips(f->db);
+        ok(f, sum_later(f, ABOVE, 1, &before, -1));
+        ok(f, sum_later(f, ABOVE, 3, &none, -1));
+        insert_later(f, 10, 0);
+        ok(f, sum_later(f, ABOVE, 2, &after, -1));
+        assert_int_equal(number(f, "SELECT count(*) FROM t"), 4);
+        assert_int_equal(before, 5);
+        assert_int_equal(none, 0);
+        assert_int_equal(after, 13);
+        if (prepared && (db_abilities(f->db) & DB_CAN_MANY_HOSTS) != 0)
+            assert_int_equal(db_round_trips(f->db) - trips, 1);
+        db_rollback(f->db);
+    }
+}
+
+static void a_query_needs_no_transaction(void **state)
+{
+    struct fixture *f = *state;
+    int64_t sum = 0;
+
+    fill(f);
+    ok(f, sum_later(f, ABOVE, 0, &sum, -1));
+    ok(f, db_flush(f->db, NULL, &f->diag));
+    assert_int_equal(sum, 6);
+    ok(f, sum_later(f, ABOVE, 2, &sum, -1));
+    assert_int_equal(number(f, "SELECT count(*) FROM t"), 3);
+    assert_int_equal(sum, 9);
+    ok(f, sum_later(f, ABOVE, 0, &sum, -1));
+    db_rollback(f->db);
+    sum = 0;
+    assert_int_equal(number(f, "SELECT count(*) FROM t"), 3);
+    assert_int_equal(sum, 0);
+}
+
+static void a_commit_delivers_the_rows_before_it_returns(void **state)
+{
+    struct fixture *f = *state;
+    int64_t sum = 0;
+
+    fill(f);
+    begin(f);
+    insert_later(f, 10, 0);
+    ok(f, sum_later(f, ABOVE, 0, &sum, -1));
+    ok(f, db_commit_begin(f->db, &f->diag));
+    assert_int_equal(sum, 16);
+    ok(f, db_commit_end(f->db, NULL, &f->diag));
+}
+
+static void a_failure_has_its_tag_and_hides_later_rows(void **state)
+{
+    struct fixture *f = *state;
+    int64_t sum = 0, tag;
+
+    fill(f);
+    for (int i = 0; i < 4; i++) {
+        begin(f);
+        if (i % 2 == 0)
+            (void)sum_later(f, ABOVE, 0, NULL, 7);
+        else
+            insert_later(f, 1, 7);
+        (void)sum_later(f, ABOVE, 0, &sum, 8);
+        assert_int_equal(db_flush(f->db, &tag, &f->diag),
+                         i % 2 == 0 ? STATUS_CONFLICT : STATUS_UNIQUE);
+        assert_int_equal(tag, 7);
+        assert_int_equal(sum, 0);
+        db_rollback(f->db);
+        assert_int_equal(number(f, "SELECT count(*) FROM t"), 3);
+    }
+}
+
+static void a_refusal_cannot_deny_a_commit_that_was_sent(void **state)
+{
+    struct fixture *f = *state;
+
+    fill(f);
+    begin(f);
+    insert_later(f, 10, 0);
+    ok(f, sum_later(f, ABOVE, 0, NULL, -1));
+    assert_int_equal(db_commit(f->db, NULL, &f->diag), STATUS_LOST);
+    ok(f, db_reopen(f->db, &f->diag));
+    assert_int_equal(number(f, "SELECT count(*) FROM t"), 4);
+}
+
+static void large_parameters_can_follow_a_large_result(void **state)
+{
+    static char text[4 << 20];
+    struct fixture *f = *state;
+    const struct db_sql sql = sql_of("SELECT a, lower(?1) FROM t");
+    const struct db_value param = db_text_value(
+        (struct text){memset(text, 'x', sizeof(text)), sizeof(text)});
+    int64_t sum = 0;
+
+    fill(f);
+    for (int i = 0; i < 4; i++)
+        ok(f, db_queue_query(f->db, &sql, &param, 1, add, &sum, -1, &f->diag));
+    ok(f, db_flush(f->db, NULL, &f->diag));
+    assert_int_equal(sum, 24);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        on_every_driver(queries_run_in_order_in_one_round_trip),
+        on_every_driver(a_query_needs_no_transaction),
+        on_every_driver(a_commit_delivers_the_rows_before_it_returns),
+        on_every_driver(a_failure_has_its_tag_and_hides_later_rows),
+        on_postgres(a_refusal_cannot_deny_a_commit_that_was_sent),
+        on_every_driver(large_parameters_can_follow_a_large_result),
+    };
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
