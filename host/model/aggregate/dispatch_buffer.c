@@ -421,6 +421,35 @@ struct dispatch *dispatch_buffer_last(struct dispatch_buffer *b,
     return d;
 }
 
+void dispatch_buffer_preview(struct dispatch_buffer *b,
+                             struct aggregate_outcome *outcome)
+{
+    const struct dispatch *d = b->commands[b->count - 1].dispatch;
+    struct aggregate_event *events = arena_alloc(
+        &d->aggregates->arena, d->decision.count * sizeof(*events));
+
+    for (size_t i = 0; i < d->decision.count; i++) {
+        struct append_event *e = &d->decision.events[i];
+
+        append_choose_id(e, d->aggregates->options.ids, d->now_us);
+        events[i] = (struct aggregate_event){
+            .id = e->id,
+            .aggregate_type = e->aggregate_type,
+            .aggregate_id = e->aggregate_id,
+            .type = e->type,
+            .revision = e->revision,
+            .payload = e->payload,
+            .metadata = e->metadata,
+            .occurred_at = e->occurred_at,
+            .sequence = e->expect == APPEND_ANY ? AGGREGATE_UNSTORED
+                                                : e->expected + 1,
+            .position = AGGREGATE_UNSTORED,
+        };
+    }
+    outcome->events = events;
+    outcome->nevents = d->decision.count;
+}
+
 void dispatch_buffer_undo(struct dispatch_buffer *b, size_t count)
 {
     while (b->count > count && b->count > b->written) {

@@ -95,6 +95,11 @@ enum status dispatch_buffer_add(struct dispatch_buffer *buffer,
                                 struct failure *failure,
                                 struct diag *diag) MUST_CHECK;
 
+/** Gives *outcome the events of the command that was taken last. A position or
+ * sequence number is negative if only the append assigns it. */
+void dispatch_buffer_preview(struct dispatch_buffer *buffer,
+                             struct aggregate_outcome *outcome);
+
 /** For a caller that has used aggregates_begin and aggregates_preload, and will
  * call aggregate_write itself: reads the streams of the commands. */
 enum status dispatch_buffer_preload(struct dispatch_buffer *buffer,

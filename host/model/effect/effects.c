@@ -50,7 +50,7 @@ struct effects *effects_new(const struct effects_options *options)
 
     effects->options = *options;
     effects->options.typed.arena = &effects->arena;
-    effects->ahead = read_ahead_new(options->db);
+    effects->ahead = read_ahead_new(options->db, options->unconfined);
     return effects;
 }
 
@@ -488,7 +488,7 @@ static enum status dispatch_later(struct effects *effects,
     const struct aggregate_command *command = &request->command;
     const struct declaration *declaration = NULL;
 
-    if (request->needs_events || command->by_tags ||
+    if (request->at_once || command->by_tags ||
         aggregate_check_id(command->id, diag) != STATUS_OK ||
         aggregate_find_for(options->declarations, options->count, command,
                            &declaration, diag) != STATUS_OK)
@@ -542,7 +542,7 @@ enum status effects_dispatch(struct effects *effects, struct handler_sql *sql,
         status = dispatch_later(effects, &own, outcome, &done, failure, diag);
     if (status == STATUS_OK && !done)
         status = dispatch_now(effects, sql, command, outcome, failure, diag);
-    effects->appended |= status == STATUS_OK && outcome->nevents > 0;
+    effects->appended |= status == STATUS_OK && !done && outcome->nevents > 0;
     /* A saga must be able to compensate, as after any other rejection. */
     if (refusal_is(status, diag, REFUSAL_CLOSED) && outcome->closed) {
         outcome->rejected = true;

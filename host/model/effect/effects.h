@@ -130,7 +130,7 @@ enum status effects_publish(struct effects *effects,
 
 struct effects_command {
     struct aggregate_command command;
-    bool needs_events; /* otherwise the outcome may lack them */
+    bool at_once; /* otherwise, see dispatch_buffer_preview */
     const struct delivery_of *delivery; /* of the running call; may be NULL */
 };
 

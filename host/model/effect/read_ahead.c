@@ -5,9 +5,14 @@
 #include "model/aggregate/dispatch_buffer.h"
 #include "model/effect/guess_budget.h"
 
+/* A call that reads a row more often queries it again, so that a loop which
+ * waits for a change ends. */
+#define USES_MAX 16
+
 struct model {
     struct text state;
     size_t call; /* the last call that read it */
+    int uses;    /* by that call */
 };
 
 struct read_ahead {
@@ -22,17 +27,19 @@ struct read_ahead {
     struct map places;  /* table and key -> index in `models` */
     struct model *models;
     struct buffer key;
+    int uses_max;
 
     struct dispatch_buffer commands;
     size_t call_first; /* the running call's first command */
     bool appended;
 };
 
-struct read_ahead *read_ahead_new(struct db *db)
+struct read_ahead *read_ahead_new(struct db *db, bool unconfined)
 {
     struct read_ahead *r = mem_alloc(sizeof(*r));
 
     r->db = db;
+    r->uses_max = unconfined ? 1 : USES_MAX;
     return r;
 }
 
@@ -216,7 +223,7 @@ static enum status read_models(struct reading *reading, struct text key,
         if (reading->skipped[i])
             continue;
         r->models = arena_grow(&r->arena, r->models, count, sizeof(*r->models));
-        r->models[count] = (struct model){reading->states[i], 0};
+        r->models[count] = (struct model){.state = reading->states[i]};
         map_put(&r->places, arena_copy(&r->arena, key_of(reading, g.ids[i])),
                 (int64_t)count, &added);
     }
@@ -244,9 +251,9 @@ enum status read_ahead_model(struct read_ahead *r, const char *table,
             return status;
         place = map_get(&r->places, key_of(&reading, key));
     }
-    /* A handler that reads a row again may be waiting for a change. */
     model = &r->models[place];
-    *done = model->call != r->call;
+    model->uses = model->call == r->call ? model->uses + 1 : 1;
+    *done = model->uses <= r->uses_max;
     *state = model->state;
     model->call = r->call;
     return STATUS_OK;
@@ -329,6 +336,8 @@ enum status read_ahead_dispatch(struct read_ahead *r,
                                  command, outcome, done, failure, diag);
     if (*done)
         handler_sql_note_command(r->sql);
+    if (*done && status == STATUS_OK)
+        dispatch_buffer_preview(&r->commands, outcome);
     return status;
 }
 

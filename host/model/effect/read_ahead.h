@@ -18,7 +18,8 @@
 
 struct read_ahead;
 
-struct read_ahead *read_ahead_new(struct db *db);
+/** `unconfined`: a script can wait between two reads, unknown to the host. */
+struct read_ahead *read_ahead_new(struct db *db, bool unconfined);
 void read_ahead_free(struct read_ahead *r);
 
 /** `sql` and the units are borrowed until the batch ends. */
@@ -34,8 +35,8 @@ enum status read_ahead_model(struct read_ahead *r, const char *table,
                              struct text key, struct text *state, bool *done,
                              struct diag *diag) MUST_CHECK;
 
-/** Sets *done, and is otherwise like dispatch_buffer_add. `delivery` may be
- * NULL. */
+/** Sets *done, and is otherwise like dispatch_buffer_add and
+ * dispatch_buffer_preview. `delivery` may be NULL. */
 enum status read_ahead_dispatch(struct read_ahead *r,
                                 struct aggregates *aggregates,
                                 const struct declaration *declaration,

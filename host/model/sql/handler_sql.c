@@ -646,11 +646,16 @@ enum status handler_sql_flush(struct handler_sql *sql, struct diag *diag)
 
 enum status handler_sql_try(struct handler_sql *sql, struct diag *diag)
 {
-    /* The block must not catch the error of an earlier statement. */
-    enum status status = handler_sql_flush(sql, diag);
+    /* The block must not run after a failed statement of its own call. One of
+     * an earlier call fails the whole transaction, so its result can wait. */
+    const bool is_first = sql->guards && !sql->guarded && !sql->call_wrote &&
+                          sql->count == sql->call_first;
+    enum status status = is_first ? queue_before(sql, diag)
+                                  : handler_sql_flush(sql, diag);
 
     if (status != STATUS_OK)
         return status;
+    sql->needs_own = sql->call_ran = true;
     status = db_savepoint_queue(sql->db, diag);
     if (status == STATUS_OK)
         sql->tries++;

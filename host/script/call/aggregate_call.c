@@ -15,6 +15,7 @@
 #include "script/value/json_tags.h"
 #include "script/value/native.h"
 #include "script/value/value.h"
+#include "script/vm/pending_table.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -239,6 +240,7 @@ static void merge(lua_State *L)
 {
     int from = lua_gettop(L);
 
+    pending_table_complete(L, from);
     lua_pushnil(L);
     while (lua_next(L, from) != 0) {
         lua_pushvalue(L, -2);

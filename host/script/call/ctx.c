@@ -12,6 +12,7 @@
 #include "script/value/json_codec.h"
 #include "script/value/value.h"
 #include "script/vm/lock.h"
+#include "script/vm/pending_table.h"
 
 enum field {
     FIELD_UNKNOWN,
@@ -196,6 +197,7 @@ static void append_fields(struct handler_code *code, lua_State *L, int table)
     int last = first - 1;
 
     luaL_checkstack(L, LOG_FIELDS_MAX + 8, NULL);
+    pending_table_complete(L, table);
     lua_pushnil(L);
     while (lua_next(L, table) != 0) {
         lua_pop(L, 1);

@@ -9,16 +9,17 @@
 #include "model/sql/handler_sql.h"
 #include "script/call/ctx_internal.h"
 #include "script/call/ctx_option.h"
+#include "script/call/dispatch_result.h"
 #include "script/call/mistake.h"
 #include "script/call/queued.h"
 #include "script/call/result_use.h"
-#include "script/value/int64.h"
 #include "script/value/job_options.h"
 #include "script/value/json_codec.h"
 #include "script/value/json_tags.h"
 #include "script/value/value.h"
 #include "script/vm/limits.h"
 #include "script/vm/lua_call.h"
+#include "script/vm/pending_table.h"
 
 #include <stdio.h>
 
@@ -79,6 +80,7 @@ static void push_metadata(struct handler_code *code, lua_State *L, int options,
                    "ctx:%s: metadata must be a table with string keys, not %s",
                    method, shown);
     }
+    pending_table_complete(L, given);
     lua_newtable(L);
     copy = lua_gettop(L);
     for (lua_pushnil(L); lua_istable(L, given) && lua_next(L, given) != 0;) {
@@ -324,66 +326,6 @@ static struct aggregate_command take_target(const struct handler_code *code,
     return command;
 }
 
-static void set_text(lua_State *L, const char *name, struct text text)
-{
-    lua_pushlstring(L, text.data, text.len);
-    lua_setfield(L, -2, name);
-}
-
-static void set_json(lua_State *L, const char *name, struct text json)
-{
-    struct diag diag;
-
-    if (json.data == NULL)
-        return;
-    if (json_codec_decode(L, json, name, &diag) != STATUS_OK)
-        luaL_error(L, "ctx:dispatch: %s", diag.message);
-    lua_setfield(L, -2, name);
-}
-
-static void push_event(lua_State *L, const struct aggregate_event *event)
-{
-    char id[UUID_TEXT_LEN + 1];
-
-    uuid_format(&event->id, id);
-    lua_createtable(L, 0, 9);
-    set_text(L, "id", text_of(id));
-    set_text(L, "aggregate_type", event->aggregate_type);
-    set_text(L, "aggregate_id", event->aggregate_id);
-    set_text(L, "type", event->type);
-    set_json(L, "payload", event->payload);
-    set_json(L, "metadata", event->metadata);
-    lua_pushinteger(L, event->revision);
-    lua_setfield(L, -2, "revision");
-    int64_push(L, event->sequence);
-    lua_setfield(L, -2, "sequence");
-    int64_push(L, event->position);
-    lua_setfield(L, -2, "position");
-}
-
-static int push_outcome(lua_State *L, const struct aggregate_outcome *outcome)
-{
-    if (outcome->rejected) {
-        lua_pushnil(L);
-        lua_pushlstring(L, outcome->reason.data, outcome->reason.len);
-        if (outcome->details.data == NULL)
-            return 2;
-        lua_newtable(L);
-        set_json(L, "details", outcome->details);
-        lua_getfield(L, -1, "details");
-        lua_remove(L, -2);
-        return 3;
-    }
-    lua_createtable(L, (int)outcome->nevents, 0);
-    json_tags_push_array(L);
-    lua_setmetatable(L, -2);
-    for (size_t i = 0; i < outcome->nevents; i++) {
-        push_event(L, &outcome->events[i]);
-        lua_rawseti(L, -2, (int)i + 1);
-    }
-    return 1;
-}
-
 static struct delivery_of delivery_of_call(const struct handler_code *code)
 {
     const struct handler_call *call = code->call;
@@ -418,15 +360,28 @@ static void note_rejection(struct effects *effects,
     buffer_free(&name);
 }
 
+static bool wants_events(struct handler_code *code, lua_State *L, int options)
+{
+    lua_getfield(L, options, "events");
+    if (lua_isboolean(L, -1))
+        return lua_toboolean(L, -1) != 0;
+    if (!lua_isnil(L, -1))
+        luaL_error(L, "ctx:dispatch: events must be true or false, not a %s",
+                   value_type_name(L, -1));
+    return dispatch_result_may_wait(code) ||
+           !result_use_caller_only_tests(code, L);
+}
+
 /* ctx:dispatch(aggregate, id, command, args[, options]) -> events, or nil,
  * reason[, details] */
 int ctx_effect_dispatch(lua_State *L)
 {
-    static const char *const names[] = {"metadata", "command_id", NULL};
+    static const char *const names[] = {"metadata", "command_id", "events",
+                                        NULL};
     struct handler_code *code = ctx_check(L, "dispatch");
     struct effects *effects = ctx_option_effects(code, L, "dispatch");
     const struct delivery_of delivery = delivery_of_call(code);
-    const bool needs_events = !result_use_caller_only_tests(code, L);
+    bool returns_events, at_once;
     struct aggregate_command command;
     struct aggregate_outcome outcome;
     struct failure failure = {.permanent = false};
@@ -439,6 +394,7 @@ int ctx_effect_dispatch(lua_State *L)
     command = take_target(code, L);
     command.has_cause = true;
     ctx_option_check(L, 6, "dispatch", names);
+    returns_events = wants_events(code, L, 6);
     if (!lua_isnil(L, 5))
         command.args = ctx_option_json(code, L, 5, "dispatch", "args");
     id = ctx_option_text(L, 6, "command_id");
@@ -451,17 +407,18 @@ int ctx_effect_dispatch(lua_State *L)
                                        "metadata");
     limits_check(L);
     handler_sql_deadline(code->call->sql, limits_of(L)->deadline);
+    at_once = returns_events && !dispatch_result_may_wait(code);
     status = effects_dispatch(
         effects, code->call->sql,
-        &(struct effects_command){command, needs_events, &delivery}, &outcome,
+        &(struct effects_command){command, at_once, &delivery}, &outcome,
         &failure, &diag);
     limits_spent(L);
     if (status != STATUS_OK)
         return raise_failed(code, L, status, &failure, &diag);
     if (outcome.rejected)
         note_rejection(effects, &command, outcome.reason);
-    if (needs_events || outcome.rejected)
-        return push_outcome(L, &outcome);
+    if (returns_events || outcome.rejected)
+        return dispatch_result_push(code, L, &outcome);
     lua_pushboolean(L, 1);
     return 1;
 }

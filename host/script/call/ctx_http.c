@@ -8,6 +8,7 @@
 #include "script/call/ctx_option.h"
 #include "script/value/json_codec.h"
 #include "script/vm/lua_call.h"
+#include "script/vm/pending_table.h"
 #include "script/vm/stack_trace.h"
 
 #include <ctype.h>
@@ -105,6 +106,7 @@ static void take_headers(struct handler_code *code, lua_State *L,
 {
     if (!has_table(L, option))
         return;
+    pending_table_complete(L, -1);
     for (lua_pushnil(L); lua_next(L, -2) != 0; lua_pop(L, 1)) {
         const char *value = scalar(code, L, "a header's value");
 
@@ -139,6 +141,7 @@ static const char *push_encoded(struct handler_code *code, lua_State *L)
     struct connector_pair pairs[QUERY_MAX];
     size_t count = 0;
 
+    pending_table_complete(L, -1);
     for (lua_pushnil(L); lua_next(L, -2) != 0; lua_pop(L, 1)) {
         if (count == QUERY_MAX)
             luaL_error(L, "ctx:http: query and form take at most %d fields",

@@ -9,6 +9,7 @@
 #include "script/value/sql_names.h"
 #include "script/value/value.h"
 #include "script/vm/lua_call.h"
+#include "script/vm/pending_table.h"
 
 #include <stdlib.h>
 
@@ -286,6 +287,7 @@ static size_t check_columns(lua_State *L, int index, const char *what,
     if (!lua_istable(L, index))
         luaL_error(L, "ctx:upsert: %s must be a table of columns, not a %s",
                    what, value_type_name(L, index));
+    pending_table_complete(L, index);
     lua_pushnil(L);
     while (lua_next(L, index) != 0) {
         struct handler_value *value = &values[count];

@@ -4,6 +4,7 @@
 #include "script/call/aggregate_call.h"
 #include "script/call/ctx.h"
 #include "script/call/ctx_http.h"
+#include "script/call/dispatch_result.h"
 #include "script/call/event.h"
 #include "script/call/event_check.h"
 #include "script/call/handler_keys.h"
@@ -507,6 +508,7 @@ static int prepare(lua_State *L)
     event_register(code, L);
     mistake_register(code, L);
     member_watch_register(code, L);
+    dispatch_result_register(code, L);
     ctx_register(code, L);
     handler_run_note_wheres(code, L);
     return 0;

@@ -101,6 +101,9 @@ struct handler_code {
     /* see script/call/member_watch.h */
     int watches; /* registry reference */
     int nwatches;
+    /* see script/call/dispatch_result.h */
+    int pending;       /* registry reference, or LUA_NOREF */
+    bool keeps_events; /* the script has used one too late to append it */
 };
 
 /** The index of the handler for a type, or MAP_ABSENT. */

@@ -1,9 +1,9 @@
 /*
  * Result use -- how a script uses the result of a running call.
  *
- * The events that ctx:dispatch returns must be plain tables with their
- * positions, which exist only after the append. If the call site only tests the
- * result, the append can wait.
+ * This serves the warning about a dropped rejection, and ctx:dispatch in
+ * scripts that cannot be given pending events (script/call/dispatch_result.h).
+ * Their append can still wait if the call site only tests the result.
  */
 #ifndef HOST_SCRIPT_CALL_RESULT_USE_H
 #define HOST_SCRIPT_CALL_RESULT_USE_H

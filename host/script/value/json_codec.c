@@ -4,6 +4,7 @@
 #include "script/value/int64.h"
 #include "script/value/json_tags.h"
 #include "script/vm/lock.h"
+#include "script/vm/pending_table.h"
 
 #include <lauxlib.h>
 
@@ -51,6 +52,7 @@ static void take_table(lua_State *L)
         return;
     }
     luaL_checktype(L, 1, LUA_TTABLE);
+    pending_table_complete(L, 1);
     /* tagging a locked table would replace its metatable */
     if (lock_push_real(L, 1))
         luaL_argerror(L, 1, "this table is read-only");

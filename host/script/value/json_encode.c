@@ -6,6 +6,7 @@
 #include "script/value/json_number.h"
 #include "script/value/json_place.h"
 #include "script/value/json_tags.h"
+#include "script/vm/pending_table.h"
 
 #include <limits.h>
 #include <math.h>
@@ -347,7 +348,7 @@ static enum status encode_table(struct encoder *e, int index,
         tag = lua_topointer(e->L, -1);
         lua_pop(e->L, 1);
         if (tag != e->tags->array && tag != e->tags->object &&
-            tag != e->tags->hidden)
+            tag != e->tags->hidden && !pending_table_complete(e->L, index))
             return refuse_metatable(e, up);
     }
     if (tag == e->tags->array ||

@@ -2,6 +2,7 @@
 
 #include "script/vm/lock.h"
 #include "script/vm/lua_call.h"
+#include "script/vm/pending_table.h"
 #include "script/vm/probe.h"
 #include "script/vm/require.h"
 
@@ -15,6 +16,7 @@ int guarded_rawget(lua_State *L)
     luaL_checktype(L, 1, LUA_TTABLE);
     luaL_checkany(L, 2);
     lua_settop(L, 2);
+    pending_table_complete(L, 1);
     if (lock_push_real(L, 1))
         lua_replace(L, 1);
     lua_rawget(L, 1);
@@ -27,6 +29,7 @@ int guarded_rawset(lua_State *L)
     luaL_checkany(L, 2);
     luaL_checkany(L, 3);
     lua_settop(L, 3);
+    pending_table_complete(L, 1);
     if (lock_push_real(L, 1))
         return luaL_error(L, "rawset: this table is read-only");
     lua_rawset(L, 1);

@@ -6,6 +6,7 @@
 #include "script/vm/key_order.h"
 #include "script/vm/lock.h"
 #include "script/vm/pattern.h"
+#include "script/vm/pending_table.h"
 #include "script/vm/require.h"
 
 #include <lualib.h>
@@ -201,7 +202,6 @@ static void add_table(lua_State *L, int hidden, int globals)
 {
     static const char *const extras[] = {"new", "clear", NULL};
 
-    open_table_extras(L);
     lua_getfield(L, hidden, "table");
     lua_newtable(L);
     copy(L, lua_gettop(L) - 1, table_names);
@@ -276,6 +276,15 @@ static void add_grants(lua_State *L, int hidden, int globals,
     state->package_granted = contains(grants, "package");
 }
 
+/* C libraries and the original globals bypass the sandbox's functions. */
+static bool sees_raw_tables(const struct script_state *state,
+                            const char *const *grants)
+{
+    return (state->inputs.modules != NULL && *state->inputs.modules != NULL) ||
+           contains(grants, "package") || contains(grants, "debug") ||
+           contains(grants, "setfenv");
+}
+
 void sandbox_open(lua_State *L, const char *const *grants, bool jit)
 {
     struct script_state *state = script_state_of(L);
@@ -285,6 +294,7 @@ void sandbox_open(lua_State *L, const char *const *grants, bool jit)
     lua_pushvalue(L, LUA_GLOBALSINDEX);
     hidden = lua_gettop(L);
     open_libraries(L);
+    open_table_extras(L);
     if (jit)
         compiler_replace_functions(L);
     guarded_replace_tostring(L);
@@ -296,6 +306,8 @@ void sandbox_open(lua_State *L, const char *const *grants, bool jit)
         state->inputs.observes = false;
     if (state->inputs.observes)
         guarded_hide_metatable(L);
+    if (!sees_raw_tables(state, grants))
+        pending_table_install(L);
     if (jit)
         open_compiler(L);
     lua_newtable(L);

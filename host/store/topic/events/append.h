@@ -28,6 +28,7 @@ struct append_event {
     bool exported;        /* it says that it comes from `events --export` */
     bool as_stored;       /* its fields are not checked against the scripts */
     bool has_id;
+    bool id_chosen;   /* by append_choose_id */
     struct uuid id;   /* a UUIDv7 is generated unless has_id */
     uint64_t id_tail; /* unless 0, the last 56 bits of that UUIDv7 */
     bool has_occurred_at;
@@ -72,6 +73,11 @@ enum status append_events(struct event_store *store, struct db *db,
                           const struct append_event *events, size_t count,
                           struct append_result *results, size_t *bad,
                           struct diag *diag) MUST_CHECK;
+
+/** Generates the event's id before its append. Unlike a given id, it is known
+ * to be new. */
+void append_choose_id(struct append_event *event, struct uuid_source *ids,
+                      int64_t now_us);
 
 /** The checks of one event that need no database. */
 enum status append_check(const struct append_event *event,

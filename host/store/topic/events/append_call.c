@@ -45,13 +45,23 @@ static struct uuid new_id(const struct append_options *options, uint64_t tail)
     return id;
 }
 
+void append_choose_id(struct append_event *event, struct uuid_source *ids,
+                      int64_t now_us)
+{
+    const struct append_options options = {.ids = ids, .now_us = now_us};
+
+    if (!event->has_id)
+        event->id = new_id(&options, event->id_tail);
+    event->id_chosen = true;
+}
+
 static void give_ids(struct append_call *call)
 {
     for (size_t i = 0; i < call->count; i++) {
         if (!append_is_new(&call->items[i]))
             continue;
         call->nnew++;
-        if (!call->events[i].has_id)
+        if (!call->events[i].has_id && !call->events[i].id_chosen)
             call->results[i].id = new_id(call->options,
                                          call->events[i].id_tail);
     }
