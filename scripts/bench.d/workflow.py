@@ -6,7 +6,6 @@ import pathlib
 import shutil
 import statistics
 import time
-from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from live import Running
@@ -18,9 +17,9 @@ CLIENTS = ["/usr/bin/python3", HERE / "workflow_clients.py"]
 EVENTS_PER_ORDER = 10  # --events 100000 means 10,000 orders
 RATE, WINDOW = 20, 6  # orders per second, and seconds, of the live part
 HISTORY = 5000  # events that the busy stream already has
-PEER_ORDERS = 2000
 DISTANCE_US = 1000  # the round trip time of the distance cases
 STYLES = ("dispatch", "steps", "busy")  # see workflow_saga.lua
+COMMITS = "SELECT aggregate_type, aggregate_id, xmin FROM event_store"
 
 Reports = list[dict[str, Any]]
 
@@ -50,7 +49,8 @@ def prepare(bench: Any, db: Any, style: str, orders: int) -> None:
     history = event("stock", "all", "Reserved") * HISTORY if style == "busy" else ""
     backlog = "".join(event("order", f"b{n}", "Placed") for n in range(orders))
     bench.must(bench.host(db, "workflow", "workflow", "append"), input=history + backlog)
-    db.analyze("workflow")
+    if orders:
+        db.analyze("workflow")
     db.settle("workflow")
 
 
@@ -64,30 +64,34 @@ def commit_delay(db: Any, name: str, commits: str) -> float:
          WHERE first.step = 'order' AND last.step = 'shipment' AND id LIKE 'live%'"""))
 
 
+def command_of(bench: Any, db: Any, style: str, url: str) -> list[Any]:
+    if style == "bare":
+        return [*CLIENTS, "bare", url]
+    return [*bench.host(db, "workflow", "workflow", "run")[:-1], url]
+
+
 def process(bench: Any, db: Any, style: str, orders: int, delay_us: int) -> Result:
     prepare(bench, db, style, orders)
     url = db.url("workflow")
     with network(bench, url, delay_us) as far:
-        command = ([*CLIENTS, "bare", far.url] if style == "bare" else
-                   [*bench.host(db, "workflow", "workflow", "run")[:-1], far.url])
         bench.wait_until_quiet(bench.QUIET_LIMIT)
         start = time.monotonic()
-        with Running(bench, command) as program:
+        with Running(bench, command_of(bench, db, style, far.url)) as program:
             end = float(bench.must([*CLIENTS, "await", url, orders]))
             trips = far.round_trips() / orders
             db.analyze("workflow")
             polled = bench.must([*CLIENTS, "order", url, RATE, WINDOW]).split()
             peak = max(map(peak_mib, program.pids()))
-    commits = "SELECT aggregate_type, aggregate_id, xmin FROM event_store"
-    delay = (commit_delay(db, "workflow", commits) if db.name == "postgres" else
+    delay = (commit_delay(db, "workflow", COMMITS) if db.name == "postgres" else
              statistics.median(map(float, polled)))
     return Result(orders / (end - start), delay, peak, trips)
 
 
 def figures(name: str, results: list[Result], bare: list[Result] | None = None) -> dict[str, Any]:
-    rates = [found.rate for found in results]
-    rate, delay = statistics.median(rates), statistics.median(found.delay for found in results)
-    text = f"{rate:,.0f} orders/s [{min(rates):,.0f}..{max(rates):,.0f}], p50 {delay:.1f} ms"
+    rates, delays = [found.rate for found in results], [found.delay for found in results]
+    rate, delay = statistics.median(rates), statistics.median(delays)
+    text = (f"{rate:,.0f} orders/s [{min(rates):,.0f}..{max(rates):,.0f}],"
+            f" p50 {delay:.1f} ms [{min(delays):.1f}..{max(delays):.1f}]")
     if results[0].trips:
         text += f", {statistics.median(found.trips for found in results):.2f} round trips per order"
     report = {"name": name, "rate": rate, "p50": delay, "goal": None, "text": text}
@@ -116,7 +120,7 @@ def measure(bench: Any, options: argparse.Namespace, db: Any, delay_us: int) -> 
     if bare:
         delays = [(one.delay, other.delay) for one, other in zip(found["dispatch"], bare)]
         reports += [figures(f"{case}-bare", bare),
-                    ratio(f"{case}-p50", "{:.1f} ms, bare {:.1f}", delays, 2)]
+                    ratio(f"{case}-p50", "{:.1f} ms, bare {:.1f}", delays, 1.5)]
     peaks = [result.peak for results in found.values() for result in results]
     return [*reports, limit(f"{case}-memory", "peak MiB of a process", [max(peaks)], MEMORY_GOAL)]
 
@@ -130,57 +134,3 @@ def workflow(bench: Any, options: argparse.Namespace, db: Any, delay_us: int = 0
 
 def distance(bench: Any, options: argparse.Namespace, db: Any) -> Reports:
     return [] if db.name == "sqlite" else workflow(bench, options, db, DISTANCE_US)
-
-
-# --- peers --------------------------------------------------------------------
-
-Peer = Callable[[str, str], list[Any]]  # the command for a URL and a mode
-
-
-def install_axon(bench: Any) -> Peer:
-    folder = bench.WORK / "axon"
-    shutil.copytree(HERE / "peers/axon", folder, dirs_exist_ok=True)
-    bench.must(["mvn", "-q", "-B", "compile", "dependency:copy-dependencies"], cwd=folder)
-    path = f"{folder}/target/classes:{folder}/target/dependency/*"
-    return lambda url, mode: ["java", "-cp", path, "Orders", url, mode]
-
-
-def install_dbos(bench: Any) -> Peer:
-    folder = bench.WORK / "dbos"
-    bench.must(["python3", "-m", "venv", folder])
-    bench.must([folder / "bin/pip", "install", "-q", "-r", HERE / "peers/requirements.txt"])
-    return lambda url, mode: [folder / "bin/python", HERE / "peers/dbos_orders.py", url, mode]
-
-
-def run_peer(bench: Any, db: Any, peer: Peer, commits: str, delay_us: int) -> Result:
-    def run(mode: str, *numbers: int) -> str:
-        db.create("peer")
-        bench.wait_until_quiet(bench.QUIET_LIMIT)
-        with network(bench, db.url("peer"), delay_us) as far:
-            return str(bench.must([*peer(far.url, mode), *numbers]))
-
-    rate = float(run("backlog", PEER_ORDERS).split("rate ")[1].split()[0])
-    run("live", RATE * WINDOW, RATE)
-    return Result(rate, commit_delay(db, "peer", commits))
-
-
-def peers(bench: Any, options: argparse.Namespace, db: Any, delay_us: int = 0) -> Reports:
-    if db.name != "postgres":
-        return []
-    programs = {
-        "axon": (install_axon(bench), "SELECT split_part(aggregateidentifier, ':', 1),"
-                 " split_part(aggregateidentifier, ':', 2), xmin FROM domainevententry"),
-        "dbos": (install_dbos(bench), "SELECT step, id, xmin FROM done"),
-    }
-    found: dict[str, list[Result]] = {name: [] for name in ("moontide", *programs)}
-    with recording_server(bench, statements=False) as (own, _):
-        for _ in range(options.rounds):
-            found["moontide"].append(process(bench, own, "dispatch", PEER_ORDERS, delay_us))
-            for name, program in programs.items():
-                found[name].append(run_peer(bench, own, *program, delay_us))
-    case = "distance" if delay_us else "workflow"
-    return [figures(f"{case}-{name}", results) for name, results in found.items()]
-
-
-def distant_peers(bench: Any, options: argparse.Namespace, db: Any) -> Reports:
-    return peers(bench, options, db, DISTANCE_US)

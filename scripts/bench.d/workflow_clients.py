@@ -3,6 +3,8 @@
     workflow_clients.py await URL ORDERS         prints the monotonic time at which all are shipped
     workflow_clients.py order URL RATE SECONDS   places orders; prints their delays in ms, except
                                                  on PostgreSQL, which records the times of commits
+    workflow_clients.py burst URL ORDERS         after a warm-up, places the orders in one commit on
+                                                 PostgreSQL, and waits until all are shipped
     workflow_clients.py bare URL                 runs the saga on PostgreSQL without a host
 """
 
@@ -18,6 +20,7 @@ from steady_clients import PROBE_PAUSE, connect
 
 PATIENCE = 600  # seconds
 PAGE = 2000
+WARM_UP = 50  # orders
 COMMANDS = {"Placed": ("stock", "Reserved"), "Reserved": ("payment", "Charged"),
             "Charged": ("shipment", "Shipped")}
 
@@ -78,6 +81,16 @@ def order(url: str, rate: int, seconds: int) -> None:
     await_shipments(cursor, "LIKE 'live%'", count, 0.05)
 
 
+def burst(url: str, orders: int) -> None:
+    cursor = connect(url).cursor()
+    for prefix, count in ("warm", WARM_UP), ("b", orders):
+        cursor.execute("BEGIN")
+        for n in range(count):
+            place(cursor, url, f"{prefix}{n}")
+        cursor.execute("ANALYZE event_store; COMMIT")
+        await_shipments(cursor, f"LIKE '{prefix}%'", count, 0.05)
+
+
 def bare(url: str) -> None:
     """Handles a page in three round trips. It has no mark, lease or fence, so it is a limit."""
     link = connect(url)
@@ -127,6 +140,8 @@ def main() -> None:
     mode, url, *numbers = sys.argv[1:]
     if mode == "bare":
         bare(url)
+    elif mode == "burst":
+        burst(url, int(numbers[0]))
     elif mode == "order":
         order(url, *map(int, numbers))
     else:

@@ -1,16 +1,20 @@
 import com.zaxxer.hikari.HikariDataSource;
 import java.net.URI;
+import java.util.Random;
+import java.util.Scanner;
 import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
 import org.axonframework.commandhandling.CommandHandler;
 import org.axonframework.commandhandling.gateway.CommandGateway;
 import org.axonframework.config.Configuration;
 import org.axonframework.config.DefaultConfigurer;
 import org.axonframework.config.EventProcessingConfigurer;
-import org.axonframework.eventhandling.EventProcessor;
+import org.axonframework.eventhandling.GenericDomainEventMessage;
 import org.axonframework.eventhandling.TrackingEventProcessorConfiguration;
 import org.axonframework.eventhandling.tokenstore.jdbc.JdbcTokenStore;
 import org.axonframework.eventhandling.tokenstore.jdbc.PostgresTokenTableFactory;
 import org.axonframework.eventsourcing.EventSourcingHandler;
+import org.axonframework.eventsourcing.eventstore.EmbeddedEventStore;
 import org.axonframework.eventsourcing.eventstore.jdbc.JdbcEventStorageEngine;
 import org.axonframework.eventsourcing.eventstore.jdbc.PostgresEventTableFactory;
 import org.axonframework.messaging.StreamableMessageSource;
@@ -19,6 +23,7 @@ import org.axonframework.modelling.command.AggregateLifecycle;
 import org.axonframework.modelling.saga.EndSaga;
 import org.axonframework.modelling.saga.SagaEventHandler;
 import org.axonframework.modelling.saga.StartSaga;
+import org.axonframework.modelling.saga.repository.CachingSagaStore;
 import org.axonframework.modelling.saga.repository.jdbc.JdbcSagaStore;
 import org.axonframework.modelling.saga.repository.jdbc.PostgresSagaSqlSchema;
 import org.axonframework.serialization.json.JacksonSerializer;
@@ -30,15 +35,22 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 /**
  * The order saga in Axon Framework, with its JDBC stores and Spring's transactions.
  *
- * <pre>
- * Orders URL backlog ORDERS     prints the orders per second of a pooled processor
- * Orders URL live ORDERS RATE   places orders for a tracking processor, which a commit wakes
- * </pre>
+ * <p>It answers the requests of workflow_peers.py. A setting is "tracking" or "pooled", the number
+ * of threads and segments, and the event store's polling interval in ms. A commit also wakes the store.
  */
 public class Orders {
-    /** Orders that run first, so that the JIT compiler has done its work. */
-    static final int WARM_UP = 500;
-    static final int SEGMENTS = 2, BATCH = 250;
+    /** Orders that open the connections and prepare the statements. */
+    static final int WARM_UP = 50;
+    static final int BATCH = 250;
+
+    record Request(URI url, int orders, int rate, boolean pooled, int threads, int pollMillis) {
+        static Request parse(String line) {
+            var words = new Scanner(line);
+
+            return new Request(URI.create(words.next()), words.nextInt(), words.nextInt(),
+                words.next().equals("pooled"), words.nextInt(), words.nextInt());
+        }
+    }
 
     public record Act(String service, String order) {}
     public record Placed(String order) {}
@@ -87,21 +99,21 @@ public class Orders {
         void on(Shipped event) {}
     }
 
-    static void chooseProcessor(EventProcessingConfigurer processing, boolean pooled) {
-        if (pooled) {
-            var threads = Executors.newScheduledThreadPool(SEGMENTS);
+    static void chooseProcessor(EventProcessingConfigurer processing, Request request) {
+        if (request.pooled()) {
+            var threads = Executors.newScheduledThreadPool(request.threads());
             processing.usingPooledStreamingEventProcessors((config, builder) -> builder
-                .initialSegmentCount(SEGMENTS).batchSize(BATCH).workerExecutor(threads)
+                .initialSegmentCount(request.threads()).batchSize(BATCH).workerExecutor(threads)
                 .initialToken(StreamableMessageSource::createTailToken));
         } else {
             processing.registerTrackingEventProcessor("OrderSagaProcessor", Configuration::eventStore,
-                config -> TrackingEventProcessorConfiguration.forParallelProcessing(SEGMENTS)
+                config -> TrackingEventProcessorConfiguration.forParallelProcessing(request.threads())
                     .andBatchSize(BATCH)
                     .andInitialTrackingToken(StreamableMessageSource::createTailToken));
         }
     }
 
-    static Configuration start(HikariDataSource pool, boolean pooled) throws Exception {
+    static Configuration start(HikariDataSource pool, Request request) throws Exception {
         var connections = new SpringDataSourceConnectionProvider(pool);
         var transactions = new SpringTransactionManager(new DataSourceTransactionManager(pool));
         var json = JacksonSerializer.defaultSerializer();
@@ -111,6 +123,9 @@ public class Orders {
         var tokens = JdbcTokenStore.builder().connectionProvider(connections).serializer(json).build();
         var sagas = JdbcSagaStore.builder().connectionProvider(connections).serializer(json)
             .sqlSchema(new PostgresSagaSqlSchema()).build();
+        // Without a cache, every segment queries the associations for every event.
+        var cached = CachingSagaStore.builder().delegateSagaStore(sagas)
+            .associationsCache(new MapCache()).sagaCache(new MapCache()).build();
 
         events.createSchema(PostgresEventTableFactory.INSTANCE);
         tokens.createSchema(PostgresTokenTableFactory.INSTANCE);
@@ -121,23 +136,37 @@ public class Orders {
         return DefaultConfigurer.defaultConfiguration(false)
             .configureTransactionManager(config -> transactions)
             .configureSerializer(config -> json)
-            .configureEmbeddedEventStore(config -> events)
+            .configureEventStore(config -> {
+                var store = EmbeddedEventStore.builder().storageEngine(events)
+                    .fetchDelay(request.pollMillis()).build();
+
+                config.onShutdown(store::shutDown);
+                return store;
+            })
             .configureAggregate(Service.class)
             .eventProcessing(processing -> chooseProcessor(processing
-                .registerTokenStore(config -> tokens).registerSagaStore(config -> sagas)
-                .registerSaga(OrderSaga.class), pooled))
+                .registerTokenStore(config -> tokens).registerSagaStore(config -> cached)
+                .registerSaga(OrderSaga.class), request))
             .start();
     }
 
-    static void place(String prefix, int orders, long pauseMillis) throws InterruptedException {
-        for (int n = 0; n < orders; n++) {
-            commands.sendAndWait(new Act("order", prefix + n));
-            Thread.sleep(pauseMillis);
+    static void placeAtOnce(Configuration axon, String prefix, int orders) {
+        axon.eventStore().publish(IntStream.range(0, orders).mapToObj(n -> prefix + n)
+            .map(id -> new GenericDomainEventMessage<>("Service", "order:" + id, 0, new Placed(id)))
+            .toList());
+    }
+
+    static void placeLive(Request request) throws InterruptedException {
+        var random = new Random();
+
+        for (int n = 0; n < request.orders(); n++) {
+            Thread.sleep(Math.round(1000 * random.nextExponential() / request.rate()));
+            commands.sendAndWait(new Act("order", "live" + n));
         }
     }
 
     static void awaitShipments(JdbcTemplate sql, int orders) throws InterruptedException {
-        long end = System.currentTimeMillis() + 300_000;
+        long end = System.currentTimeMillis() + 120_000;
 
         while (sql.queryForObject("SELECT count(*) FROM DomainEventEntry", Integer.class) < 4 * orders) {
             if (System.currentTimeMillis() > end)
@@ -146,37 +175,39 @@ public class Orders {
         }
     }
 
-    static void run(URI url, boolean backlog, int orders, long pauseMillis) throws Exception {
-        var pool = new HikariDataSource();
+    /** Returns the time in ms at which the work on the orders began. */
+    static long run(Request request, HikariDataSource pool) throws Exception {
+        URI url = request.url();
         pool.setJdbcUrl("jdbc:postgresql://" + url.getHost() + ":" + url.getPort() + url.getPath());
         pool.setUsername(url.getUserInfo());
+        pool.setMaximumPoolSize(request.threads() + 4);
         var sql = new JdbcTemplate(pool);
-        Configuration axon = start(pool, backlog);
-        EventProcessor processor =
-            axon.eventProcessingConfiguration().eventProcessors().values().iterator().next();
+        Configuration axon = start(pool, request);
 
         commands = axon.commandGateway();
-        place("warm", WARM_UP, 0);
+        placeAtOnce(axon, "warm", WARM_UP);
         awaitShipments(sql, WARM_UP);
-        if (backlog)
-            processor.shutDown();
-        sql.execute("ANALYZE");
-        place(backlog ? "b" : "live", orders, pauseMillis);
-        long began = System.nanoTime();
-        if (backlog)
-            processor.start();
-        awaitShipments(sql, WARM_UP + orders);
-        if (backlog)
-            System.out.println("rate " + orders * 1e9 / (System.nanoTime() - began));
+        if (request.rate() == 0)
+            placeAtOnce(axon, "b", request.orders());
+        long began = System.currentTimeMillis();
+        if (request.rate() > 0)
+            placeLive(request);
+        awaitShipments(sql, WARM_UP + request.orders());
+        axon.shutdown();
+        return began;
     }
 
     /** Exits explicitly, because the processors' threads would keep the program alive. */
     public static void main(String[] arguments) {
-        boolean backlog = arguments[1].equals("backlog");
+        try (var input = new Scanner(System.in)) {
+            while (input.hasNextLine()) {
+                long began;
 
-        try {
-            run(URI.create(arguments[0]), backlog, Integer.parseInt(arguments[2]),
-                backlog ? 0 : 1000 / Integer.parseInt(arguments[3]));
+                try (var pool = new HikariDataSource()) {
+                    began = run(Request.parse(input.nextLine()), pool);
+                }
+                System.out.println(began / 1000.0);
+            }
         } catch (Exception error) {
             error.printStackTrace();
             System.exit(1);
