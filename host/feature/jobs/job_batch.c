@@ -5,6 +5,7 @@
 #include "driver/db/db_meter.h"
 #include "feature/jobs/job_error.h"
 #include "feature/jobs/job_failing.h"
+#include "feature/jobs/job_input.h"
 #include "feature/jobs/job_rivals.h"
 #include "model/typed/job_detail.h"
 
@@ -26,6 +27,8 @@ struct step {
     int64_t until; /* monotonic; the end of the step */
     bool decided;  /* the step has decided the outcome of a job */
     struct job_rivals rivals;
+    struct pass *unread; /* all ready jobs, until their input is loaded */
+    bool flushes;        /* see commits_at_once */
 };
 
 struct pass {
@@ -36,7 +39,9 @@ struct pass {
     struct unit *units;
     size_t count;
     struct failure failure;
-    bool explained; /* `failure` says why the transaction failed */
+    bool explained;     /* `failure` says why the transaction failed */
+    int64_t failed_tag; /* of a statement that was sent with COMMIT, or -1 */
+    bool repeats;       /* the failure has no known cause yet */
 };
 
 static void fail(const struct pass *p, struct task *task)
@@ -108,6 +113,25 @@ static enum db_wait lock_wait(const struct pass *p)
     return p->count > 1 ? DB_WAIT_YIELD : DB_WAIT_BRIEF;
 }
 
+static enum status load_units(struct pass *p, struct diag *diag)
+{
+    struct typed_event *events;
+    enum status status = job_input_load(p->batch, p->tasks, p->count, &events,
+                                        diag);
+
+    p->step->unread = NULL;
+    for (size_t i = 0; status == STATUS_OK && i < p->count; i++) {
+        p->units[i] = (struct unit){.message = &events[i].message,
+                                    .key = events[i].message.key,
+                                    .attempt = p->tasks[i]->job.attempts};
+        if (events[i].error == NULL)
+            continue;
+        failure_set(&p->failure, true, "decode", "%s", events[i].error);
+        fail(p, p->tasks[i]);
+    }
+    return status;
+}
+
 static enum status acknowledge(const struct pass *p, struct diag *diag)
 {
     const struct typed_env *env = p->batch->env;
@@ -130,22 +154,17 @@ static enum status acknowledge(const struct pass *p, struct diag *diag)
         status = job_store_write(env, JOB_UPDATE_IF_OWNED, &jobs, diag);
     if (status == STATUS_OK)
         status = db_lock_wait(env->db, lock_wait(p), diag);
+    if (status == STATUS_OK && p->step->unread != NULL)
+        return load_units(p->step->unread, diag);
     return status == STATUS_OK ? db_flush(env->db, NULL, diag) : status;
 }
 
-/* on_failed has its own delivery id, so that its idempotency keys differ from
- * those of the handler. */
 static struct effects_scope begin_run(const struct pass *p, struct task *task)
 {
     const struct job *job = &task->job;
-    struct effects_scope scope;
+    struct effects_scope scope = journal_begin(
+        &task->journal, p->batch->calls, &task->delivery_id, p->count == 1);
 
-    task->delivery_id = job_delivery_id(job, p->batch->env->installation);
-    if (job->gave_up != NULL)
-        task->delivery_id = uuid_v5(&task->delivery_id,
-                                    TEXT_LITERAL("on_failed"));
-    scope = journal_begin(&task->journal, p->batch->calls, &task->delivery_id,
-                          p->count == 1);
     scope.gave_up = job->gave_up;
     scope.replayed_at = job->retried_at;
     return scope;
@@ -223,6 +242,7 @@ static enum status run_handlers(struct pass *p, struct diag *diag)
         task->started = true;
         batch->room -= fresh && task->journal.suspended &&
                        task->journal.count > 0;
+        batch->called |= task->journal.reached > 0;
         batch->blocked |= task->journal.blocks;
         batch->isolates |= task->journal.blocks || may_deadlock(batch);
         if (status != STATUS_OK)
@@ -241,6 +261,60 @@ static enum status run_handlers(struct pass *p, struct diag *diag)
     return status;
 }
 
+/* Ends a transaction in which no job has completed. Saving the keys of new
+ * calls here spares a rollback. After an error, the lane saves them by
+ * themselves. */
+static void commit_keys(const struct job_batch *batch, const struct jobs *jobs)
+{
+    struct diag ignored;
+
+    if (!batch->blocked && call_store_has_unsaved(batch->calls) &&
+        (db_abilities(batch->env->db) & DB_CAN_MANY_HOSTS) != 0 &&
+        job_store_write(batch->env, JOB_UPDATE, jobs, &ignored) == STATUS_OK)
+        (void)!call_store_commit(batch->calls, &ignored);
+}
+
+/* Whether COMMIT travels with the handlers' statements. Only those have a time
+ * limit, so a timeout elsewhere repeats the transaction with a separate COMMIT.
+ * That must not repeat an effect outside the database. */
+static bool commits_at_once(const struct pass *p)
+{
+    const struct job_batch *batch = p->batch;
+
+    return (db_abilities(batch->env->db) & DB_CAN_LEAVE) != 0 &&
+           (db_abilities(batch->env->db) & DB_CAN_MANY_HOSTS) != 0 &&
+           !p->step->flushes && !batch->blocked &&
+           !effects_options_of(listener_effects(batch->listener))->unconfined;
+}
+
+static enum status send_commit(struct pass *p, const struct jobs *done,
+                               struct diag *diag)
+{
+    const struct typed_env *env = p->batch->env;
+    const bool at_once = commits_at_once(p);
+    enum status status = STATUS_OK;
+
+    db_deadline(env->db, clock_monotonic() + p->batch->time_limit);
+    if (!at_once) {
+        status = db_flush(env->db, NULL, diag);
+        db_deadline(env->db, 0);
+    }
+    if (status == STATUS_OK)
+        status = job_rivals_reclaim(&p->step->rivals, diag);
+    if (status == STATUS_OK)
+        status = job_detail_update(env, done, diag);
+    if (status == STATUS_OK && job_limits_keys(p->batch->declaration))
+        status = db_lock_wait(env->db, DB_WAIT_USUAL, diag);
+    if (status == STATUS_OK && job_limits_keys(p->batch->declaration))
+        status = job_store_pass_keys(env, done, diag);
+    if (status == STATUS_OK)
+        status = db_commit(env->db, &p->failed_tag, diag);
+    db_deadline(env->db, 0);
+    p->repeats = at_once && status == STATUS_FAILED && p->failed_tag < 0;
+    p->step->flushes |= p->repeats;
+    return status;
+}
+
 static enum status commit(struct pass *p, struct diag *diag)
 {
     const struct typed_env *env = p->batch->env;
@@ -252,8 +326,10 @@ static enum status commit(struct pass *p, struct diag *diag)
     for (size_t i = 0; i < p->count; i++)
         job_add(p->tasks[i]->done ? &done : &others, &p->tasks[i]->job,
                 env->arena);
-    if (done.count == 0)
+    if (done.count == 0) {
+        commit_keys(p->batch, &others);
         return STATUS_OK;
+    }
     for (size_t i = 0; i < done.count; i++)
         if (done.items[i].gave_up != NULL)
             job_failing_end(&done.items[i], 0);
@@ -264,20 +340,8 @@ static enum status commit(struct pass *p, struct diag *diag)
         status = p->applier.ops->finish(p->applier.self, env->db, &p->failure,
                                         diag);
     p->explained = status == STATUS_FAILED;
-    db_deadline(env->db, clock_monotonic() + p->batch->time_limit);
     if (status == STATUS_OK)
-        status = db_flush(env->db, NULL, diag);
-    db_deadline(env->db, 0);
-    if (status == STATUS_OK)
-        status = job_rivals_reclaim(rivals, diag);
-    if (status == STATUS_OK)
-        status = job_detail_update(env, &done, diag);
-    if (status == STATUS_OK && job_limits_keys(p->batch->declaration))
-        status = db_lock_wait(env->db, DB_WAIT_USUAL, diag);
-    if (status == STATUS_OK && job_limits_keys(p->batch->declaration))
-        status = job_store_pass_keys(env, &done, diag);
-    if (status == STATUS_OK)
-        status = db_commit(env->db, NULL, diag);
+        status = send_commit(p, &done, diag);
     if (status != STATUS_OK)
         return status;
     p->step->decided = true;
@@ -295,8 +359,9 @@ static enum status commit(struct pass *p, struct diag *diag)
 
 static void explain(struct pass *p, enum status status, const struct diag *diag)
 {
-    const char *where = p->applier.ops->where(p->applier.self,
-                                              db_failed_tag(p->batch->env->db));
+    const char *where = p->applier.ops->where(
+        p->applier.self,
+        p->failed_tag >= 0 ? p->failed_tag : db_failed_tag(p->batch->env->db));
     const char *class = status == STATUS_FAILED ? "timeout" : "sql";
 
     if (status == STATUS_UNIQUE || !applier_is_fault(status))
@@ -340,7 +405,8 @@ static enum status transact(struct pass *p, bool *blamed, struct diag *diag)
     enum status status = acknowledge(p, diag);
     bool began = status == STATUS_OK;
 
-    p->explained = false;
+    p->explained = p->repeats = false;
+    p->failed_tag = -1;
     if (began)
         status = run_handlers(p, diag);
     if (status == STATUS_OK)
@@ -379,6 +445,8 @@ static enum status run(struct pass *p, struct diag *diag)
                          (size > 0 && p->count > size)))
         return run_halves(p, diag);
     status = transact(p, &blamed, diag);
+    if (p->repeats)
+        status = transact(p, &blamed, diag);
     if (status != STATUS_OK && !blamed)
         return status;
     if (status == STATUS_CONFLICT && began >= *batch->short_waits_until &&
@@ -407,32 +475,10 @@ enum status job_batch_run(struct job_batch *batch, struct task *tasks,
         .tasks = arena_alloc(arena, count * sizeof(void *)),
         .units = arena_alloc(arena, count * sizeof(*p.units)),
     };
-    struct jobs ready = {.count = 0};
-    struct typed_event *events;
-    enum status status;
 
-    for (size_t i = 0; i < count; i++) {
-        p.tasks[ready.count] = &tasks[i];
+    for (size_t i = 0; i < count; i++)
         if (job_batch_is_ready(&tasks[i]))
-            job_add(&ready, &tasks[i].job, arena);
-    }
-    status = job_store_events(batch->env, &ready, &events, diag);
-    for (size_t i = 0; status == STATUS_OK && i < ready.count; i++) {
-        if (ready.items[i].gave_up != NULL &&
-            (events[i].error != NULL || events[i].type == NULL)) {
-            /* on_failed must also learn of a job whose event is unreadable. */
-            events[i].message.type = text_of(ready.items[i].type);
-            events[i].message.key = text_of(ready.items[i].key);
-            events[i].message.payload = TEXT_LITERAL("{}");
-        } else if (events[i].error != NULL) {
-            failure_set(&p.failure, true, "decode", "%s", events[i].error);
-            fail(&p, p.tasks[i]);
-            continue;
-        }
-        p.tasks[p.count] = p.tasks[i];
-        p.units[p.count++] = (struct unit){.message = &events[i].message,
-                                           .key = events[i].message.key,
-                                           .attempt = ready.items[i].attempts};
-    }
-    return status == STATUS_OK && p.count > 0 ? run(&p, diag) : status;
+            p.tasks[p.count++] = &tasks[i];
+    step.unread = &p;
+    return p.count > 0 ? run(&p, diag) : STATUS_OK;
 }

@@ -40,7 +40,7 @@ struct task {
     int losses;    /* how often the connection was lost */
     int64_t resume_at; /* monotonic time at which a TASK_LOCKED task resumes */
     struct journal journal;
-    struct uuid delivery_id; /* of the running call */
+    struct uuid delivery_id;
 };
 
 struct job_batch {
@@ -53,10 +53,12 @@ struct job_batch {
     int64_t time_limit;    /* time limit of queued statements */
     int64_t room;          /* how many more jobs may be suspended */
     bool isolates;         /* one transaction per job */
+    bool expects_calls; /* the keys of calls are read before the handlers run */
     /* Monotonic time until which lock waits are kept short. */
     int64_t *short_waits_until;
     /* Results of job_batch_run. */
     size_t started, completed;
+    bool called;  /* a handler has reached ctx:http */
     bool blocked; /* a handler has reached a blocking call */
 };
 

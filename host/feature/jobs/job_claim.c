@@ -1,100 +1,15 @@
 #include "feature/jobs/job_claim.h"
 
-#include "base/map.h"
 #include "base/sizes.h"
 #include "driver/net/rate.h"
 #include "feature/jobs/job_failing.h"
+#include "feature/jobs/job_order.h"
 #include "model/typed/job_detail.h"
 #include "sql_statements.h"
 
 #define LEASE_EXPIRED                                                          \
     "crash: the worker stopped responding during this attempt, and its lease " \
     "expired"
-
-struct ordering {
-    struct jobs *jobs;
-    struct map places;
-};
-
-static enum status take_held(void *arg, struct db_rows *row, struct diag *diag)
-{
-    const struct ordering *o = arg;
-    const struct uuid id = db_get_uuid(row, 0);
-    int64_t place = map_get(&o->places, uuid_bytes(&id));
-
-    (void)diag;
-    if (place != MAP_ABSENT)
-        job_set(&o->jobs->items[place], JOB_HELD, 0);
-    return STATUS_OK;
-}
-
-/* The number of jobs per key that run or are about to. */
-struct key_counts {
-    struct map counts;
-    struct arena *arena;
-};
-
-static int64_t count_key(struct key_counts *keys, struct text key)
-{
-    bool added;
-    int64_t count;
-
-    key = arena_copy(keys->arena, key);
-    count = map_put(&keys->counts, key, 0, &added) + 1;
-    map_set(&keys->counts, key, count);
-    return count;
-}
-
-static enum status take_key(void *arg, struct db_rows *row, struct diag *diag)
-{
-    (void)diag;
-    if (!db_is_null(row, 0))
-        count_key(arg, db_get_text(row, 0));
-    return STATUS_OK;
-}
-
-static enum status hold_excess(const struct typed_env *env,
-                               const struct declaration *listener,
-                               struct jobs *jobs, struct diag *diag)
-{
-    const struct db_value name = db_string(listener->name);
-    struct key_counts keys = {.arena = env->arena};
-    enum status status = db_rows_each(
-        env->db, catalog_sql(env->catalog, SQL_JOB_RUNNING_KEYS), &name, 1,
-        take_key, &keys, diag);
-
-    for (struct job *job = jobs->items; job < jobs->items + jobs->count; job++)
-        if (job->key != NULL && count_key(&keys, text_of(job->key)) >
-                                    listener->delivery.key_concurrency)
-            job_set(job, JOB_HELD, 0);
-    map_free(&keys.counts);
-    return status;
-}
-
-enum status job_claim_order(const struct typed_env *env,
-                            const struct declaration *listener,
-                            struct jobs *jobs, struct diag *diag)
-{
-    struct ordering ordering = {.jobs = jobs};
-    struct db_value ids;
-    enum status status;
-    bool added;
-
-    for (size_t i = 0; i < jobs->count; i++)
-        job_set(&jobs->items[i], JOB_PENDING, 0);
-    if (!job_limits_keys(listener) || jobs->count == 0)
-        return STATUS_OK;
-    if (!listener->delivery.ordered)
-        return hold_excess(env, listener, jobs, diag);
-    for (size_t i = 0; i < jobs->count; i++)
-        map_put(&ordering.places, uuid_bytes(&jobs->items[i].id), (int64_t)i,
-                &added);
-    ids = job_ids(jobs, env->arena);
-    status = db_rows_each(env->db, catalog_sql(env->catalog, SQL_JOB_HELD),
-                          &ids, 1, take_held, &ordering, diag);
-    map_free(&ordering.places);
-    return status;
-}
 
 enum status job_claim_write(const struct typed_env *env,
                             const struct declaration *listener,
@@ -166,44 +81,74 @@ static enum status adopt_former(const struct typed_env *env,
     return status;
 }
 
-static enum status apply_limits(const struct typed_env *env,
-                                struct job_claim *claim, int64_t *now,
-                                struct diag *diag)
+static void apply_limits(struct job_claim *claim, int64_t running, int64_t now)
 {
     const struct delivery_rule *rule = &claim->listener->delivery;
-    enum status status = STATUS_OK;
-    int64_t running = 0;
 
-    if (is_exclusive(rule) || rule->interval_us > 0 || rule->throttles)
-        status = job_store_lock(env, claim->listener->name, &claim->rate_at,
-                                diag);
-    if (status == STATUS_OK)
-        status = job_store_now(env, now, diag);
-    if (job_claim_is_superseded(claim->rate_at, *now)) {
+    if (job_claim_is_superseded(claim->rate_at, now)) {
         claim->rate_at -= JOB_SUPERSEDED_US;
         claim->limit = 0;
         claim->superseded = true;
-        return status;
+        return;
     }
-    if (rule->throttles && claim->rate_at > *now + rule->interval_us) {
+    if (rule->throttles && claim->rate_at > now + rule->interval_us) {
         claim->limit = 0;
-        return status;
+        return;
     }
-    if (status == STATUS_OK && rule->concurrency > 0) {
-        status = job_store_count(env, claim->listener->name, JOB_RUNNING,
-                                 &running, diag);
-        if (rule->concurrency - running < claim->limit)
-            claim->limit = rule->concurrency - running;
-    }
+    if (rule->concurrency > 0 && rule->concurrency - running < claim->limit)
+        claim->limit = rule->concurrency - running;
     if (rule->interval_us > 0) {
         int64_t allowed = rate_allowance(&claim->rate_at, rule->interval_us,
-                                         *now);
+                                         now);
 
         if (allowed < claim->limit)
             claim->limit = allowed;
     } else {
         claim->rate_at = 0;
     }
+}
+
+static int64_t window_size(const struct job_claim *claim)
+{
+    if (claim->limit <= 0)
+        return 0;
+    return claim->limit +
+           (job_limits_keys(claim->listener) ? SIZE(JOB_ORDERED_WINDOW) : 0);
+}
+
+/* Locks the jobs to choose from. They are read in the same round trip as the
+ * listener's limits, which may then leave some of them out. */
+static enum status take_window(const struct typed_env *env,
+                               struct job_claim *claim, struct jobs *window,
+                               int64_t *now, struct diag *diag)
+{
+    const struct declaration *d = claim->listener;
+    const struct delivery_rule *rule = &d->delivery;
+    struct job_order order = {.env = env, .listener = d};
+    enum status status = STATUS_OK;
+    int64_t running = 0;
+
+    if (is_exclusive(rule) || rule->interval_us > 0 || rule->throttles)
+        status = job_store_queue_lock(env, d->name, &claim->rate_at, diag);
+    if (status == STATUS_OK && rule->concurrency > 0)
+        status = job_store_queue_count(env, d->name, JOB_RUNNING, &running,
+                                       diag);
+    if (status == STATUS_OK)
+        status = job_store_queue_take(env, d->name, JOB_PENDING, CLOCK_MAX,
+                                      window_size(claim), window, diag);
+    if (status == STATUS_OK)
+        status = job_order_queue(&order, window_size(claim), diag);
+    if (status == STATUS_OK)
+        status = db_flush(env->db, NULL, diag);
+    if (status == STATUS_OK)
+        status = job_store_now(env, now, diag);
+    if (status == STATUS_OK) {
+        apply_limits(claim, running, *now);
+        if (window->count > (size_t)window_size(claim))
+            window->count = (size_t)window_size(claim);
+        status = job_order_apply(&order, window, diag);
+    }
+    job_order_free(&order);
     return status;
 }
 
@@ -274,14 +219,7 @@ enum status job_claim(const struct typed_env *env, struct job_claim *claim,
     if (status == STATUS_OK)
         status = adopt_former(env, d, diag);
     if (status == STATUS_OK)
-        status = apply_limits(env, claim, &now, diag);
-    if (status == STATUS_OK && claim->limit > 0)
-        status = job_store_take(
-            env, d->name, JOB_PENDING, CLOCK_MAX,
-            claim->limit + (job_limits_keys(d) ? SIZE(JOB_ORDERED_WINDOW) : 0),
-            &window, diag);
-    if (status == STATUS_OK)
-        status = job_claim_order(env, d, &window, diag);
+        status = take_window(env, claim, &window, &now, diag);
     if (status == STATUS_OK) {
         choose(env, claim, &window, now);
         status = job_claim_write(env, d, JOB_UPDATE, &claim->changed, diag);

@@ -45,12 +45,6 @@ enum status job_claim_requeue(const struct typed_env *env,
                               struct jobs *changed,
                               struct diag *diag) MUST_CHECK;
 
-/** Sets each job in memory to JOB_HELD if it must wait for its key, or else to
- * JOB_PENDING. */
-enum status job_claim_order(const struct typed_env *env,
-                            const struct declaration *listener,
-                            struct jobs *jobs, struct diag *diag) MUST_CHECK;
-
 /** Queues the changed jobs with their details. A job that stopped running
  * makes room for a held job if the listener's rules allow it. */
 enum status job_claim_write(const struct typed_env *env,

@@ -35,7 +35,7 @@ struct job_lane {
     int64_t rate_at;
     struct job_grace grace;
     struct job_throttle throttle;
-    bool isolates;
+    bool isolates, expects_calls;
     int64_t short_waits_until;
     /* Monotonic time when the last postponed job is due, or 0. */
     int64_t postponed_until;
@@ -443,6 +443,7 @@ static enum status run_claimed(struct job_lane *lane,
                               .time_limit = lane->options.listener.time_limit,
                               .room = waiting_max(lane),
                               .isolates = lane->isolates,
+                              .expects_calls = lane->expects_calls,
                               .short_waits_until = &lane->short_waits_until};
     enum status status;
 
@@ -463,6 +464,9 @@ static enum status run_claimed(struct job_lane *lane,
             .retry = d->policy.retry});
     status = job_batch_run(&batch, lane->tasks, lane->count, diag);
     progress->completed += (int64_t)batch.completed;
+    /* Unreadable keys must not stop the jobs that make no call. */
+    if (batch.started > 0 || status != STATUS_OK)
+        lane->expects_calls = status == STATUS_OK && batch.called;
     if (batch.started > 0)
         lane->isolates = batch.blocked;
     if (batch.started > 0)

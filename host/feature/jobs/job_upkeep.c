@@ -2,7 +2,7 @@
 
 #include "base/map.h"
 #include "base/sizes.h"
-#include "feature/jobs/job_claim.h"
+#include "feature/jobs/job_order.h"
 #include "feature/jobs/job_past.h"
 #include "model/typed/job_unique.h"
 #include "sql_statements.h"
@@ -44,6 +44,7 @@ static enum status review_held(const struct typed_env *env,
                                struct job *cursor, struct diag *diag)
 {
     struct jobs held = {.count = 0}, released = {.count = 0};
+    struct job_order order = {.env = env, .listener = listener};
     enum status status;
 
     if (cursor->due_at == 0)
@@ -54,7 +55,8 @@ static enum status review_held(const struct typed_env *env,
     *cursor = held.count == SIZE(TYPED_PAGE_ROWS) ? held.items[held.count - 1]
                                                   : (struct job){.due_at = 0};
     if (status == STATUS_OK)
-        status = job_claim_order(env, listener, &held, diag);
+        status = job_order_apply(&order, &held, diag);
+    job_order_free(&order);
     for (size_t i = 0; i < held.count; i++)
         if (held.items[i].status == JOB_PENDING)
             job_add(&released, &held.items[i], env->arena);

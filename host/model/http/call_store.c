@@ -3,6 +3,7 @@
 #include "base/log.h"
 #include "base/map.h"
 #include "base/memory.h"
+#include "driver/db/db_queue_query.h"
 #include "sql_statements.h"
 
 /* Nothing else deletes the rows of deleted jobs and skipped messages. */
@@ -150,6 +151,52 @@ enum status call_store_load(struct call_store *store, struct call_keys *keys,
     return load(store, store->env.db, keys, diag);
 }
 
+struct reading {
+    struct arena *arena;
+    const struct uuid *ids;
+    const char **calls;
+    size_t count;
+};
+
+static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
+{
+    const struct reading *r = arg;
+    const struct uuid id = db_get_uuid(row, 0);
+
+    (void)diag;
+    for (size_t i = 0; i < r->count; i++)
+        if (uuid_equal(&r->ids[i], &id))
+            r->calls[i] = arena_string(r->arena, db_get_text(row, 1));
+    return STATUS_OK;
+}
+
+enum status call_store_queue_read(struct call_store *store,
+                                  const struct uuid *ids, size_t count,
+                                  struct arena *arena, const char ***calls,
+                                  struct diag *diag)
+{
+    struct reading *reading;
+    struct text *texts;
+    struct db_value param;
+
+    *calls = NULL;
+    if (count == 0 || !http_client_options(store->http)->reads_keys ||
+        (db_abilities(store->env.db) & DB_CAN_MANY_HOSTS) == 0)
+        return STATUS_OK;
+    *calls = arena_alloc(arena, count * sizeof(**calls));
+    texts = arena_alloc(arena, count * sizeof(*texts));
+    for (size_t i = 0; i < count; i++) {
+        (*calls)[i] = "";
+        texts[i] = typed_store_id(arena, &ids[i]);
+    }
+    param = db_texts(texts, count);
+    reading = arena_alloc(arena, sizeof(*reading));
+    *reading = (struct reading){arena, ids, *calls, count};
+    return db_queue_query(store->env.db,
+                          catalog_sql(store->env.catalog, SQL_CALL_KEYS_READ),
+                          &param, 1, take_row, reading, -1, diag);
+}
+
 static void change(struct call_store *store, const struct uuid *id,
                    const char *calls)
 {
@@ -194,7 +241,7 @@ static enum status write_changes(const struct call_store *store, struct db *db,
     struct db_value *rows = arena_alloc(arena, count * COLUMNS * sizeof(*rows));
     struct text *ids = arena_alloc(arena, count * sizeof(*ids));
     struct db_value dropped;
-    enum status status = db_begin(db, diag);
+    enum status status = STATUS_OK;
 
     for (const struct change *c = store->changes; count > 0; c++, count--) {
         struct db_value *row = rows + nrows * COLUMNS;
@@ -208,7 +255,7 @@ static enum status write_changes(const struct call_store *store, struct db *db,
         row[COLUMN_SAVED_AT] = db_timestamp(now);
         nrows++;
     }
-    if (status == STATUS_OK && now >= store->sweep_at[db != store->env.db])
+    if (now >= store->sweep_at[db != store->env.db])
         status = db_queue(db,
                           catalog_sql(store->env.catalog, SQL_CALL_KEYS_EXPIRE),
                           &oldest, 1, DB_ANY_ROWS, -1, diag);
@@ -225,17 +272,13 @@ static enum status write_changes(const struct call_store *store, struct db *db,
     return status;
 }
 
-static enum status save(struct call_store *store, struct db *db,
-                        struct diag *diag)
+static enum status commit(struct call_store *store, struct db *db,
+                          struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
-    enum status status;
-    int64_t now;
+    const int64_t now = clock_now(store->env.clock);
+    enum status status = write_changes(store, db, now, &arena, diag);
 
-    if (!store->unsaved || !call_store_is_usable(store))
-        return STATUS_OK;
-    now = clock_now(store->env.clock);
-    status = write_changes(store, db, now, &arena, diag);
     arena_free(&arena);
     if (status != STATUS_OK)
         return status;
@@ -243,6 +286,27 @@ static enum status save(struct call_store *store, struct db *db,
         store->sweep_at[db != store->env.db] = now + SWEEP_EVERY_US;
     call_store_discard(store);
     return STATUS_OK;
+}
+
+bool call_store_has_unsaved(const struct call_store *store)
+{
+    return call_store_is_usable(store) && store->unsaved;
+}
+
+enum status call_store_commit(struct call_store *store, struct diag *diag)
+{
+    return commit(store, store->env.db, diag);
+}
+
+static enum status save(struct call_store *store, struct db *db,
+                        struct diag *diag)
+{
+    enum status status;
+
+    if (!call_store_has_unsaved(store))
+        return STATUS_OK;
+    status = db_begin(db, diag);
+    return status == STATUS_OK ? commit(store, db, diag) : status;
 }
 
 static enum status save_on_second(struct call_store *store, struct diag *diag)
@@ -263,8 +327,8 @@ void call_store_save_early(struct call_store *store)
     struct diag why;
     bool was_open;
 
-    if (!call_store_is_usable(store) || !store->unsaved ||
-        store->connection.open == NULL || clock_monotonic() < store->second_at)
+    if (!call_store_has_unsaved(store) || store->connection.open == NULL ||
+        clock_monotonic() < store->second_at)
         return;
     was_open = store->connection.shared->db !=
                NULL; /* the server may have closed it */

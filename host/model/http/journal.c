@@ -145,6 +145,16 @@ void journal_complete(const struct journal *journal)
         call_store_drop(journal->store, &journal->keys[i]);
 }
 
+void journal_add_keys(struct journal *journal, const struct uuid *delivery_id,
+                      const char *calls)
+{
+    struct call_keys keys = {.delivery_id = *delivery_id};
+
+    call_keys_parse(&keys, calls);
+    journal->keys = mem_grow(journal->keys, journal->nkeys + 1, sizeof(keys));
+    journal->keys[journal->nkeys++] = keys;
+}
+
 enum status journal_keys(struct journal *journal,
                          const struct uuid *delivery_id,
                          struct call_keys **keys, struct diag *diag)
@@ -156,14 +166,11 @@ enum status journal_keys(struct journal *journal,
         if (uuid_equal(&(*keys)->delivery_id, delivery_id))
             return STATUS_OK;
     }
-    journal->keys = mem_grow(journal->keys, journal->nkeys + 1, sizeof(**keys));
-    *keys = &journal->keys[journal->nkeys];
-    **keys = (struct call_keys){.delivery_id = *delivery_id};
+    journal_add_keys(journal, delivery_id, "");
+    *keys = &journal->keys[journal->nkeys - 1];
     status = call_store_load(journal->store, *keys, diag);
-    if (status == STATUS_OK)
-        journal->nkeys++;
-    else
-        call_keys_free(*keys);
+    if (status != STATUS_OK)
+        call_keys_free(&journal->keys[--journal->nkeys]);
     return status;
 }
 

@@ -84,6 +84,10 @@ struct effects_scope journal_begin(struct journal *journal,
 /** The attempt has committed, so no later one needs its keys. */
 void journal_complete(const struct journal *journal);
 
+/** Adds the keys of a delivery from call_store_queue_read. */
+void journal_add_keys(struct journal *journal, const struct uuid *delivery_id,
+                      const char *calls);
+
 /** Finds or loads the keys of a delivery. *keys is valid until the next call.
  * Statuses as db_lookup. */
 enum status journal_keys(struct journal *journal,

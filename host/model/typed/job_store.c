@@ -1,6 +1,7 @@
 #include "model/typed/job_store.h"
 
 #include "base/sizes.h"
+#include "driver/db/db_queue_query.h"
 #include "engine/rows/deadline.h"
 #include "model/cause.h"
 #include "sql_statements.h"
@@ -206,15 +207,35 @@ enum status job_store_read(const struct typed_env *env,
                         nparams, take_job, &reading, diag);
 }
 
-enum status job_store_take(const struct typed_env *env, const char *listener,
-                           enum job_status status, int64_t until, int64_t limit,
-                           struct jobs *jobs, struct diag *diag)
+static enum status send_queued(const struct typed_env *env, enum status queued,
+                               struct diag *diag)
+{
+    return queued == STATUS_OK ? db_flush(env->db, NULL, diag) : queued;
+}
+
+enum status job_store_queue_take(const struct typed_env *env,
+                                 const char *listener, enum job_status status,
+                                 int64_t until, int64_t limit,
+                                 struct jobs *jobs, struct diag *diag)
 {
     const struct db_value params[] = {db_string(listener),
                                       db_string(STATUSES[status]),
                                       db_timestamp(until), db_integer(limit)};
+    struct reading *reading = arena_alloc(env->arena, sizeof(*reading));
 
-    return job_store_read(env, SQL_JOB_TAKE, params, 4, jobs, diag);
+    *reading = (struct reading){env->arena, jobs};
+    return db_queue_query(env->db, catalog_sql(env->catalog, SQL_JOB_TAKE),
+                          params, 4, take_job, reading, -1, diag);
+}
+
+enum status job_store_take(const struct typed_env *env, const char *listener,
+                           enum job_status status, int64_t until, int64_t limit,
+                           struct jobs *jobs, struct diag *diag)
+{
+    return send_queued(
+        env,
+        job_store_queue_take(env, listener, status, until, limit, jobs, diag),
+        diag);
 }
 
 static enum status read_after(const struct typed_env *env,
@@ -253,16 +274,24 @@ enum status job_store_oldest(const struct typed_env *env, const char *listener,
     }
 }
 
+enum status job_store_queue_count(const struct typed_env *env,
+                                  const char *listener, enum job_status status,
+                                  int64_t *count, struct diag *diag)
+{
+    const struct db_value params[] = {db_string(listener),
+                                      db_string(STATUSES[status])};
+
+    *count = 0;
+    return db_queue_query(env->db, catalog_sql(env->catalog, SQL_JOB_COUNT),
+                          params, 2, db_queue_query_int64, count, -1, diag);
+}
+
 enum status job_store_count(const struct typed_env *env, const char *listener,
                             enum job_status status, int64_t *count,
                             struct diag *diag)
 {
-    const struct db_value params[] = {db_string(listener),
-                                      db_string(STATUSES[status])};
-    bool found;
-
-    return db_query_int64(env->db, catalog_sql(env->catalog, SQL_JOB_COUNT),
-                          params, 2, count, &found, diag);
+    return send_queued(
+        env, job_store_queue_count(env, listener, status, count, diag), diag);
 }
 
 static enum status take_head(void *arg, struct db_rows *row, struct diag *diag)
@@ -313,15 +342,23 @@ static enum status take_time(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status job_store_lock(const struct typed_env *env, const char *listener,
-                           int64_t *rate_at, struct diag *diag)
+enum status job_store_queue_lock(const struct typed_env *env,
+                                 const char *listener, int64_t *rate_at,
+                                 struct diag *diag)
 {
     const struct db_value param = db_string(listener);
 
     *rate_at = 0;
-    return db_rows_each(env->db,
-                        catalog_sql(env->catalog, SQL_JOB_LISTENER_LOCK),
-                        &param, 1, take_time, rate_at, diag);
+    return db_queue_query(env->db,
+                          catalog_sql(env->catalog, SQL_JOB_LISTENER_LOCK),
+                          &param, 1, take_time, rate_at, -1, diag);
+}
+
+enum status job_store_lock(const struct typed_env *env, const char *listener,
+                           int64_t *rate_at, struct diag *diag)
+{
+    return send_queued(env, job_store_queue_lock(env, listener, rate_at, diag),
+                       diag);
 }
 
 enum status job_store_now(const struct typed_env *env, int64_t *now,
@@ -456,18 +493,16 @@ enum status job_store_pass_keys(const struct typed_env *env,
                                 const struct jobs *jobs, struct diag *diag)
 {
     const char *locked = "";
+    int64_t *unused = arena_alloc(env->arena, sizeof(*unused));
     enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && i < jobs->count; i++) {
         const struct job *job = &jobs->items[i];
-        const struct db_value listener = db_string(job->listener);
 
         if (job->key == NULL)
             continue;
         if (strcmp(locked, job->listener) != 0)
-            status = db_queue(env->db,
-                              catalog_sql(env->catalog, SQL_JOB_LISTENER_LOCK),
-                              &listener, 1, DB_ANY_ROWS, -1, diag);
+            status = job_store_queue_lock(env, job->listener, unused, diag);
         locked = job->listener;
         if (status == STATUS_OK)
             status = job_store_change(env, SQL_JOB_UNHOLD, job->listener,

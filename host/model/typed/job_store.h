@@ -168,6 +168,20 @@ enum status job_store_pass_keys(const struct typed_env *env,
 /** Locks the listener's row. */
 enum status job_store_lock(const struct typed_env *env, const char *listener,
                            int64_t *rate_at, struct diag *diag) MUST_CHECK;
+
+/** These only queue their query; see db_queue_query. */
+enum status job_store_queue_lock(const struct typed_env *env,
+                                 const char *listener, int64_t *rate_at,
+                                 struct diag *diag) MUST_CHECK;
+enum status job_store_queue_count(const struct typed_env *env,
+                                  const char *listener, enum job_status status,
+                                  int64_t *count, struct diag *diag) MUST_CHECK;
+enum status job_store_queue_take(const struct typed_env *env,
+                                 const char *listener, enum job_status status,
+                                 int64_t until, int64_t limit,
+                                 struct jobs *jobs,
+                                 struct diag *diag) MUST_CHECK;
+
 /** Commits if `status` is OK. Otherwise rolls back and returns `status`. */
 enum status job_store_end(const struct typed_env *env, enum status status,
                           struct diag *diag) MUST_CHECK;
