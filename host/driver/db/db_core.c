@@ -52,6 +52,16 @@ enum status db_core_settle(struct db *db, enum status status, struct diag *diag)
 {
     if (status == STATUS_OK)
         return STATUS_OK;
+    if (db->race_failed && status == STATUS_UNIQUE) {
+        const struct diag clash = *diag;
+
+        status = diag_set(
+            diag, STATUS_CONFLICT,
+            "another writer appended the same row at the same time "
+            "(%s); run the transaction again",
+            clash.constraint);
+    }
+    db->race_failed = false;
     db_core_blame(DB_HOST, status, diag);
     if (status == STATUS_LOST)
         db_core_lost(db, diag);
@@ -80,7 +90,13 @@ static void item_failed(struct db *db, const struct db_queued *item,
     db_core_blame(item->bulk ? item->table->origin : item->sql.origin, status,
                   diag);
     if (db->in_transaction && !db->doomed)
-        db->failed_tag = item->tag;
+        db->failed_tag = item->race != NULL ? -1 : item->tag;
+    if (item->race != NULL &&
+        (status == STATUS_UNIQUE ||
+         (status == STATUS_CONFLICT && !db_is_lock_timeout(diag)))) {
+        *item->race = db->race_failed = true;
+        db->races_lost++;
+    }
     if (item->bulk && status == STATUS_PERMANENT &&
         strstr(diag->message, item->table->name) == NULL)
         (void)diag_append(diag, "; table %s", item->table->name);

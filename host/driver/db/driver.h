@@ -41,6 +41,7 @@ struct db_queued {
     struct db_sql sql;             /* single statements only */
     int64_t expect;
     int64_t tag;
+    bool *race; /* or NULL; see driver/db/db_race.h */
     struct db_reader reader;
 };
 

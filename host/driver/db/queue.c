@@ -12,7 +12,7 @@ static struct db_queued *new_item(struct queue *queue)
                                 sizeof(*queue->items));
     }
     item = &queue->items[queue->count++];
-    *item = (struct db_queued){.expect = DB_ANY_ROWS};
+    *item = (struct db_queued){.expect = DB_ANY_ROWS, .race = queue->race};
     return item;
 }
 
@@ -41,20 +41,26 @@ static void copy_value(struct arena *arena, struct db_value *to,
     }
 }
 
+static struct db_value *copy_values(struct arena *arena,
+                                    const struct db_value *values, size_t count)
+{
+    struct db_value *copy = count > 0
+                                ? arena_alloc(arena, count * sizeof(*copy))
+                                : NULL;
+
+    for (size_t i = 0; i < count; i++)
+        copy_value(arena, &copy[i], &values[i]);
+    return copy;
+}
+
 void queue_statement(struct queue *queue, const struct db_sql *sql,
                      const struct db_value *params, size_t nparams,
                      int64_t expect, int64_t tag)
 {
     struct db_queued *item = new_item(queue);
-    struct db_value *copy = NULL;
 
-    if (nparams > 0) {
-        copy = arena_alloc(&queue->arena, nparams * sizeof(*copy));
-        for (size_t i = 0; i < nparams; i++)
-            copy_value(&queue->arena, &copy[i], &params[i]);
-    }
     item->sql = *sql;
-    item->values = copy;
+    item->values = copy_values(&queue->arena, params, nparams);
     item->count = nparams;
     item->expect = expect;
     item->tag = tag;
@@ -66,6 +72,11 @@ void queue_bulk(struct queue *queue, enum db_bulk what,
 {
     struct db_queued *item = new_item(queue);
 
+    if (queue->race != NULL) {
+        table = memcpy(arena_alloc(&queue->arena, sizeof(*table)), table,
+                       sizeof(*table));
+        values = copy_values(&queue->arena, values, nrows * table->ncolumns);
+    }
     item->bulk = true;
     item->what = what;
     item->table = table;

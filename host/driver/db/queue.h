@@ -16,6 +16,7 @@ struct queue {
     size_t count;
     size_t capacity;
     struct arena arena;
+    bool *race; /* of new items; see driver/db/db_race.h */
 };
 
 void queue_statement(struct queue *queue, const struct db_sql *sql,

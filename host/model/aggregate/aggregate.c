@@ -210,7 +210,7 @@ static enum status decide(struct dispatch *d, struct handler_decision *decision)
                                  &d->aggregates->arena, decision, d->failure);
 }
 
-static bool is_own(const struct dispatch *d, const struct append_event *event)
+bool aggregate_owns(const struct dispatch *d, const struct append_event *event)
 {
     return !d->command->by_tags &&
            text_equal(event->aggregate_id, d->command->id) &&
@@ -251,6 +251,7 @@ static enum status place_events(struct dispatch *d,
 {
     int64_t last = d->last;
 
+    d->was_closed = d->closed;
     for (size_t i = 0; i < decision->count; i++) {
         struct append_event *event = &decision->events[i];
         struct message message = aggregate_command_message(d);
@@ -262,7 +263,7 @@ static enum status place_events(struct dispatch *d,
             event->aggregate_id = d->command->id;
         event->expect = APPEND_ANY;
         event->id_tail = id_tail(d, (int64_t)i);
-        if (is_own(d, event) && d->closed && d->declaration->closes) {
+        if (aggregate_owns(d, event) && d->closed && d->declaration->closes) {
             failure_set(d->failure, false, "error",
                         "%s:%d: command '" TEXT_FORMAT "' returned an event "
                         "after moontide.close(), which must be the last",
@@ -270,7 +271,7 @@ static enum status place_events(struct dispatch *d,
                         TEXT_ARGS(d->command->name));
             return STATUS_FAILED;
         }
-        if (is_own(d, event)) {
+        if (aggregate_owns(d, event)) {
             d->closed = text_equal(event->type, TEXT_LITERAL(MESSAGE_CLOSED));
             event->expect = last < 0 ? APPEND_NONE : APPEND_AT;
             event->expected = last++;
@@ -297,100 +298,6 @@ static enum status place_events(struct dispatch *d,
         if (status != STATUS_OK)
             return status;
     }
-    return STATUS_OK;
-}
-
-/* Turns a refused append into CONFLICT if another writer appended first. */
-static enum status judge_refusal(struct dispatch *d, struct diag *diag)
-{
-    struct diag refused = *diag;
-    bool moved;
-    enum status status = aggregate_moved(d, &moved, diag);
-
-    if (status != STATUS_OK)
-        return status;
-    if (!moved && refusal_is(refused.status, &refused, REFUSAL_CLOSED))
-        return (*diag = refused).status;
-    return diag_set(diag, moved ? STATUS_CONFLICT : refused.status, "%s",
-                    refused.message);
-}
-
-static enum status blame(struct dispatch *d, enum status status, size_t bad,
-                         struct diag *diag)
-{
-    if (status == STATUS_REFUSED && !d->command->by_tags)
-        status = judge_refusal(d, diag);
-    if (status == STATUS_INVALID && bad < d->decision.count) {
-        failure_set(d->failure, false, "error",
-                    "%s:%d: event %zu that command '" TEXT_FORMAT
-                    "' returned: %s",
-                    d->declaration->file, d->declaration->line, bad + 1,
-                    TEXT_ARGS(d->command->name), diag->message);
-        return STATUS_FAILED;
-    }
-    return status;
-}
-
-static void take_results(struct dispatch *d,
-                         const struct handler_decision *decision,
-                         const struct append_result *results)
-{
-    struct aggregate_event *events = arena_alloc(
-        &d->aggregates->arena, decision->count * sizeof(*events));
-
-    for (size_t i = 0; i < decision->count; i++) {
-        const struct append_event *event = &decision->events[i];
-
-        events[i] = (struct aggregate_event){
-            .id = results[i].id,
-            .aggregate_type = event->aggregate_type,
-            .aggregate_id = event->aggregate_id,
-            .type = event->type,
-            .revision = event->revision,
-            .payload = event->payload,
-            .metadata = event->metadata,
-            .occurred_at = event->has_occurred_at ? event->occurred_at
-                                                  : d->now_us,
-            .sequence = results[i].sequence,
-            .position = results[i].position,
-        };
-        if (is_own(d, event) && results[i].sequence > d->outcome->version)
-            d->outcome->version = results[i].sequence;
-    }
-    d->outcome->events = events;
-    d->outcome->nevents = decision->count;
-}
-
-static enum status append(struct dispatch **all, size_t count,
-                          struct diag *diag)
-{
-    struct aggregates *a = all[0]->aggregates;
-    const struct append_options options = {
-        .ids = a->options.ids,
-        .now_us = all[0]->now_us,
-        .payload_limit = a->options.payload_limit,
-        .tags_locked = aggregate_tags_are_locked(all, count),
-    };
-    struct append_event *events = NULL;
-    struct append_result *results;
-    size_t total = 0, bad;
-    enum status status;
-
-    for (size_t i = 0; i < count; i++)
-        for (size_t k = 0; k < all[i]->decision.count; k++) {
-            events = arena_grow(&a->arena, events, total, sizeof(*events));
-            events[total++] = all[i]->decision.events[k];
-        }
-    if (total == 0)
-        return STATUS_OK;
-    results = arena_alloc(&a->arena, total * sizeof(*results));
-    status = append_events(a->options.store, all[0]->db, &options, events,
-                           total, results, &bad, diag);
-    if (status != STATUS_OK)
-        return count == 1 && !all[0]->assumed ? blame(all[0], status, bad, diag)
-                                              : status;
-    for (size_t i = 0; i < count; results += all[i++]->decision.count)
-        take_results(all[i], &all[i]->decision, results);
     return STATUS_OK;
 }
 
@@ -480,25 +387,6 @@ static enum status run_traced(struct dispatch *d, struct diag *diag)
     return status;
 }
 
-/* Sends the queue now, so that a unique violation is recognized as a
- * conflict. */
-static enum status send(struct dispatch *d, struct diag *diag)
-{
-    struct diag clash;
-    enum status status;
-
-    if (!d->command->has_command_id && !d->snapshot.found)
-        return STATUS_OK;
-    status = db_flush(d->db, NULL, diag);
-    if (status != STATUS_UNIQUE)
-        return status;
-    clash = *diag;
-    return diag_set(diag, STATUS_CONFLICT,
-                    "the same command or snapshot was written at the same "
-                    "time (%s); run the transaction again",
-                    clash.constraint);
-}
-
 const struct declaration *
 aggregates_find(const struct aggregates *a,
                 const struct aggregate_command *command)
@@ -558,20 +446,4 @@ enum status aggregate_decide(struct aggregates *aggregates, struct db *db,
     if (status == STATUS_OK && command->has_command_id && !command->fresh_id)
         status = aggregate_result_find(d, &done, diag);
     return status != STATUS_OK || done ? status : run_traced(d, diag);
-}
-
-enum status aggregate_write(struct dispatch **dispatches, size_t count,
-                            struct diag *diag)
-{
-    enum status status = append(dispatches, count, diag);
-
-    if (status == STATUS_OK)
-        status = aggregate_tags_decided(dispatches, count, diag);
-    for (size_t i = 0; status == STATUS_OK && i < count; i++)
-        status = aggregate_keep_snapshot(dispatches[i], diag);
-    if (status == STATUS_OK)
-        status = aggregate_result_keep(dispatches, count, diag);
-    for (size_t i = 0; status == STATUS_OK && i < count; i++)
-        status = send(dispatches[i], diag);
-    return status;
 }

@@ -187,6 +187,18 @@ enum status aggregate_decide(struct aggregates *aggregates, struct db *db,
  * is 1. */
 enum status aggregate_write(struct dispatch **dispatches, size_t count,
                             struct diag *diag) MUST_CHECK;
+/**
+ * Like aggregate_write, but the writes may wait in the connection's queue; see
+ * store/topic/events/append_queue.h. If another writer was faster, the call
+ * that sends them returns CONFLICT and sets *lost. `lost` may be NULL.
+ *
+ * The outcomes are complete, except that a position may be -1. With
+ * `positions`, sending the queue sets it; send or drop the queue before
+ * aggregates_reset.
+ */
+enum status aggregate_write_queue(struct dispatch **dispatches, size_t count,
+                                  bool positions, bool *lost,
+                                  struct diag *diag) MUST_CHECK;
 void aggregates_reset(struct aggregates *aggregates);
 
 #endif

@@ -22,6 +22,7 @@ struct aggregates {
     size_t nnew_tags;
     /* By declaration and command: how many calls in a row began a stream. */
     unsigned char **creations;
+    bool lost; /* for a race whose caller does not ask */
 };
 
 /** Makes an erasure wait for this transaction. A command that has loaded the
@@ -38,9 +39,10 @@ struct dispatch {
     const struct aggregate_command *command;
     struct uuid id;
     int64_t now_us;
-    int64_t last; /* sequence number of the stream's last event, -1: none */
-    bool closed;  /* that event is stream.Closed */
-    bool assumed; /* the stream was not read, but assumed to be empty */
+    int64_t last;    /* sequence number of the stream's last event, -1: none */
+    bool closed;     /* that event is stream.Closed */
+    bool was_closed; /* `closed` before the command's events */
+    bool assumed;    /* the stream was not read, but assumed to be empty */
     bool needs_stored; /* the preloaded events do not suffice, so the result is
                           void */
     bool has_gap;      /* events are missing, so the state is not valid */
@@ -82,6 +84,9 @@ enum status aggregate_restart(struct dispatch *d) MUST_CHECK;
 
 /** The command's arguments as JSON. */
 struct text aggregate_args(const struct dispatch *d);
+
+/** Whether the event goes to the command's own stream. */
+bool aggregate_owns(const struct dispatch *d, const struct append_event *event);
 
 /** Folds one event into the slot. */
 enum status aggregate_apply(struct dispatch *d,

@@ -46,8 +46,16 @@ void dispatch_buffer_clear(struct dispatch_buffer *b)
 
 void dispatch_buffer_begin(struct dispatch_buffer *b, bool lockless)
 {
+    struct dispatch_turns *t = &b->turns;
+    const int64_t now = clock_monotonic();
+
     dispatch_buffer_clear(b);
-    b->turns.locked = lockless;
+    if (t->lost && now < t->turns_until)
+        t->closed_until = now + CALM_US;
+    if (t->lost)
+        t->turns_until = now + CALM_US;
+    t->lost = false;
+    t->locked = lockless;
 }
 
 enum status dispatch_buffer_lock(struct dispatch_buffer *b,
@@ -77,14 +85,7 @@ enum status dispatch_buffer_lock(struct dispatch_buffer *b,
 void dispatch_buffer_note(struct dispatch_buffer *b, enum status status,
                           const struct diag *diag)
 {
-    struct dispatch_turns *t = &b->turns;
-    const int64_t now = clock_monotonic();
-
-    if (status != STATUS_CONFLICT || db_is_lock_timeout(diag))
-        return;
-    if (now < t->turns_until)
-        t->closed_until = now + CALM_US;
-    t->turns_until = now + CALM_US;
+    b->turns.lost |= status == STATUS_CONFLICT && !db_is_lock_timeout(diag);
 }
 
 enum status dispatch_buffer_admits(const struct dispatch_buffer *b,
@@ -515,7 +516,7 @@ enum status dispatch_buffer_write(struct dispatch_buffer *b, size_t count,
         *appended |= all[i]->decision.count > 0;
         commands[i].stream->verified |= all[i]->decision.count > 0;
     }
-    status = aggregate_write(all, count, diag);
+    status = aggregate_write_queue(all, count, false, &b->turns.lost, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         if (!commands[i].stream->verified)
             status = verify(commands + i, count - i, diag);

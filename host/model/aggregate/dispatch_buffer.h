@@ -22,6 +22,7 @@ struct buffered_command;
 
 struct dispatch_turns {
     bool locked;                       /* in this transaction */
+    bool lost;                         /* a queued append has conflicted */
     int64_t turns_until, closed_until; /* monotonic */
 };
 

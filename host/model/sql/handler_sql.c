@@ -1,6 +1,7 @@
 #include "model/sql/handler_sql.h"
 
 #include "base/memory.h"
+#include "driver/db/db_race.h"
 #include "driver/db/shape.h"
 #include "driver/db/traits.h"
 #include "model/sql/sql_redirect.h"
@@ -250,7 +251,7 @@ const struct diag *handler_sql_shared_failure(const struct handler_sql *sql)
     return sql->shared_failure;
 }
 
-enum status handler_sql_settle(struct handler_sql *sql, struct diag *diag)
+static enum status write_buffer(struct handler_sql *sql, struct diag *diag)
 {
     if (sql->buffer.self == NULL)
         return STATUS_OK;
@@ -259,11 +260,21 @@ enum status handler_sql_settle(struct handler_sql *sql, struct diag *diag)
                : sql->buffer.write_all(sql->buffer.self, diag);
 }
 
+enum status handler_sql_settle(struct handler_sql *sql, struct diag *diag)
+{
+    enum status status = write_buffer(sql, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    /* No request may announce a command that then conflicts. */
+    return handler_sql_repeat(sql, db_race_flush(sql->db, diag), diag);
+}
+
 /* Call it before adding an entry that may read or write any table. */
 static enum status keep_order(struct handler_sql *sql, struct diag *diag)
 {
     sql->ordered = sql->count + 1;
-    return handler_sql_settle(sql, diag);
+    return write_buffer(sql, diag);
 }
 
 /* An upsert can reach events and read models through triggers and foreign keys.

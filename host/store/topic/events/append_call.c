@@ -118,7 +118,7 @@ static enum status check_mark(struct append_call *call, struct diag *diag)
     return status;
 }
 
-static enum status draw_positions(struct append_call *call, struct diag *diag)
+enum status append_call_draw(struct append_call *call, struct diag *diag)
 {
     struct db_value params[] = {db_integer((int64_t)call->nnew)};
     struct db_rows *rows;
@@ -248,20 +248,24 @@ enum status append_call_lost_race(const struct append_call *call,
                     clash.constraint);
 }
 
-static enum status insert_all(struct append_call *call, struct diag *diag)
+enum status append_call_queue(struct append_call *call, struct diag *diag)
 {
     struct topic *topic = call->topic;
     struct db_value *rows = arena_alloc(
         &topic->scratch, call->nnew * topic->kind->ncolumns * sizeof(*rows));
-    enum status status;
+    enum status status = STATUS_OK;
 
-    for (size_t t = 0; t < topic->ntables; t++) {
+    for (size_t t = 0; status == STATUS_OK && t < topic->ntables; t++)
         status = insert(call, t, &rows, diag);
-        if (status != STATUS_OK)
-            return status;
-    }
-    status = call->options->notify ? notify_send(call->db, topic->catalog, diag)
-                                   : STATUS_OK;
+    return status;
+}
+
+static enum status insert_all(struct append_call *call, struct diag *diag)
+{
+    enum status status = append_call_queue(call, diag);
+
+    if (status == STATUS_OK && call->options->notify)
+        status = notify_send(call->db, call->topic->catalog, diag);
     if (status != STATUS_OK)
         return status;
     status = db_flush(call->db, NULL, diag);
@@ -299,16 +303,21 @@ enum status append_call_begin(struct append_call *call, struct diag *diag)
     return status;
 }
 
+enum status append_call_check(struct append_call *call, struct diag *diag)
+{
+    enum status status = check_mark(call, diag);
+
+    return status == STATUS_OK ? check_keys(call, diag) : status;
+}
+
 enum status append_call_write(struct append_call *call, struct diag *diag)
 {
     enum status status = STATUS_OK;
 
     if (call->nnew > 0)
-        status = check_mark(call, diag);
+        status = append_call_check(call, diag);
     if (status == STATUS_OK && call->nnew > 0)
-        status = check_keys(call, diag);
-    if (status == STATUS_OK && call->nnew > 0)
-        status = draw_positions(call, diag);
+        status = append_call_draw(call, diag);
     if (status == STATUS_OK && call->nnew > 0)
         status = insert_all(call, diag);
     if (status == STATUS_OK)

@@ -28,6 +28,7 @@ struct append_item {
     size_t same_as; /* earlier event of the call with this id, or NOWHERE */
     size_t stream;  /* index in `streams`, for a new event of the event store */
     bool closes;    /* the new event closes its stream */
+    bool leads;     /* it is the first of its stream in a queued append */
 };
 
 struct append_call {
@@ -63,6 +64,15 @@ enum status append_call_begin(struct append_call *call,
 enum status append_call_write(struct append_call *call,
                               struct diag *diag) MUST_CHECK;
 
+/** The steps of append_call_write. They check the mark and the unique keys on
+ * first use, draw the positions, and queue the rows. */
+enum status append_call_check(struct append_call *call,
+                              struct diag *diag) MUST_CHECK;
+enum status append_call_draw(struct append_call *call,
+                             struct diag *diag) MUST_CHECK;
+enum status append_call_queue(struct append_call *call,
+                              struct diag *diag) MUST_CHECK;
+
 static inline bool append_is_new(const struct append_item *item)
 {
     return !item->stored && item->same_as == APPEND_NOWHERE;
@@ -89,6 +99,11 @@ enum status append_repeat_find(struct append_call *call,
  * sequence number differs, or a stream is closed.
  */
 enum status append_stream_number(struct append_call *call,
+                                 struct diag *diag) MUST_CHECK;
+
+/** The same without the read: each stream ends where its first event expects.
+ */
+enum status append_stream_assume(struct append_call *call,
                                  struct diag *diag) MUST_CHECK;
 
 /** After the write. CONFLICT if the events have taken sequence numbers that an

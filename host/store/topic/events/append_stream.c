@@ -215,14 +215,10 @@ static enum status check_closing(struct append_call *call, size_t index,
                                  diag);
 }
 
-enum status append_stream_number(struct append_call *call, struct diag *diag)
+static enum status number(struct append_call *call, struct diag *diag)
 {
     enum status status;
 
-    group_by_stream(call);
-    status = read_all_ends(call, diag);
-    if (status != STATUS_OK)
-        return status;
     for (size_t i = 0; i < call->count; i++) {
         struct append_stream *stream;
 
@@ -242,6 +238,29 @@ enum status append_stream_number(struct append_call *call, struct diag *diag)
         call->results[i].sequence = ++stream->last;
     }
     return STATUS_OK;
+}
+
+enum status append_stream_number(struct append_call *call, struct diag *diag)
+{
+    enum status status;
+
+    group_by_stream(call);
+    status = read_all_ends(call, diag);
+    return status == STATUS_OK ? number(call, diag) : status;
+}
+
+enum status append_stream_assume(struct append_call *call, struct diag *diag)
+{
+    group_by_stream(call);
+    for (size_t i = 0; i < call->count; i++) {
+        struct append_stream *stream = &call->streams[call->items[i].stream];
+
+        call->items[i].leads = !stream->read;
+        if (!stream->read && call->events[i].expect == APPEND_AT)
+            stream->last = call->events[i].expected;
+        stream->read = true;
+    }
+    return number(call, diag);
 }
 
 enum status append_stream_confirm(struct append_call *call, struct diag *diag)

@@ -19,6 +19,8 @@ struct stream_sql {
     struct db_sql many; /* reads several streams */
     struct buffer next_text;
     struct db_sql next; /* appends one event; filled on first use */
+    struct buffer check_text;
+    struct db_sql check; /* checks a queued append; filled on first use */
     struct buffer at_text;
     struct db_sql at; /* reads events by position */
 };
@@ -32,6 +34,7 @@ struct event_store {
     enum { TAGS_NONE, TAGS_UNKNOWN, TAGS_WATCHED } tags;
     char tag_key[TAG_DIGEST_LEN + 1];
     int64_t tag_triggers; /* see event_tags_trust */
+    int64_t races_lost;   /* db_race_losses at the last append */
     bool archives;        /* see archived_events_expect */
 };
 

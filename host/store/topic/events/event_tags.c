@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "base/sizes.h"
+#include "driver/db/db_race.h"
 #include "sql_statements.h"
 #include "store/topic/events/append_call.h"
 #include "store/topic/events/event_store_parts.h"
@@ -111,6 +112,10 @@ enum status event_tags_lock_new(struct append_call *call, struct diag *diag)
 {
     struct event_store *store = call->store;
 
+    /* A conflict may come from tags that another program has declared. */
+    if (store->races_lost != db_race_losses(call->db))
+        event_tags_expect(store);
+    store->races_lost = db_race_losses(call->db);
     if (store->tags == TAGS_NONE || call->options->tags_locked ||
         !event_tags_by_trigger(call->db))
         return STATUS_OK;
