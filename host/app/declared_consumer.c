@@ -102,6 +102,7 @@ struct effects_options declared_consumer_effects(struct application *app)
         .notes = app->notes,
         .chains = app->chains,
         .db = app->db,
+        .later_db = &app->db,
         .second = call_connection_of(app),
     };
 }

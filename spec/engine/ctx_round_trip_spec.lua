@@ -30,6 +30,7 @@ end)]]
 local LISTENER = 'm.listener "work" { start = "beginning", on = { Asked = function(e, ctx)\n%s\nend } }'
 local SAGA = 'm.saga "work" { id = m.by "item", starts = { "Asked" }, %s }'
 local UPSERT = 'ctx:upsert("done", { id = e.key }, { n = 1 })\n'
+local INSERT = 'ctx:execute("INSERT INTO done VALUES (?, 1)", e.key)\n'
 local TAKE = 'ctx:dispatch("stock", e.payload.item, "take")\n'
 local PERSONAL = ', m.event_type "Joined" { personal = { subject = "id", erase = { name = "" } } }'
 
@@ -39,7 +40,7 @@ local CASES = {
   publish = { LISTENER:format 'ctx:publish("out", "Seen", {})', 0, 0 },
   cancel_jobs = { LISTENER:format "ctx:cancel_jobs(e.key)", 0, 0 },
   upsert = { LISTENER:format(UPSERT), 0, 0 },
-  execute = { LISTENER:format 'ctx:execute("INSERT INTO done VALUES (?, 1)", e.key)', 0, 0 },
+  execute = { LISTENER:format(INSERT), 0, 0 },
   query = { LISTENER:format('ctx:query("SELECT n FROM done WHERE id = ?", e.key)' .. UPSERT), 1, 1 },
   update = { LISTENER:format(UPSERT .. 'ctx:update("UPDATE done SET n = 2 WHERE id = ?", e.key)'), 1, 1 },
   try = { LISTENER:format('ctx:try(function() ' .. UPSERT .. ' end)'), 1, 1 },
@@ -56,8 +57,18 @@ local CASES = {
     LISTENER:format 'if ctx:dispatch("stock", e.payload.item, "refuse") then error "accepted" end', 0, 0 },
   ["dispatch with a command id"] = {
     LISTENER:format 'ctx:dispatch("stock", e.payload.item, "take", {}, { command_id = ctx.delivery_id })', 0, 0 },
+  ["dispatch with the event's id"] = {
+    LISTENER:format 'ctx:dispatch("stock", e.payload.item, "take", {}, { command_id = e.id })', 0, 0 },
   ["dispatch whose events are read"] = {
     LISTENER:format 'assert(ctx:dispatch("stock", e.payload.item, "take")[1].position > 0)', 2, 4 },
+  ["dispatch from a helper, after two reads"] = { LISTENER:format([[
+    local function take() return ]] .. TAKE .. [[ end
+    for _ = 1, 2 do ctx:read("items", e.payload.item) end
+    local events = take()
+    ctx:emit(events and "Seen" or "Refused", { #events, events[1].id, events[1].sequence, events[1].payload })]]),
+    0, 0 },
+  ["dispatch in a try"] = { LISTENER:format("ctx:try(function() " .. TAKE .. " end)" .. UPSERT), 2, 4 },
+  ["dispatch beside a statement"] = { LISTENER:format(TAKE .. INSERT), 1, 2 },
   ["a local step"] = { SAGA:format [[steps = { { name = "take", aggregate = "stock", command = "take",
     id = function(saga) return saga.id end, compensate = false } }]], 0, 0 },
   deadline = { SAGA:format [[deadlines = { due = type }, on = { Asked = function(s) s:deadline("due", "1d") end }]],

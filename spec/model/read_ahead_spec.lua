@@ -54,6 +54,7 @@ local OPERATIONS = {
   edits = function(ctx, op)
     ctx:execute("UPDATE items SET state = ? WHERE read_model_id = ?", ('{"n":%d}'):format(op.by), op.id)
   end,
+  breaks = function(ctx) ctx:execute "INSERT INTO sums VALUES ('twice', 0), ('twice', 0)" end,
   fails = function() error "on purpose" end,
 }
 
@@ -137,6 +138,21 @@ dialect.each(function(database)
       assert.same(outcome("listener", events, 1, trigger), outcome("listener", events, 25, trigger))
     end)
   end
+
+  it("a batch equals single events if a statement fails before a read, a dispatch or a ctx:try", function()
+    local events = {}
+    for number, names in ipairs { "tests", "breaks tests", "copies tests", "breaks looks", "breaks tries",
+      "tests breaks reads", "tests breaks", "tries", "tests" } do
+      local ops = {}
+      for name in names:gmatch "%a+" do
+        ops[#ops + 1] = { name = name, number = number, id = "i1", to = "plain", by = 1 }
+      end
+      events[number] = { "s" .. number, "Asked", { number = number, ops = ops } }
+    end
+    local single = outcome("listener", events, 1)
+    assert.equal(5, #single[4])
+    assert.same(single, outcome("listener", events, 3))
+  end)
 
   for _, kind in ipairs { "listener", "saga" } do
     for _, rarity in ipairs { 4, 15, 60 } do

@@ -509,11 +509,6 @@ static enum status dispatch_now(struct effects *effects,
     if (status == STATUS_OK)
         status = read_ahead_bypass(effects->ahead, effects->aggregates, command,
                                    outcome, failure, diag);
-    /* A statement that was sent with the command's own has run out of time. */
-    if (status == STATUS_FAILED && failure->reason[0] == '\0')
-        failure_of_statement(
-            failure, "timeout",
-            handler_sql_where(sql, db_failed_tag(effects->options.db)), diag);
     return status;
 }
 
@@ -542,6 +537,11 @@ enum status effects_dispatch(struct effects *effects, struct handler_sql *sql,
         status = dispatch_later(effects, &own, outcome, &done, failure, diag);
     if (status == STATUS_OK && !done)
         status = dispatch_now(effects, sql, command, outcome, failure, diag);
+    /* A statement that was sent with the command's own has run out of time. */
+    if (status == STATUS_FAILED && failure->reason[0] == '\0')
+        failure_of_statement(
+            failure, "timeout",
+            handler_sql_where(sql, db_failed_tag(effects->options.db)), diag);
     effects->appended |= status == STATUS_OK && !done && outcome->nevents > 0;
     /* A saga must be able to compensate, as after any other rejection. */
     if (refusal_is(status, diag, REFUSAL_CLOSED) && outcome->closed) {

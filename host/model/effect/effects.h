@@ -56,6 +56,8 @@ struct effects_options {
     struct aggregates_options aggregates;
     struct outgoing_stage outgoing;
     struct db *db;
+    /* The connection, or NULL, at any later time of the script's life. */
+    struct db *const *later_db;
     struct effects_connection second;
     struct typed_env typed;     /* its arena is not set */
     struct http_client *http;   /* driver/net/http_client.h */

@@ -6,7 +6,15 @@
 
 #define DEPTH_MAX 8
 
-enum source { UNIT_KEY, MESSAGE_KEY, DELIVERY, PAYLOAD, STATE, SOURCES };
+enum source {
+    UNIT_KEY,
+    MESSAGE_KEY,
+    MESSAGE_ID,
+    DELIVERY,
+    PAYLOAD,
+    STATE,
+    SOURCES
+};
 
 /* Where an id comes from. In a document, it is any scalar whose nearest member
  * has this name, which includes the items of lists. */
@@ -99,17 +107,21 @@ static void walk(struct search *s, enum source source, struct text name,
         walk(s, source, name, item, depth + 1);
 }
 
+static void visit_uuid(struct search *s, enum source source, struct uuid id)
+{
+    char text[UUID_TEXT_LEN + 1];
+
+    uuid_format(&id, text);
+    s->visit(s, source, TEXT_LITERAL(""), text_of(text));
+}
+
 static void visit_delivery(struct search *s, const struct unit *unit)
 {
     struct delivery_of delivery = *s->guess->delivery;
-    char text[UUID_TEXT_LEN + 1];
-    struct uuid id;
 
     delivery.message = unit->message;
     delivery.key = delivery.key.data != NULL ? unit->key : TEXT_NONE;
-    id = delivery_id_of(&delivery, &s->scratch);
-    uuid_format(&id, text);
-    s->visit(s, DELIVERY, TEXT_LITERAL(""), text_of(text));
+    visit_uuid(s, DELIVERY, delivery_id_of(&delivery, &s->scratch));
 }
 
 static void visit(struct search *s, const struct unit *unit, enum source source)
@@ -120,6 +132,8 @@ static void visit(struct search *s, const struct unit *unit, enum source source)
     if (source == UNIT_KEY || source == MESSAGE_KEY)
         s->visit(s, source, TEXT_LITERAL(""),
                  source == UNIT_KEY ? unit->key : unit->message->key);
+    if (source == MESSAGE_ID)
+        visit_uuid(s, source, unit->message->id);
     if (source == DELIVERY && s->guess->delivery != NULL)
         visit_delivery(s, unit);
     if (source == STATE && batch->state_of != NULL)

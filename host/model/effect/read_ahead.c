@@ -237,18 +237,21 @@ enum status read_ahead_model(struct read_ahead *r, const char *table,
     struct reading reading = {.r = r, .table = table};
     struct model *model;
     int64_t place;
+    enum status status;
 
     *done = false;
     if (!applies(r) || key.len == 0 || key.len > MESSAGE_KEY_MAX)
         return STATUS_OK;
+    status = handler_sql_ahead(r->sql, diag);
+    if (status != STATUS_OK)
+        return status;
     place = map_get(&r->places, key_of(&reading, key));
     if (place != MAP_ABSENT) {
         guess_budget_hit(&r->budget, r->batch.at);
     } else {
-        enum status status = read_models(&reading, key, diag);
-
+        status = read_models(&reading, key, diag);
         if (status != STATUS_OK)
-            return status;
+            return handler_sql_ahead_done(r->sql, status, diag);
         place = map_get(&r->places, key_of(&reading, key));
     }
     model = &r->models[place];
@@ -311,10 +314,13 @@ enum status read_ahead_dispatch(struct read_ahead *r,
     *done = false;
     if (!applies(r) || r->batch.count < 2)
         return STATUS_OK;
+    status = handler_sql_ahead(r->sql, diag);
+    if (status != STATUS_OK)
+        return status;
     status = dispatch_buffer_admits(&r->commands, aggregates, r->db,
                                     declaration, &admits, diag);
     if (!admits)
-        return handler_sql_repeat(r->sql, status, diag);
+        return handler_sql_ahead_done(r->sql, status, diag);
     if (lacks_stream(&streams, command->id)) {
         guess(r, &streams, command->id);
         status = dispatch_buffer_read_streams(&r->commands, aggregates, r->db,
@@ -331,7 +337,7 @@ enum status read_ahead_dispatch(struct read_ahead *r,
                                           ids.ids, ids.count, diag);
     }
     if (status != STATUS_OK)
-        return handler_sql_repeat(r->sql, status, diag);
+        return handler_sql_ahead_done(r->sql, status, diag);
     status = dispatch_buffer_add(&r->commands, aggregates, r->db, declaration,
                                  command, outcome, done, failure, diag);
     if (*done)

@@ -220,7 +220,7 @@ void handler_sql_set_buffer(struct handler_sql *sql,
 bool handler_sql_may_reorder(struct handler_sql *sql)
 {
     sql->reorders = true;
-    return sql->guards && !sql->doomed && sql->sent >= sql->ordered &&
+    return sql->guards && !sql->doomed &&
            db_savepoints(sql->db) == (sql->guarded ? 1 : 0);
 }
 
@@ -553,6 +553,23 @@ static enum status queue_before(struct handler_sql *sql, struct diag *diag)
         status = handler_sql_repeat(sql, buffer->write_all(buffer->self, diag),
                                     diag);
     return note(sql, status, diag);
+}
+
+enum status handler_sql_ahead(struct handler_sql *sql, struct diag *diag)
+{
+    return sql->sent < sql->ordered ? queue_before(sql, diag) : STATUS_OK;
+}
+
+enum status handler_sql_ahead_done(struct handler_sql *sql, enum status status,
+                                   struct diag *diag)
+{
+    const int64_t tag = db_failed_tag(sql->db);
+
+    /* The call's savepoint can undo the failure of its own statement. */
+    return sql->guarded && tag >= (int64_t)sql->call_first &&
+                   tag < (int64_t)sql->count
+               ? note(sql, status, diag)
+               : handler_sql_repeat(sql, status, diag);
 }
 
 enum status handler_sql_update(struct handler_sql *sql,

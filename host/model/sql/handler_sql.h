@@ -159,8 +159,14 @@ struct handler_buffer {
 void handler_sql_set_buffer(struct handler_sql *sql,
                             struct handler_buffer buffer);
 /** Whether a read may come early and a write late: no savepoint needs their
- * errors, and no unsent statement can touch events or read models. */
+ * errors. */
 bool handler_sql_may_reorder(struct handler_sql *sql);
+/** Call these around such a read. The first queues the statements that may
+ * touch events or read models, and the second takes the read's status. */
+enum status handler_sql_ahead(struct handler_sql *sql,
+                              struct diag *diag) MUST_CHECK;
+enum status handler_sql_ahead_done(struct handler_sql *sql, enum status status,
+                                   struct diag *diag) MUST_CHECK;
 /** Counts a buffered command for handler_sql_call_wrote. */
 void handler_sql_note_command(struct handler_sql *sql);
 /** Empties the buffer, before an effect outside the database. */

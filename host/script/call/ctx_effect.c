@@ -476,7 +476,7 @@ static bool push_read_ahead(struct handler_code *code, lua_State *L,
         &diag);
 
     limits_spent(L);
-    if (handler_sql_repeat(code->call->sql, status, &diag) != STATUS_OK)
+    if (status != STATUS_OK)
         lua_call_raise_host(L, &diag);
     if (done && state.data == NULL)
         lua_pushnil(L);

@@ -12,7 +12,7 @@
 /* A userdata for the events of one command, which one lookup serves. The names
  * of their tables follow the places, because a script may keep an event. */
 struct command {
-    struct db *db;
+    struct db *const *db;
     bool located;
     size_t count;
     struct event_place places[];
@@ -48,6 +48,7 @@ static void locate_in_handler(struct handler_code *code, lua_State *L,
                               struct command *c)
 {
     struct handler_sql *sql = code->call->sql;
+    struct db *db = effects_options_of(code->call->effects)->db;
     struct diag diag;
     enum status status;
 
@@ -55,7 +56,7 @@ static void locate_in_handler(struct handler_code *code, lua_State *L,
     status = write_buffer(code, L, &diag);
     if (status == STATUS_OK)
         status = handler_sql_other_done(
-            sql, event_place_find(c->db, c->places, c->count, &diag), &diag);
+            sql, event_place_find(db, c->places, c->count, &diag), &diag);
     limits_spent(L);
     if (status == STATUS_OK)
         return;
@@ -70,17 +71,23 @@ static void locate_elsewhere(struct handler_code *code, lua_State *L,
                              struct command *c)
 {
     struct diag diag;
-    enum status status = event_place_find(c->db, c->places, c->count, &diag);
+    enum status status = c->db != NULL && *c->db != NULL
+                             ? event_place_find(*c->db, c->places, c->count,
+                                                &diag)
+                             : diag_set(&diag, STATUS_USAGE,
+                                        "this call has no database");
 
     limits_spent(L);
     if (status != STATUS_OK)
         luaL_error(L, "the event's position cannot be read: %s", diag.message);
-    if (c->places->position == 0 && db_in_transaction(c->db)) {
-        diag_set(&diag, STATUS_CONFLICT,
-                 "the handler starts again, and appends its events at once");
-        (void)db_fail(c->db, &diag);
-    }
     code->keeps_events = true;
+    if (c->places->position != 0 || code->buffering == NULL)
+        return;
+    /* It may be in the buffer. Units that are repeated alone have none. */
+    status = diag_set(&diag, STATUS_FAILED,
+                      "an event was used before its append");
+    if (handler_sql_repeat(code->buffering, status, &diag) != STATUS_OK)
+        code->buffering = NULL;
 }
 
 static void locate(struct handler_code *code, lua_State *L, struct command *c)
@@ -233,7 +240,7 @@ static void push_command(const struct effects_options *options, lua_State *L,
     for (size_t i = 0; i < count; i++)
         size += strlen(event_store_table(store, events[i].aggregate_type)) + 1;
     c = lua_newuserdata(L, size);
-    *c = (struct command){.db = options->db, .count = count};
+    *c = (struct command){.db = options->later_db, .count = count};
     names = (char *)(c->places + count);
     for (size_t i = 0; i < count; i++) {
         c->places[i] = (struct event_place){.table = names};
@@ -266,6 +273,7 @@ static void make_pending(struct handler_code *code, lua_State *L,
         lua_rawset(L, pending);
     }
     lua_settop(L, list);
+    code->buffering = code->call->sql;
 }
 
 int dispatch_result_push(struct handler_code *code, lua_State *L,

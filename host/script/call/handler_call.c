@@ -435,6 +435,7 @@ static void handler_batch_end(void *self)
 
     sql_text_trim(&code->texts);
     code->renew_failed = false;
+    code->buffering = NULL;
     /* if memory runs out, the old states stay until the next batch ends */
     if (lua_call_run(code->state, forget_slots, code, &failure) != LUA_CALL_OK)
         return;

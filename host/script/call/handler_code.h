@@ -102,7 +102,8 @@ struct handler_code {
     int watches; /* registry reference */
     int nwatches;
     /* see script/call/dispatch_result.h */
-    int pending;       /* registry reference, or LUA_NOREF */
+    int pending;                   /* registry reference, or LUA_NOREF */
+    struct handler_sql *buffering; /* of a batch with pending events, or NULL */
     bool keeps_events; /* the script has used one too late to append it */
 };
 
