@@ -5,6 +5,8 @@
 -- none lies in the range, and nothing is skipped.
 -- Only the holder of a lease adds rows at or below its checkpoint, so their
 -- absence needs no check, which would read the rows of other instances.
+-- CROSS JOIN fixes the order. Otherwise, each move would search the undelivered
+-- messages once per lease.
 -- ?1 the moves as JSON (engine/rows/checkpoint_moves.h)  ?2 source
 -- ?3 new position  ?4 instance
 SELECT 1
@@ -21,7 +23,7 @@ SELECT 1
                   AND t.switched_off_at IS NULL) = (m.topic = 1)
    AND EXISTS (SELECT 1
                  FROM ${consumer_undelivered_messages_table} AS u
-                 JOIN ${partition_ownership_table} AS own
+                CROSS JOIN ${partition_ownership_table} AS own
                    ON own.partition_no = u.partition_no
                 WHERE u.consumer_id = c.id AND u.source_name = ?2
                   AND u.message_position >
