@@ -77,6 +77,26 @@ dialect.servers(function(database)
       end
     end)
 
+    it("starts to watch idle tenants at once after a restart", function()
+      declare()
+      report:ok("run", "--until-idle")
+      local proxied = proxy.start(tenants[1], {})
+      tenants[1].url = proxied.url
+      declare()
+      host = await.running(report, "run", "--workers", "1")
+      local polls = await.state(host, "the query of the watch", function()
+        local count = 0
+        for _, event in ipairs(proxied:trace()) do
+          local statement = event.statement or ""
+          if statement:find "^SELECT %d+, t.high_water_mark" then return count end
+          if statement:find "topic_start" then count = count + 1 end
+        end
+      end)
+      assert.is_true(polls >= 1 and polls <= 4, polls)
+      order(tenants[1])
+      await_total(4)
+    end)
+
     it("continues without an unreachable tenant, also after a restart", function()
       local proxied = proxy.start(tenants[1], {})
       tenants[1].url = proxied.url

@@ -48,7 +48,7 @@ struct host_table *host_table_new(const char *topic)
 void host_table_free(struct host_table *table)
 {
     if (table != NULL && table->source != NULL)
-        source_attach(table->source, NULL, NULL);
+        source_attach(table->source, NULL, NULL, false);
     mem_free(table);
 }
 
@@ -211,7 +211,7 @@ static enum status ask_for_end(struct host *host, struct host_topic *topic,
         return status;
     t->end_asked_at = clock_monotonic();
     if (t->news.state.indexed || !host->env.live)
-        source_ask(t->source, 0, 0);
+        source_ask(t->source, 0);
     return STATUS_OK;
 }
 
@@ -225,11 +225,11 @@ enum status host_table_refresh(struct host *host, struct host_topic *topic,
 
     t->source = source_of(topics_find(&host->app->topics, topic->name));
     if (status != STATUS_OK || !is_read(host, topic)) {
-        source_attach(t->source, NULL, NULL);
+        source_attach(t->source, NULL, NULL, false);
         t->news.polled_at = 0;
         return status;
     }
-    source_attach(t->source, host_wakeup_send, host);
+    source_attach(t->source, host_wakeup_send, host, host->options.stays);
     status = ask_for_end(host, topic, diag);
     if (status == STATUS_OK)
         status = source_take_news(t->source, &t->news, diag);
@@ -294,7 +294,7 @@ enum status host_table_may_start(struct host *host,
     if (t->source == NULL || source_is_closed(t->source))
         status = host_table_refresh(host, hosted->topic, diag);
     if (status == STATUS_OK && opening) {
-        source_ask(t->source, 0, FIRST_NEWS_US);
+        source_start(t->source, FIRST_NEWS_US);
         status = host_table_refresh(host, hosted->topic, diag);
     }
     *ready &= is_known(t, hosted->declared.declaration);
@@ -381,7 +381,7 @@ enum status host_table_step(struct host_consumer *hosted, bool *steps,
      * the last poll. */
     if (reader->beyond_since == 0) {
         reader->beyond_since = clock_monotonic();
-        source_ask(t->source, checkpoint, 0);
+        source_ask(t->source, checkpoint);
     }
     if (t->news.polled_at < reader->beyond_since)
         return STATUS_OK;
@@ -404,7 +404,7 @@ void host_tables_ask(struct host *host)
         t->goal = -1;
         hosted->table_reader.late.due_at = 0;
         if (t->source != NULL)
-            source_ask(t->source, 0, 0);
+            source_ask(t->source, 0);
     }
 }
 

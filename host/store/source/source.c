@@ -109,6 +109,8 @@ enum status source_open(struct source *source, struct diag *diag)
         !db_url_is_embedded(options.place.url) &&
         !source_linked_accepts(options.place.url))
         options.watch = source_list_watch(source->list, &options.place);
+    options.starts_idle = source->stays && options.watch != NULL &&
+                          !source->borrows;
     report->status = source_feed_new(&options, &source->feed, &report->error);
     return report->status == STATUS_OK
                ? STATUS_OK
@@ -224,12 +226,14 @@ bool source_has_late_rows(const struct source *source)
 
 /* --- in a host ------------------------------------------------------------ */
 
-void source_attach(struct source *source, void (*wake)(void *arg), void *arg)
+void source_attach(struct source *source, void (*wake)(void *arg), void *arg,
+                   bool stays)
 {
     if (source->wake != wake || source->wake_arg != arg)
         source_close(source);
     source->wake = wake;
     source->wake_arg = arg;
+    source->stays = stays;
 }
 
 bool source_is_closed(const struct source *source)
@@ -263,10 +267,16 @@ enum status source_take_news(struct source *source, struct source_news *news,
     return STATUS_OK;
 }
 
-void source_ask(struct source *source, int64_t checkpoint, int64_t wait_us)
+void source_start(struct source *source, int64_t wait_us)
 {
     if (source->feed != NULL)
-        source_feed_poll(source->feed, checkpoint, wait_us);
+        source_feed_start(source->feed, wait_us);
+}
+
+void source_ask(struct source *source, int64_t checkpoint)
+{
+    if (source->feed != NULL)
+        source_feed_poll(source->feed, checkpoint, 0);
 }
 
 bool source_is_awaited(const struct source *source)

@@ -95,8 +95,10 @@ bool source_has_late_rows(const struct source *source);
 /* --- in a host ------------------------------------------------------------ */
 
 /** Makes the source poll in the background. Its thread calls `wake` when there
- * is news. A NULL `wake` stops the polling and disconnects. */
-void source_attach(struct source *source, void (*wake)(void *arg), void *arg);
+ * is news. A NULL `wake` stops the polling and disconnects. `stays` says that
+ * the host runs until it is stopped. */
+void source_attach(struct source *source, void (*wake)(void *arg), void *arg,
+                   bool stays);
 
 struct source_news {
     struct source_state state;
@@ -112,9 +114,12 @@ bool source_is_closed(const struct source *source);
 enum status source_take_news(struct source *source, struct source_news *news,
                              struct diag *diag) MUST_CHECK;
 
+/** Waits at most `wait_us` for the first news of an open source. */
+void source_start(struct source *source, int64_t wait_us);
+
 /** Asks for a new poll. `checkpoint` is a position that a consumer has read, or
  * 0. */
-void source_ask(struct source *source, int64_t checkpoint, int64_t wait_us);
+void source_ask(struct source *source, int64_t checkpoint);
 
 /** Whether event_page_read can return this page without waiting. If not, the
  * page is read in the background. True for a topic that is not a source. */

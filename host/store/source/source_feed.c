@@ -180,6 +180,13 @@ static int64_t tick_of(const struct source_feed *f, int64_t time)
     return time - time % f->options.poll_max_us;
 }
 
+static bool join_watch(struct source_feed *f)
+{
+    if (f->options.watch != NULL && f->table.marks != NULL && f->table.indexed)
+        f->watched = source_watch_join(f->options.watch, &f->table);
+    return f->watched != NULL;
+}
+
 /* Whether the watch replaces this poll. A source joins before its last own
  * poll, so no change can fall between the two. */
 static bool is_quiet(struct source_feed *f, int64_t now)
@@ -187,9 +194,8 @@ static bool is_quiet(struct source_feed *f, int64_t now)
     const bool idle = now - f->active_at >= DB_IDLE_US;
 
     if (f->watched == NULL) {
-        if (idle && f->options.watch != NULL && f->table.marks != NULL &&
-            f->table.indexed)
-            f->watched = source_watch_join(f->options.watch, &f->table);
+        if (idle)
+            (void)join_watch(f);
         return false;
     }
     if (idle && source_watch_is_quiet(f->watched, tick_of(f, now))) {
@@ -200,6 +206,21 @@ static bool is_quiet(struct source_feed *f, int64_t now)
     f->watched = NULL;
     f->active_at = now;
     return false;
+}
+
+/* Disconnects before the first report. A worker opens its sources one after
+ * another, and thus needs only one connection for all idle ones. */
+static enum status start_idle(struct source_feed *f, int64_t now,
+                              struct diag *diag)
+{
+    enum status status;
+
+    if (f->mark.state.mark.mark != f->options.mark || !join_watch(f))
+        return STATUS_OK;
+    status = perform(f, NULL, 0, diag);
+    source_table_close(&f->table);
+    f->active_at = now - DB_IDLE_US;
+    return status;
 }
 
 /* --- work, with the mutex held on entry and exit -------------------------- */
@@ -263,6 +284,7 @@ static void run_poll(struct source_feed *f)
     const struct high_water_mark before = report->state.mark;
     const int64_t began = clock_monotonic(), checkpoint = f->checkpoint;
     const bool asked = f->poll_at == 0, failed = report->status != STATUS_OK;
+    const bool first = report->began == 0;
     struct diag error;
     enum status status;
     bool moved;
@@ -274,6 +296,8 @@ static void run_poll(struct source_feed *f)
         f->active_at = began;
     status = is_quiet(f, began) ? STATUS_OK
                                 : perform(f, NULL, checkpoint, &error);
+    if (status == STATUS_OK && first && f->options.starts_idle)
+        status = start_idle(f, began, &error);
     pthread_mutex_lock(&f->mutex);
     report->began = began;
     report->status = status;
@@ -282,7 +306,7 @@ static void run_poll(struct source_feed *f)
     else
         report->error = error;
     moved = memcmp(&before, &report->state.mark, sizeof(before)) != 0;
-    if (moved)
+    if (moved && !first)
         f->active_at = began;
     if (f->poll_at == INT64_MAX && f->options.wake != NULL) {
         f->poll_at = next_pause(f, moved, clock_monotonic() - began);
@@ -445,6 +469,20 @@ void source_feed_poll(struct source_feed *f, int64_t checkpoint,
         run_poll(f);
     pthread_cond_broadcast(&f->changed);
     while (f->report.began < asked && wait_until(f, asked + wait_us))
+        continue;
+    pthread_mutex_unlock(&f->mutex);
+}
+
+void source_feed_start(struct source_feed *f, int64_t wait_us)
+{
+    const int64_t until = clock_monotonic() + wait_us;
+
+    if (!f->options.starts_idle) {
+        source_feed_poll(f, 0, wait_us);
+        return;
+    }
+    pthread_mutex_lock(&f->mutex);
+    while (f->report.began == 0 && wait_until(f, until))
         continue;
     pthread_mutex_unlock(&f->mutex);
 }

@@ -50,6 +50,8 @@ struct source_feed_options {
     void *wake_arg;
     struct source_watch
         *watch; /* polls while the source is idle; may be NULL */
+    /* A source that has not passed `mark` is idle from its first poll on. */
+    bool starts_idle;
 };
 
 /** Does not connect yet. FAILED if the thread cannot start. */
@@ -67,6 +69,8 @@ void source_feed_rest(struct source_feed *feed);
  * `wait_us`. `checkpoint` is as for source_mark_poll. */
 void source_feed_poll(struct source_feed *feed, int64_t checkpoint,
                       int64_t wait_us);
+/** Likewise, but a feed that starts idle only waits for its first poll. */
+void source_feed_start(struct source_feed *feed, int64_t wait_us);
 /** Reports an error if the source has not answered for a long time. */
 void source_feed_report(struct source_feed *feed, struct source_report *report);
 

@@ -24,6 +24,7 @@ struct source {
     bool borrows;       /* the feed uses the host's connection */
     void (*wake)(void *arg); /* set in a host */
     void *wake_arg;
+    bool stays;                  /* the host runs until it is stopped */
     struct source_report report; /* the latest report from the feed */
     int64_t unanswered_at; /* monotonic time of the last poll that timed out */
 
