@@ -3,7 +3,9 @@
 local application = require "spec.support.application"
 local await = require "spec.support.await"
 local dialect = require "spec.support.dialect"
+local proxy = require "spec.support.proxy"
 local rows_read = require "spec.support.rows_read"
+local statement_text = require "spec.support.statement_text"
 
 local SMALL, LARGE = 120, 1200
 
@@ -159,6 +161,43 @@ dialect.servers(function(database)
   end
 end)
 
+dialect.servers(function(database)
+  if database.oracle then return end
+
+  it("a saga does not read all waiting events for an early or late one", function()
+    local WAITING, ROUNDS = 600, 40
+    local app = application.new { database = database, handlers = { ["a.lua"] = [[
+      local moontide = require "moontide"
+      return moontide.saga "orders" { starts = { "Open" }, id = moontide.by "parcel",
+        associations = { parcel = { value = moontide.by "parcel", events = { "Early" } } },
+        on = { Early = function(saga) saga:complete() end,
+          Open = function(saga, event) saga:associate("parcel", event.payload.parcel) end } }]] } }
+    finally(function() app:close() end)
+    append(app, 1, WAITING, { "Early" })
+    app:ok("run", "--until-idle")
+    app:configure "batch = 1"
+    rows_read.analyze(app)
+    append(app, 1, ROUNDS, { "Open", "Early" })
+    append(app, WAITING + 1, WAITING + ROUNDS, { "Early", "Open" })
+    local began = os.time()
+    local scans = rows_read.during(app, function() app:ok("run", "--until-idle") end)[UNDELIVERED] / WAITING
+    assert.equal(2 * ROUNDS, app:count "SAGA_INSTANCES WHERE completed_at IS NOT NULL")
+    assert.equal(WAITING - ROUNDS, app:count "CONSUMER_UNDELIVERED_MESSAGES")
+    -- The poll for an operator's changes recurs with time.
+    assert.is_true(scans < 25 + 4 * (os.time() - began), scans)
+  end)
+end)
+
+dialect.only("sqlite", function(database)
+  it("verifying a checkpoint does not visit all leases of its consumer", function()
+    local app = application.new { database = database }
+    finally(function() app:close() end)
+    app:append { {} }
+    local sql = statement_text("sqlite", "checkpoints_verify"):gsub("%${(.-)_table}", "%1"):gsub("%?%d", "'[]'")
+    assert.matches("SEARCH own [^\n]*partition_no=", app.db:value("EXPLAIN QUERY PLAN " .. sql))
+  end)
+end)
+
 dialect.only("mysql", function(database)
   if database.oracle then return end
 
@@ -205,6 +244,35 @@ dialect.only("postgres", function(database)
     app.db:command "SELECT moontide_append(NULL::event_store, 'a', '1', 'none', ARRAY['E'], ARRAY['{}']::json[])"
     app.db:command "ALTER TABLE event_store DROP CONSTRAINT own"
     assert.equal(2, app:count())
+  end)
+
+  it("a busy worker skips the dead versions of its checkpoints, once there are many", function()
+    app = application.new { database = database, handlers = { ["a.lua"] = [[
+      local all = {}
+      for i = 1, 8 do all[i] = require("moontide").projection("p" .. i) { on = { E = function(s) s.n = 1 end } } end
+      return all]] } }
+    app:ok("run", "--until-idle")
+    local proxied, sent = proxy.start(app, {}), 0
+    local host = await.running(app, "run", "--workers", "1", "--database", proxied.url)
+    local function has_run(pattern)
+      for _, event in ipairs(proxied:trace()) do
+        if (event.statement or ""):find(pattern) then return true end
+      end
+      return false
+    end
+    local function feed()
+      append(app, sent + 1, sent + 20, { "E" })
+      sent = sent + 20
+      await.value(host, app.db, "SELECT count(*) FROM p8", sent)
+    end
+    await.state(host, "a count", function() return feed() or has_run "pg_stat_get_dead_tuples" end)
+    feed()
+    assert.is_false(has_run "live.ctid")
+    app.db:hold_snapshot()
+    app.db:command("LOCK consumer_checkpoints;" .. ("UPDATE consumer_checkpoints SET epoch = epoch;"):rep(24))
+    app.db:command "VACUUM consumer_checkpoints"
+    await.state(host, "the other statement", function() return feed() or has_run "live.ctid" end)
+    assert.equal(sent, tonumber(app.db:value "SELECT max(position) FROM consumer_checkpoints"))
   end)
 
   it("status names the session that keeps dead rows in a polled table", function()

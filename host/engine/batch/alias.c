@@ -2,6 +2,7 @@
 
 #include "base/hash.h"
 #include "engine/batch/drain.h"
+#include "engine/core/sources.h"
 #include "sql_statements.h"
 
 #define CLASS "association"
@@ -97,6 +98,34 @@ static enum status read_doubt(const struct consumer *c, struct doubt *doubt,
                         4, take_doubt, doubt, diag);
 }
 
+/* Sets batch.blocker as read_doubt would. That query reads all parked rows, but
+ * only it sees the sources that are no longer declared. */
+static enum status find_blocker(struct consumer *c, struct diag *diag)
+{
+    struct doubt doubt;
+    struct alias_rows rows;
+    enum status status = STATUS_OK;
+
+    if (!c->aliases.covers_keys) {
+        status = read_doubt(c, &doubt, diag);
+        c->batch.blocker = doubt.blocker;
+        c->aliases.covers_keys = status == STATUS_OK && doubt.blocker > 0;
+        return status;
+    }
+    c->batch.blocker = INT64_MAX;
+    for (struct consumer *s = sources_first(c);
+         status == STATUS_OK && s != NULL; s = s->sources.next) {
+        status = alias_index_find(s, TEXT_NONE, &c->arena, &rows, diag);
+        for (size_t i = 0; i < rows.count; i++) {
+            const int64_t position = s == c ? rows.items[i].position : 0;
+
+            if (position < c->batch.blocker)
+                c->batch.blocker = position;
+        }
+    }
+    return status;
+}
+
 /* Whether this batch leaves a message before `position` undelivered. */
 static bool batch_blocks(const struct consumer *c, int64_t position)
 {
@@ -114,7 +143,6 @@ enum status alias_park(struct consumer *c, const struct unit *unit,
     const size_t prefix = strlen(APPLIER_ALIAS_PREFIX);
     const struct text shown = {unit->key.data + prefix, unit->key.len - prefix};
     int64_t position = unit->message->position, cleared;
-    struct doubt doubt;
     enum status status = STATUS_OK;
 
     *parks = true;
@@ -125,10 +153,8 @@ enum status alias_park(struct consumer *c, const struct unit *unit,
                     TEXT_ARGS(shown));
         return STATUS_OK;
     }
-    if (c->batch.blocker < 0) {
-        status = read_doubt(c, &doubt, diag);
-        c->batch.blocker = doubt.blocker;
-    }
+    if (c->batch.blocker < 0)
+        status = find_blocker(c, diag);
     *parks = c->batch.blocker < position || batch_blocks(c, position) ||
              (owner == ALIAS_RELEASED && drain_awaits(c, position));
     if (status == STATUS_OK && !*parks && owner == ALIAS_RELEASED) {

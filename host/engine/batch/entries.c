@@ -165,6 +165,7 @@ enum status entries_record(struct consumer *c, bool halt, struct diag *diag)
     const struct consumer_env *env = c->env;
     enum status status;
 
+    alias_index_added(&c->aliases, c->batch.entries, c->batch.nentries);
     status = undelivered_record(env->db, env->names, c->row.id, c->source,
                                 c->batch.entries, c->batch.nentries, env->ids,
                                 clock_now(env->clock), &c->arena, diag);

@@ -6,6 +6,9 @@
 #include "engine/core/sources.h"
 #include "sql_statements.h"
 
+/* A search for one alias costs about as much as listing this many rows. */
+#define SEARCH_COST 256
+
 struct item {
     struct unit unit; /* a stored row's message is NULL until it is read */
     struct consumer *source;
@@ -25,7 +28,8 @@ struct list {
 struct parked {
     struct map aliases; /* alias -> index in `by_alias` */
     struct list *by_alias;
-    bool loaded;        /* `by_alias` has the stored rows */
+    struct map sought;  /* `by_alias` has the stored rows of these aliases, */
+    bool loaded;        /* or of all aliases, */
     size_t entries;     /* and this many entries of the batch */
     struct map taken;   /* positions in the batch's source */
     struct map applied; /* likewise */
@@ -107,7 +111,8 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     while (source != NULL &&
            !text_equal(db_get_text(row, 1), text_of(source->source)))
         source = source->sources.next;
-    if (source == NULL) /* no longer declared */
+    if (source == NULL || /* no longer declared */
+        map_get(&c->batch.parked->sought, db_get_text(row, 2)) != MAP_ABSENT)
         return STATUS_OK;
     item = new_item(c, source, arena_copy(&c->arena, db_get_text(row, 2)),
                     db_get_int64(row, 3));
@@ -122,8 +127,43 @@ static bool may_have_rows(const struct consumer *source, struct text key)
            undelivered_keys_held(&source->held, key) != KEY_FREE;
 }
 
-/* No index leads to the rows of one alias, so a batch lists those of all
- * aliases once. */
+/* Sources come in the order of their names, as in the list of all aliases. */
+static struct consumer *source_after(struct consumer *c, const char *name)
+{
+    struct consumer *next = NULL;
+
+    for (struct consumer *s = sources_first(c); s != NULL; s = s->sources.next)
+        if (strcmp(s->source, name) > 0 &&
+            (next == NULL || strcmp(s->source, next->source) < 0))
+            next = s;
+    return next;
+}
+
+static enum status search(struct consumer *c, struct text alias,
+                          struct diag *diag)
+{
+    enum status status = STATUS_OK;
+    struct alias_rows rows;
+    bool added;
+
+    (void)map_put(&c->batch.parked->sought, arena_copy(&c->arena, alias), 0,
+                  &added);
+    for (struct consumer *s = source_after(c, "");
+         status == STATUS_OK && s != NULL; s = source_after(c, s->source)) {
+        status = alias_index_find(s, alias, &c->arena, &rows, diag);
+        for (size_t i = 0; i < rows.count; i++) {
+            const struct alias_row *row = &rows.items[i];
+            struct item *item = new_item(c, s, row->key, row->position);
+
+            item->id = row->id;
+            if (!row->halted)
+                park(c, item);
+        }
+    }
+    return status;
+}
+
+/* A batch searches for each alias, until a list of all aliases is cheaper. */
 static enum status find(struct consumer *c, struct text alias,
                         struct diag *diag)
 {
@@ -140,8 +180,10 @@ static enum status find(struct consumer *c, struct text alias,
     }
     while (s != NULL && !may_have_rows(s, alias))
         s = s->sources.next;
-    if (p->loaded || s == NULL)
+    if (p->loaded || s == NULL || map_get(&p->sought, alias) != MAP_ABSENT)
         return STATUS_OK;
+    if (p->sought.count <= s->aliases.count / SEARCH_COST)
+        return search(c, alias, diag);
     p->loaded = true;
     return db_rows_each(c->env->db,
                         catalog_sql(c->env->catalog, SQL_ALIAS_PARKED), params,
@@ -392,6 +434,7 @@ void parked_end(struct consumer *c)
             c->batch.entries[kept++] = c->batch.entries[i];
     c->batch.nentries = kept;
     map_free(&p->aliases);
+    map_free(&p->sought);
     map_free(&p->taken);
     map_free(&p->applied);
 }
@@ -412,9 +455,10 @@ enum status parked_record(struct consumer *c, struct diag *diag)
     for (size_t i = 0; i < p->moved.count; i++) {
         const struct item *item = p->moved.items[i];
 
-        /* Both are harmless if the transaction is rolled back. */
+        /* These are harmless if the transaction is rolled back. */
         if (!item->gone) {
             item->source->held_known = false;
+            alias_index_changed(&item->source->aliases, item->position);
             drain_begin(item->source);
         }
         if (item->id.data != NULL && item->gone)

@@ -2,19 +2,6 @@
 
 #include "base/json.h"
 #include "engine/batch/parked.h"
-#include "sql_statements.h"
-
-struct row {
-    struct text id, key;
-    int64_t position;
-    bool retried;                  /* it needs no operator */
-    const struct message *message; /* NULL until it is read */
-};
-
-struct rivals {
-    struct row *rows;
-    size_t count;
-};
 
 static bool has_scalar(struct json_value json, struct text value,
                        struct buffer *scratch)
@@ -52,34 +39,12 @@ static bool contains(const struct message *message, struct text value)
     return found;
 }
 
-static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
-{
-    struct consumer *c = arg;
-    struct rivals *all = c->batch.rivals;
-
-    (void)diag;
-    all->rows = arena_grow(&c->arena, all->rows, all->count,
-                           sizeof(*all->rows));
-    all->rows[all->count++] = (struct row){
-        .id = arena_copy(&c->arena, db_get_text(row, 0)),
-        .key = arena_copy(&c->arena, db_get_text(row, 1)),
-        .position = db_get_int64(row, 2),
-        .retried = db_get_int64(row, 3) != 0};
-    return STATUS_OK;
-}
-
 static enum status list_once(struct consumer *c, struct diag *diag)
 {
-    const struct db_value params[] = {db_string(c->row.id),
-                                      db_string(c->source),
-                                      db_string(APPLIER_ALIAS_PREFIX)};
-
     if (c->batch.rivals != NULL)
         return STATUS_OK;
-    c->batch.rivals = arena_alloc_zero(&c->arena, sizeof(struct rivals));
-    return db_rows_each(c->env->db,
-                        catalog_sql(c->env->catalog, SQL_ALIAS_RIVALS), params,
-                        3, take_row, c, diag);
+    c->batch.rivals = arena_alloc(&c->arena, sizeof(*c->batch.rivals));
+    return alias_index_find(c, TEXT_NONE, &c->arena, c->batch.rivals, diag);
 }
 
 static bool competes(const struct unit *unit, struct text key, int64_t position,
@@ -135,7 +100,7 @@ enum status rival_find(const struct unit *unit, struct text alias,
         return STATUS_OK;
     status = list_once(c, diag);
     for (size_t i = 0; status == STATUS_OK && i < c->batch.rivals->count; i++) {
-        struct row *row = &c->batch.rivals->rows[i];
+        struct alias_row *row = &c->batch.rivals->items[i];
 
         if (!competes(unit, row->key, row->position, row->retried, before))
             continue;

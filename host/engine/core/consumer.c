@@ -90,6 +90,7 @@ void consumer_free(struct consumer *c)
     mem_free(c->batch.entries);
     mem_free(c->batch.skipping);
     buffer_free(&c->replay.swept);
+    alias_index_clear(&c->aliases);
     undelivered_keys_free(&c->held);
     undelivered_keys_free(&c->batch.newly);
     skips_free(&c->batch.skips);
@@ -176,6 +177,7 @@ bool consumer_abandon(struct consumer *c)
         c->row.halt_reason = HALT_NONE;
     }
     c->batch.halts = c->batch.may_pipeline = false;
+    alias_index_clear(&c->aliases);
     return applier_drop_cache(&c->applier);
 }
 

@@ -9,10 +9,12 @@
 #include "base/log.h"
 #include "base/telemetry/metrics.h"
 #include "base/telemetry/telemetry.h"
+#include "engine/core/alias_index.h"
 #include "engine/core/applier.h"
 #include "engine/core/batch_target.h"
 #include "engine/core/end_readings.h"
 #include "engine/rows/checkpoint.h"
+#include "engine/rows/checkpoint_moves.h"
 #include "engine/rows/renewed_ids.h"
 #include "engine/rows/skipped.h"
 #include "engine/rows/undelivered.h"
@@ -211,6 +213,7 @@ struct consumer_checkpoints {
     struct checkpoints reached;
     struct checkpoints before; /* `stored` before the latest batch */
     int64_t saved_at;          /* consumer_time of the latest save */
+    struct checkpoint_bloat bloat;
 };
 
 /** The replay of a rebuild. Written by checkpoint_cache.c and rebuild.c. */
@@ -255,8 +258,8 @@ struct consumer_batch {
     int64_t after; /* the position before the page, or ATTEMPT_RETRY */
     /* For aliases: the first undelivered position, or -1 until it is read. */
     int64_t blocker;
-    struct parked *parked; /* engine/batch/parked.h; NULL without aliases */
-    struct rivals *rivals; /* engine/batch/rival.h; NULL until it is needed */
+    struct parked *parked;     /* engine/batch/parked.h; NULL without aliases */
+    struct alias_rows *rivals; /* engine/batch/rival.h; NULL until needed */
     size_t parked_listed, parked_tried, parked_done;
     bool halts;        /* `row` shows a halt that is not committed yet */
     bool met_recorded; /* some message already had a row */
@@ -332,6 +335,7 @@ struct consumer {
     struct consumer_checkpoints checkpoints;
     struct undelivered_keys held; /* keys that committed failures block */
     bool held_known;              /* false: `held` must be read again */
+    struct alias_index aliases;
     struct consumer_replay replay;
 
     struct event_page page; /* the messages that were read last */

@@ -116,6 +116,7 @@ enum status recovery_count_queue(struct consumer *c, const struct poll *poll,
         .next_retry_at = outcome_retry_at(&c->options.policy.retry, m, 1, now),
         .unresolved = c->options.own_key,
     };
+    alias_index_added(&c->aliases, entry, 1);
     return undelivered_record(env->db, env->names, c->row.id, c->source, entry,
                               1, env->ids, now, &c->arena, diag);
 }

@@ -97,6 +97,7 @@ enum status recovery_page_count(struct consumer *c, const struct poll *poll,
     add_page(&count, poll, recorded);
     if (count.nentries == 0)
         return STATUS_OK;
+    alias_index_added(&c->aliases, count.entries, count.nentries);
     status = undelivered_record(env->db, env->names, c->row.id, c->source,
                                 count.entries, count.nentries, env->ids,
                                 consumer_clock(env), &c->arena, diag);

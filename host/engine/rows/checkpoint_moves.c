@@ -1,9 +1,20 @@
 #include "engine/rows/checkpoint_moves.h"
 
+#include "base/clock.h"
+#include "driver/db/db_queue_query.h"
 #include "sql_statements.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
+
+/* With this many dead versions, checkpoints_move_newest is the cheaper move. */
+#define BLOATED 2000
+
+/* A busy worker counts them after this many moves, and at most this often. */
+#define COUNT_AFTER_MOVES 256
+#define COUNT_EVERY_US    CLOCK_SECOND
+/* The pause after a failed count. A role may be denied the statistics. */
+#define COUNT_RETRY_US (600 * CLOCK_SECOND)
 
 static int by_row(const void *left, const void *right)
 {
@@ -83,8 +94,13 @@ static enum status verify(struct db *db, const struct catalog *catalog,
 enum status checkpoint_moves_queue(struct db *db, const struct catalog *catalog,
                                    const char *source, const char *instance,
                                    struct checkpoint_move *moves, size_t count,
-                                   int64_t position, struct diag *diag)
+                                   int64_t position,
+                                   struct checkpoint_bloat *bloat,
+                                   struct diag *diag)
 {
+    const enum sql_statement move = bloat->dead >= BLOATED
+                                        ? SQL_CHECKPOINTS_MOVE_NEWEST
+                                        : SQL_CHECKPOINTS_MOVE;
     struct buffer json = BUFFER_EMPTY;
     struct arena arena = ARENA_EMPTY;
     size_t lists = (db_abilities(db) & DB_READS_NO_JSON) != 0 ? LISTS : 0;
@@ -100,13 +116,37 @@ enum status checkpoint_moves_queue(struct db *db, const struct catalog *catalog,
         print_moves(moves, count, &json);
         params[0] = db_text_value(buffer_text(&json));
     }
-    status = db_queue(db, catalog_sql(catalog, SQL_CHECKPOINTS_MOVE), params,
+    status = db_queue(db, catalog_sql(catalog, move), params,
                       lists > 0 ? COMMON_PARAMS + lists : 3, (int64_t)count, -1,
                       diag);
     if (status == STATUS_OK)
         status = verify(db, catalog, params, COMMON_PARAMS + lists, count,
                         diag);
+    bloat->moved += count;
     arena_free(&arena);
     buffer_free(&json);
     return status;
+}
+
+static enum status take_dead(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct checkpoint_bloat *bloat = arg;
+
+    bloat->due_at = clock_monotonic() + COUNT_EVERY_US;
+    return db_queue_query_int64(&bloat->dead, row, diag);
+}
+
+enum status checkpoint_moves_count_dead(struct db *db,
+                                        const struct catalog *catalog,
+                                        struct checkpoint_bloat *bloat,
+                                        struct diag *diag)
+{
+    if (bloat->moved < COUNT_AFTER_MOVES || clock_monotonic() < bloat->due_at)
+        return STATUS_OK;
+    bloat->moved = 0;
+    bloat->due_at = clock_monotonic() + COUNT_RETRY_US;
+    if (catalog_raw(db_dialect(db), SQL_CHECKPOINTS_DEAD).data == NULL)
+        return STATUS_OK;
+    return db_queue_query(db, catalog_sql(catalog, SQL_CHECKPOINTS_DEAD), NULL,
+                          0, take_dead, bloat, -1, diag);
 }

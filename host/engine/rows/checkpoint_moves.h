@@ -21,6 +21,14 @@ struct checkpoint_move {
     bool topic_on;
 };
 
+/** The dead row versions of the checkpoint table, which a long snapshot keeps.
+ * Starts as all zeros. */
+struct checkpoint_bloat {
+    int64_t dead;
+    size_t moved;   /* checkpoints since `dead` was read */
+    int64_t due_at; /* monotonic time of the next count */
+};
+
 /** Moves the checkpoints to `position`, in the caller's transaction. Sorts
  * `moves`, so that all hosts lock in one order. If an assumption is wrong, this
  * call or the commit returns CONFLICT. */
@@ -28,6 +36,14 @@ enum status checkpoint_moves_queue(struct db *db, const struct catalog *catalog,
                                    const char *source, const char *instance,
                                    struct checkpoint_move *moves, size_t count,
                                    int64_t position,
+                                   struct checkpoint_bloat *bloat,
                                    struct diag *diag) MUST_CHECK;
+
+/** Queues a query that updates `bloat`, if one is due. The caller must wait for
+ * the transaction's end. */
+enum status checkpoint_moves_count_dead(struct db *db,
+                                        const struct catalog *catalog,
+                                        struct checkpoint_bloat *bloat,
+                                        struct diag *diag) MUST_CHECK;
 
 #endif

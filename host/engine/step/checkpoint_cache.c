@@ -64,7 +64,8 @@ static enum status take_holds(struct consumer *c, struct diag *diag)
     enum status status = STATUS_OK;
 
     undelivered_keys_clear(&c->held);
-    c->retries.bounded = false; /* an older row may now block its key */
+    alias_index_clear(&c->aliases); /* drops the ids of deleted rows */
+    c->retries.bounded = false;     /* an older row may now block its key */
     if (c->retries.any)
         status = undelivered_keys_read(c->env->db, c->env->catalog, c->row.id,
                                        c->source, &c->held, diag);

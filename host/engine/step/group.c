@@ -42,7 +42,7 @@ static enum status begin_member(struct group *g, struct group_member *m,
 
 static enum status move_checkpoints(const struct group *g, struct diag *diag)
 {
-    const struct consumer *first = g->members[0].consumer;
+    struct consumer *first = g->members[0].consumer;
     const struct consumer_env *env = first->env;
     struct checkpoint_move *moves;
     size_t count = 0;
@@ -72,7 +72,10 @@ static enum status move_checkpoints(const struct group *g, struct diag *diag)
     }
     status = checkpoint_moves_queue(env->db, env->catalog, first->source,
                                     env->instance, moves, count, g->position,
-                                    diag);
+                                    &first->checkpoints.bloat, diag);
+    if (status == STATUS_OK && !g->pipelined)
+        status = checkpoint_moves_count_dead(env->db, env->catalog,
+                                             &first->checkpoints.bloat, diag);
     mem_free(moves);
     return status;
 }

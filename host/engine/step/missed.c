@@ -166,6 +166,7 @@ static enum status write_page(struct letters *l, struct diag *diag)
         status = entries_fence_others(c, diag);
     if (status != STATUS_OK)
         return status;
+    alias_index_added(&c->aliases, c->batch.entries, c->batch.nentries);
     return undelivered_record(env->db, env->names, c->row.id, c->source,
                               c->batch.entries, c->batch.nentries, env->ids,
                               clock_now(env->clock), &l->arena, diag);

@@ -53,6 +53,7 @@ static const struct change {
 struct members {
     struct consumer_row rows[CONSUMERS];
     struct instance *owner;
+    int64_t dead; /* row versions that the host has counted */
 };
 
 static void subscribe(struct ground *g, struct members *members)
@@ -74,6 +75,7 @@ static enum status move(struct ground *g, const struct members *members,
                         const char *instance, bool expects_undelivered)
 {
     struct checkpoint_move moves[CONSUMERS];
+    struct checkpoint_bloat bloat = {.dead = members->dead};
     enum status status;
 
     for (int c = 0; c < CONSUMERS; c++)
@@ -86,7 +88,8 @@ static enum status move(struct ground *g, const struct members *members,
         };
     begin(g->f);
     status = checkpoint_moves_queue(g->f->db, g->catalog, SOURCE, instance,
-                                    moves, CONSUMERS, TARGET, &g->f->diag);
+                                    moves, CONSUMERS, TARGET, &bloat,
+                                    &g->f->diag);
     if (status == STATUS_OK)
         status = db_commit(g->f->db, NULL, &g->f->diag);
     db_rollback(g->f->db);
@@ -99,10 +102,9 @@ static int64_t moved(struct ground *g)
                         " WHERE position = 10");
 }
 
-static void a_wrong_assumption_moves_nothing(void **state)
+static void try_changes(struct ground *g, int64_t dead)
 {
-    struct ground *g = *state;
-    struct members members;
+    struct members members = {.dead = dead};
     const char *owner;
 
     subscribe(g, &members);
@@ -123,10 +125,21 @@ static void a_wrong_assumption_moves_nothing(void **state)
     assert_int_equal(moved(g), CONSUMERS);
 }
 
+static void a_wrong_assumption_moves_nothing(void **state)
+{
+    try_changes(*state, 0);
+}
+
+static void the_guards_also_hold_among_dead_rows(void **state)
+{
+    try_changes(*state, INT64_MAX);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         EVERYWHERE(a_wrong_assumption_moves_nothing),
+        ON_POSTGRES(the_guards_also_hold_among_dead_rows),
     };
 
     return cmocka_run_group_tests_name("checkpoint_moves", tests, NULL, NULL);
