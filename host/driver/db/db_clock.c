@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "driver/db/db_core.h"
+#include "driver/db/db_queue_query.h"
 
 enum status db_now(struct db *db, int64_t *now_us, struct diag *diag)
 {
@@ -36,6 +37,35 @@ enum status db_clock(struct db *db, int64_t *now_us, struct diag *diag)
     }
     *now_us = at + db->ahead_us;
     return status;
+}
+
+/* A slow statement of the same round trip delays the reading. */
+#define CLOCK_LATE_US (CLOCK_SECOND / 4)
+
+static enum status take_time(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct db *db = arg;
+    const int64_t at = clock_monotonic();
+
+    (void)diag;
+    if (at - db->queued_at < CLOCK_LATE_US) {
+        db->asked_at = at;
+        db->ahead_us = db_get_timestamp(row, 0) - at;
+    }
+    return STATUS_OK;
+}
+
+enum status db_clock_queue(struct db *db, struct diag *diag)
+{
+    struct db_sql sql;
+
+    db->queued_at = clock_monotonic();
+    if (db->driver->now_query == NULL ||
+        db->queued_at - db->asked_at < CLOCK_ASKED_US / 2)
+        return STATUS_OK;
+    sql = db_sql_make(text_of(db->driver->now_query), DB_HOST);
+    sql.reads = true;
+    return db_queue_query(db, &sql, NULL, 0, take_time, db, -1, diag);
 }
 
 bool db_clock_known(const struct db *db, int64_t *now_us)

@@ -49,6 +49,7 @@ struct db {
     enum db_wait yield; /* see driver/db/db_yield.h */
     int64_t deadline;   /* statement deadline, a monotonic time; 0: none */
     int64_t asked_at;   /* monotonic time of db_clock's last query; 0: never */
+    int64_t queued_at;  /* of the query of db_clock_queue */
     int64_t ahead_us;   /* database clock minus monotonic clock */
     struct diag failure;
     char missing[DIAG_NAME_SIZE]; /* result of db_missing_table */

@@ -87,7 +87,7 @@ struct db_driver {
      * lent (driver/db/db_lend.h). */
     int (*socket)(const struct db_session *session);
     /** Required with `socket`: replaces db_options.busy_timeout, outside a
-     * transaction. */
+     * transaction and without a round trip. */
     enum status (*busy_timeout)(struct db_session *session, int64_t timeout,
                                 struct diag *diag);
     /** See db_server_id. Optional: NULL if the database is a file. */
@@ -170,6 +170,8 @@ struct db_driver {
                           enum db_origin origin, struct diag *diag);
     enum status (*now)(struct db_session *session, int64_t *now_us,
                        struct diag *diag);
+    /** The query of `now`. Optional: NULL without a pipeline. */
+    const char *now_query;
     /** Outside a transaction, truncates the unused part of the database's
      * files. Appends a warning if another program prevents them from shrinking.
      * It contacts no server. Optional: NULL if there are no such files. */
@@ -277,6 +279,10 @@ enum status db_rows_deliver(struct db_rows *rows,
 
 #define DRIVER_PROBE_INTERVAL_US INT64_C(1000000)
 #define DRIVER_PROBE_SOONEST_US  (DRIVER_PROBE_INTERVAL_US / 4)
+
+/** How long a closing connection waits for unread answers. The server would log
+ * it as aborted otherwise. */
+#define DRIVER_CLOSE_US INT64_C(250000)
 
 /** How often a waiting driver reads the flag of db_long_read_watch. */
 #define DRIVER_WATCH_US INT64_C(100000)

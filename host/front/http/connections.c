@@ -13,12 +13,6 @@
 /* A request waits this long for a ping before it opens another connection. */
 #define AWAIT_PING_US (CLOCK_SECOND / 4)
 
-/* Changing the lock wait costs a round trip, and a new connection about four.
- * Reads and writes get separate connections if they alternate more often than
- * that without a pause. */
-#define CHANGES_MAX      4
-#define CHANGES_PAUSE_US CLOCK_SECOND
-
 /* If the server refuses a connection: the pause before the next attempt, and
  * how long a thread waits for the connection of another thread. */
 #define REFUSED_PAUSE_US CLOCK_SECOND
@@ -34,7 +28,7 @@ struct admin_connection {
     unsigned needs;                /* of that user */
     unsigned losses; /* admin_connections.losses when it last answered */
     int64_t used_at, answered_at;
-    unsigned changes; /* of `needs` since the last pause */
+    int64_t served_at; /* like used_at, but only for requests */
     bool taken, taken_long;
 };
 
@@ -165,7 +159,6 @@ static struct admin_connection *find_idle(const struct admin_connections *all,
                                           const struct admin_loan *loan,
                                           unsigned needs)
 {
-    const int64_t now = clock_monotonic();
     struct admin_connection *found = NULL;
 
     if (!may_take(all, loan))
@@ -173,12 +166,9 @@ static struct admin_connection *find_idle(const struct admin_connections *all,
     for (struct admin_connection *c = all->first; c != NULL; c = c->next) {
         if (c->taken)
             continue;
-        if (now - c->used_at >= CHANGES_PAUSE_US)
-            c->changes = 0;
         if (c->user == loan)
             return c;
-        if (c->needs == needs || (found == NULL && (now < all->refused_until ||
-                                                    c->changes < CHANGES_MAX)))
+        if (found == NULL || c->needs == needs)
             found = c;
     }
     return found;
@@ -220,7 +210,7 @@ static bool is_doubtful(const struct admin_connections *all,
     const int64_t now = clock_monotonic();
 
     return c->losses != all->losses || (loan->use != ADMIN_USE_BACKGROUND &&
-                                        now - loan->ended_at >= DB_IDLE_US);
+                                        now - c->served_at >= DB_IDLE_US);
 }
 
 /* Returns NULL if the thread should open a connection. */
@@ -318,7 +308,6 @@ enum status admin_connections_take(struct admin_connections *all,
             return status;
         c = loan->connection;
         c->user = loan;
-        c->changes += c->needs != needs;
         c->needs = needs;
         loan->era = c->era;
         handle = *db != NULL ? *db
@@ -345,7 +334,9 @@ void admin_connections_return(struct admin_connections *all,
     loan->connection = NULL;
     works = db_lend_end(c->db, db);
     pthread_mutex_lock(&all->mutex);
-    loan->ended_at = c->used_at = clock_monotonic();
+    c->used_at = clock_monotonic();
+    if (loan->use != ADMIN_USE_BACKGROUND)
+        c->served_at = c->used_at;
     release(all, c, works && (!suspect || ping(all, c)));
     pthread_mutex_unlock(&all->mutex);
 }

@@ -18,7 +18,6 @@ enum admin_use {
 /** One thread's use of the connections. All but `use` starts as zero. */
 struct admin_loan {
     enum admin_use use;
-    int64_t ended_at;                    /* monotonic */
     struct admin_connection *connection; /* NULL between batches */
     /* Two connections have the same era if the server cannot have been replaced
      * between them. It is never 0. */

@@ -109,8 +109,31 @@ static enum status end_alone(struct db_session *session, enum status status,
     return status;
 }
 
-/* Without autocommit, the first statement begins the transaction. A read-only
- * transaction sets its isolation level and snapshot in one round trip. */
+/* Like end_alone, after statements that have only read. */
+static enum status end_reading(struct db_session *session, enum status status,
+                               struct diag *diag)
+{
+    if (status != STATUS_OK || session->in_transaction || session->broken ||
+        !session->touched)
+        return end_alone(session, status, diag);
+    session->touched = false;
+    return mysql_owed_send(session, "COMMIT", diag);
+}
+
+static enum status begin_reading(struct db_session *session, struct diag *diag)
+{
+    const char *level = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ";
+    const char *start = "START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY";
+
+    session->touched = true;
+    if (session->galera)
+        return mysql_statement_run_two(session, level, start, diag);
+    return mysql_owed_send(session, level, diag) == STATUS_OK
+               ? mysql_owed_send(session, start, diag)
+               : STATUS_LOST;
+}
+
+/* Without autocommit, the first statement begins a write transaction. */
 static enum status begin(struct db_session *session, bool write,
                          struct diag *diag)
 {
@@ -118,14 +141,9 @@ static enum status begin(struct db_session *session, bool write,
 
     if (status == STATUS_OK) /* an earlier result may still be open */
         status = end_alone(session, status, diag);
-    if (status == STATUS_OK && !write) {
-        status = mysql_statement_run_two(
-            session, "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ",
-            "START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY", diag);
-        session->touched = true;
-    } else if (status == STATUS_OK) {
-        status = mysql_galera_begin(session, diag);
-    }
+    if (status == STATUS_OK)
+        status = write ? mysql_galera_begin(session, diag)
+                       : begin_reading(session, diag);
     if (status == STATUS_OK)
         begun(session, write);
     return status;
@@ -139,7 +157,8 @@ static enum status end_transaction(struct db_session *session, const char *how,
     mysql_rows_end_all(session);
     session->guarded = false;
     if (session->touched)
-        status = mysql_statement_run(session, how, diag);
+        status = session->writes ? mysql_statement_run(session, how, diag)
+                                 : mysql_owed_send(session, how, diag);
     session->touched = false;
     return status;
 }
@@ -271,9 +290,13 @@ static enum status run(struct db_session *session,
     enum status status;
 
     mysql_connect_revive(session);
-    status = mysql_queue_run(session, queue, count, failed, diag);
+    status = mysql_queue_run(
+        session, queue, count,
+        end != DB_END_NONE && session->writes && !session->gone, failed, diag);
+    if (status != STATUS_OK && session->fence_sent && !session->broken)
+        (void)!mysql_fence_check(session, NULL);
     if (status != STATUS_OK || end == DB_END_NONE)
-        return end_alone(session, status, diag);
+        return end_reading(session, status, diag);
     return commit(session, diag);
 }
 
@@ -350,9 +373,29 @@ static enum status behind(struct db_session *session, struct db_lead *lead,
 static void close_rows(struct db_rows *rows)
 {
     struct db_session *session = ((struct mysql_rows *)rows)->session;
+    const struct mysql_statement *statement = ((struct mysql_rows *)rows)
+                                                  ->statement;
+    /* A user's query may have called a function that writes. */
+    const bool reads = statement != NULL && statement->origin == DB_HOST;
 
     mysql_rows_close(rows);
-    (void)end_alone(session, STATUS_OK, NULL);
+    (void)(reads ? end_reading : end_alone)(session, STATUS_OK, NULL);
+}
+
+static enum status lookup_behind(struct db_session *session,
+                                 const struct db_queued *queue, size_t count,
+                                 size_t *failed, const struct db_table *table,
+                                 const struct text *keys, size_t nkeys,
+                                 db_lookup_fn fn, void *arg, struct diag *diag)
+{
+    struct db_lead lead = {queue, count, count};
+    enum status status = check_usable(session, diag);
+
+    if (status == STATUS_OK)
+        status = mysql_lookup(session, &lead, table, keys, nkeys, fn, arg,
+                              diag);
+    *failed = lead.failed;
+    return end_reading(session, status, diag);
 }
 
 static enum status lookup(struct db_session *session,
@@ -360,11 +403,10 @@ static enum status lookup(struct db_session *session,
                           size_t nkeys, db_lookup_fn fn, void *arg,
                           struct diag *diag)
 {
-    enum status status = check_usable(session, diag);
+    size_t failed;
 
-    if (status == STATUS_OK)
-        status = mysql_lookup(session, table, keys, nkeys, fn, arg, diag);
-    return end_alone(session, status, diag);
+    return lookup_behind(session, NULL, 0, &failed, table, keys, nkeys, fn, arg,
+                         diag);
 }
 
 /* Refuses DDL in an ordinary transaction, because it would commit the
@@ -455,11 +497,12 @@ static enum status rollback_to(struct db_session *session, int depth,
     return run_numbered(session, "ROLLBACK TO SAVEPOINT", depth, diag);
 }
 
+#define NOW_QUERY "SELECT CAST(UTC_TIMESTAMP(6) AS DATETIME(6))"
+
 static enum status now(struct db_session *session, int64_t *now_us,
                        struct diag *diag)
 {
-    struct db_sql sql = db_sql_make(
-        TEXT_LITERAL("SELECT CAST(UTC_TIMESTAMP(6) AS DATETIME(6))"), DB_HOST);
+    struct db_sql sql = db_sql_make(TEXT_LITERAL(NOW_QUERY), DB_HOST);
     struct db_rows *rows;
     enum status status = check_usable(session, diag);
     bool touched = session->touched;
@@ -561,8 +604,10 @@ const struct db_driver db_mysql_driver = {
     .query = query,
     .behind = behind,
     .lookup = lookup,
+    .lookup_behind = lookup_behind,
     .script = script,
     .now = now,
+    .now_query = NOW_QUERY,
     .round_trips = round_trips,
     .session_id = session_id,
     .deadline = set_deadline,

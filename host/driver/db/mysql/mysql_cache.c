@@ -191,6 +191,8 @@ enum status mysql_cache_take(struct db_session *session,
                         "a statement is empty or holds a NUL byte");
     status = mysql_guard(sql->text, sql->origin, false, session->host_tables,
                          diag);
+    if (status == STATUS_OK)
+        status = mysql_owed_read(session, diag);
     if (status != STATUS_OK)
         return status;
     found = mem_alloc(sizeof(*found));

@@ -438,7 +438,7 @@ enum status mysql_connect_open(struct db_session *session, struct diag *diag)
     session->broken = false;
     session->gone = false;
     session->in_transaction = false;
-    session->schema = session->guarded = false;
+    session->schema = session->guarded = session->fence_sent = false;
     session->touched = false;
     session->time_limit = 0;
     session->server_wait = DB_WAIT_USUAL;
@@ -464,6 +464,7 @@ enum status mysql_connect_open(struct db_session *session, struct diag *diag)
 void mysql_connect_close(struct db_session *session)
 {
     mysql_rows_end_all(session); /* may wait for rows, so it needs the watch */
+    mysql_owed_close(session);
     mysql_cache_clear(session);
     mysql_watch_close(session->watch);
     session->watch = NULL;
@@ -487,8 +488,9 @@ void mysql_connect_revive(struct db_session *session)
         clock_monotonic() - session->active_at < PING_AFTER_US)
         return;
     session->round_trips++;
+    alive = mysql_owed_read(session, &unseen) == STATUS_OK;
     mysql_connect_watch(session, false);
-    alive = mysql_ping(session->handle) == 0;
+    alive = alive && mysql_ping(session->handle) == 0;
     mysql_watch_disarm(session->watch);
     if (alive)
         return;
@@ -589,7 +591,7 @@ enum status mysql_connect_busy_timeout(struct db_session *session,
     session->busy_timeout = timeout;
     buffer_clear(&session->text);
     set_lock_wait(session, DB_WAIT_USUAL, &session->text);
-    return mysql_statement_run(session, session->text.data, diag);
+    return mysql_owed_send(session, session->text.data, diag);
 }
 
 static void set_time_limit(struct db_session *session, int64_t limit,

@@ -186,10 +186,11 @@ static enum status unique(const char *message, struct diag *diag)
 static void roll_all_back(struct db_session *session)
 {
     session->gone = session->in_transaction;
-    /* With a shortened lock wait, the caller reads the outstanding answers and
-     * then rolls back, as after a deadlock. */
+    /* If no later statement can wait long, the caller reads the outstanding
+     * answers and then rolls back, as after a deadlock. */
     if (!session->in_transaction ||
-        (session->unanswered > 0 && session->server_wait != DB_WAIT_USUAL))
+        (session->unanswered > 0 ? session->server_wait != DB_WAIT_USUAL
+                                 : session->fence_sent))
         return;
     session->round_trips++;
     /* With other answers outstanding, the ROLLBACK's answer could not be
@@ -212,6 +213,12 @@ static enum status lost(struct db_session *session, unsigned code,
     return diag_set(diag, STATUS_LOST,
                     "the connection to the database is lost: %s (%u)", message,
                     code);
+}
+
+enum status mysql_fault_lost(struct db_session *session, struct diag *diag)
+{
+    return lost(session, mysql_errno(session->handle),
+                mysql_error(session->handle), diag);
 }
 
 enum status mysql_fault(struct db_session *session, unsigned code,

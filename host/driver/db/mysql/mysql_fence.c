@@ -39,20 +39,38 @@ enum status mysql_fence_open(struct db_session *session, struct diag *diag)
     return STATUS_OK;
 }
 
-static enum status check(struct db_session *session, const char *or_else,
-                         struct diag *diag)
+static enum status ask(struct db_session *session, const char *or_else,
+                       struct diag *diag)
 {
-    MYSQL_RES *result = NULL;
     char query[384];
-    bool read_only;
-    enum status status;
 
     (void)snprintf(query, sizeof(query),
                    "SELECT 1 FROM DUAL WHERE " MYSQL_IS_READ_ONLY "%s",
                    session->server->read_only, or_else);
-    status = mysql_statement_ask(session, query, &result, diag);
-    if (status != STATUS_OK)
-        return status;
+    mysql_rows_settle(session);
+    if (mysql_send_query(session->handle, query, strlen(query)) != 0)
+        return mysql_fault_lost(session, diag);
+    session->fence_sent = true;
+    return STATUS_OK;
+}
+
+static enum status check(struct db_session *session, const char *or_else,
+                         struct diag *diag)
+{
+    MYSQL_RES *result = NULL;
+    bool read_only;
+
+    session->round_trips += !session->fence_sent;
+    if ((!session->fence_sent && ask(session, or_else, diag) != STATUS_OK) ||
+        mysql_owed_read(session, diag) != STATUS_OK)
+        return STATUS_LOST;
+    session->fence_sent = false;
+    mysql_connect_watch(session, false);
+    if (mysql_read_query_result(session->handle) == 0)
+        result = mysql_store_result(session->handle);
+    mysql_watch_disarm(session->watch);
+    if (result == NULL)
+        return mysql_fault_handle(session, diag);
     read_only = mysql_num_rows(result) > 0;
     mysql_free_result(result);
     if (!read_only)
@@ -60,6 +78,11 @@ static enum status check(struct db_session *session, const char *or_else,
     (void)!mysql_statement_run(session, "ROLLBACK", NULL);
     session->broken = true;
     return diag_set(diag, STATUS_LOST, DRIVER_READ_ONLY ": it is read-only");
+}
+
+enum status mysql_fence_send(struct db_session *session, struct diag *diag)
+{
+    return session->ignores_read_only ? ask(session, "", diag) : STATUS_OK;
 }
 
 enum status mysql_fence_check(struct db_session *session, struct diag *diag)

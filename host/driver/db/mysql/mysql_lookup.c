@@ -9,6 +9,7 @@ static const size_t sizes[] = {1, 8, 64, 512};
 
 struct lookup {
     struct db_session *session;
+    struct db_lead *lead;
     const struct db_table *table;
     const struct text *keys;
     struct map *places; /* key -> index in `keys` */
@@ -80,18 +81,20 @@ static enum status look_up(const struct lookup *lookup, size_t first,
     struct db_session *session = lookup->session;
     size_t size = size_for(count);
     struct db_value values[512];
-    struct db_rows *rows;
+    struct buffer text = BUFFER_EMPTY; /* the queue uses the session's */
+    struct db_rows *rows = NULL;
     struct db_sql sql;
     enum status status;
 
-    status = build(&session->text, lookup->table, size, diag);
-    if (status != STATUS_OK)
-        return status;
+    status = build(&text, lookup->table, size, diag);
     for (size_t i = 0; i < size; i++)
         values[i] = db_text_value(
             lookup->keys[first + (i < count ? i : count - 1)]);
-    sql = db_sql_make(buffer_text(&session->text), lookup->table->origin);
-    status = mysql_rows_query(session, &sql, values, size, &rows, diag);
+    sql = db_sql_make(buffer_text(&text), lookup->table->origin);
+    if (status == STATUS_OK)
+        status = mysql_rows_behind(session, first == 0 ? lookup->lead : NULL,
+                                   &sql, values, size, &rows, diag);
+    buffer_free(&text);
     if (status != STATUS_OK)
         return status;
     status = give_rows(lookup, rows, diag);
@@ -99,13 +102,14 @@ static enum status look_up(const struct lookup *lookup, size_t first,
     return status;
 }
 
-enum status mysql_lookup(struct db_session *session,
+enum status mysql_lookup(struct db_session *session, struct db_lead *lead,
                          const struct db_table *table, const struct text *keys,
                          size_t nkeys, db_lookup_fn fn, void *arg,
                          struct diag *diag)
 {
     struct map places = MAP_EMPTY;
     const struct lookup lookup = {.session = session,
+                                  .lead = lead,
                                   .table = table,
                                   .keys = keys,
                                   .places = &places,

@@ -216,6 +216,11 @@ static void drain(struct run *run)
 
     if (run->nsent > 0)
         session->round_trips++;
+    if (run->nsent > 0 && session->owed > 0 && !session->broken) {
+        if (mysql_owed_read(session, run->diag) != STATUS_OK)
+            fail(run, run->failed, STATUS_LOST);
+        mysql_connect_watch(session, true);
+    }
     while (answered < run->nsent && !session->broken) {
         const struct sent *sent = &run->sent[answered];
 
@@ -705,12 +710,14 @@ static void send_queue(struct run *run, size_t count)
 
 enum status mysql_queue_run(struct db_session *session,
                             const struct db_queued *queue, size_t count,
-                            size_t *failed, struct diag *diag)
+                            bool commits, size_t *failed, struct diag *diag)
 {
     struct run run = {
         .session = session, .queue = queue, .failed = count, .diag = diag};
 
     send_queue(&run, count);
+    if (commits && run.status == STATUS_OK && run.nsent > 0)
+        fail_to_send(&run, count, mysql_fence_send(session, diag));
     drain(&run);
     *failed = run.failed;
     return run.status;

@@ -10,6 +10,7 @@
  *   mysql_cache.c      prepared statements
  *   mysql_param.c      parameters
  *   mysql_statement.c  single statements and scripts
+ *   mysql_owed.c       statements whose answer is read later
  *   mysql_rows.c       results
  *   mysql_value.c      typed reads of a row
  *   mysql_bulk.c       the text of bulk statements
@@ -114,6 +115,8 @@ struct db_session {
     bool broken;         /* unusable: reconnect */
     bool guarded;        /* see mysql_galera_begin */
     size_t unanswered;   /* statements that were sent and not answered */
+    size_t owed;         /* see mysql_owed.c */
+    bool fence_sent;     /* see mysql_fence_send */
 
     enum db_wait script_wait;     /* see db_lock_wait */
     enum db_wait server_wait;     /* the wait currently set on the server */
@@ -174,6 +177,10 @@ enum status mysql_fence_open(struct db_session *session,
  * this account's write, rolls back and returns LOST. */
 enum status mysql_fence_check(struct db_session *session,
                               struct diag *diag) MUST_CHECK;
+/** Sends the query of mysql_fence_check behind the unanswered statements. Call
+ * mysql_fence_check after their answers, even if one has failed. */
+enum status mysql_fence_send(struct db_session *session,
+                             struct diag *diag) MUST_CHECK;
 /** See db_check_writable. */
 enum status mysql_fence_writable(struct db_session *session,
                                  struct diag *diag) MUST_CHECK;
@@ -220,6 +227,8 @@ enum status mysql_fault(struct db_session *session, unsigned code,
 enum status mysql_fault_handle(struct db_session *session, struct diag *diag);
 enum status mysql_fault_statement(struct db_session *session, MYSQL_STMT *stmt,
                                   struct diag *diag);
+/** Gives up the session because of its last error, and returns LOST. */
+enum status mysql_fault_lost(struct db_session *session, struct diag *diag);
 /** Returns PERMANENT, saying that `what` is too large for one packet. */
 enum status mysql_fault_size(const struct db_session *session, const char *what,
                              uint64_t size, struct diag *diag);
@@ -302,6 +311,16 @@ enum status mysql_statement_script(struct db_session *session,
                                    struct text script, enum db_origin origin,
                                    struct diag *diag) MUST_CHECK;
 
+/* --- mysql_owed.c --------------------------------------------------------- */
+
+/** Sends a statement without a result. If it fails, a later call is LOST. */
+enum status mysql_owed_send(struct db_session *session, const char *text,
+                            struct diag *diag) MUST_CHECK;
+/** Call it before reading any other answer. Returns OK or LOST. */
+enum status mysql_owed_read(struct db_session *session,
+                            struct diag *diag) MUST_CHECK;
+void mysql_owed_close(struct db_session *session);
+
 /* --- mysql_rows.c --------------------------------------------------------- */
 
 /** Like mysql_rows_query, after the queue of `lead`. */
@@ -361,10 +380,12 @@ void mysql_bulk_rows_text(const struct db_queued *item,
 
 /* --- mysql_queue.c -------------------------------------------------------- */
 
-/** Runs queued statements in order. *failed is the index of a failed one. */
+/** Runs queued statements in order. *failed is the index of a failed one. With
+ * `commits`, mysql_fence_send follows them. */
 enum status mysql_queue_run(struct db_session *session,
                             const struct db_queued *queue, size_t count,
-                            size_t *failed, struct diag *diag) MUST_CHECK;
+                            bool commits, size_t *failed,
+                            struct diag *diag) MUST_CHECK;
 /** Executes a statement after the queue of `lead`, which may be NULL, in one
  * round trip. After OK, the caller reads any rows and gives *statement back. */
 enum status mysql_queue_start(struct db_session *session, struct db_lead *lead,
@@ -375,7 +396,7 @@ enum status mysql_queue_start(struct db_session *session, struct db_lead *lead,
 
 /* --- mysql_lookup.c ------------------------------------------------------- */
 
-enum status mysql_lookup(struct db_session *session,
+enum status mysql_lookup(struct db_session *session, struct db_lead *lead,
                          const struct db_table *table, const struct text *keys,
                          size_t nkeys, db_lookup_fn fn, void *arg,
                          struct diag *diag) MUST_CHECK;

@@ -14,8 +14,12 @@ enum status mysql_statement_run(struct db_session *session, const char *text,
 
     mysql_rows_settle(session);
     session->round_trips++;
+    if (mysql_send_query(session->handle, text, strlen(text)) != 0)
+        return mysql_fault_handle(session, diag);
+    if (mysql_owed_read(session, diag) != STATUS_OK)
+        return STATUS_LOST;
     mysql_connect_watch(session, false);
-    failed = mysql_query(session->handle, text);
+    failed = mysql_read_query_result(session->handle) != 0;
     failed |= mysql_watch_disarm(session->watch);
     return failed != 0 ? mysql_fault_handle(session, diag) : STATUS_OK;
 }
@@ -46,6 +50,8 @@ enum status mysql_statement_run_two(struct db_session *session,
         if (mysql_send_query(session->handle, texts[i], strlen(texts[i])) != 0)
             return mysql_fault_handle(session, diag);
     }
+    if (mysql_owed_read(session, diag) != STATUS_OK)
+        return STATUS_LOST;
     for (size_t i = 0; i < 2; i++) {
         bool good;
 
@@ -261,6 +267,8 @@ static enum status run_one(struct db_session *session, struct text sql,
 
     if (status == STATUS_OK)
         status = mysql_galera_renew_schema(session, diag);
+    if (status == STATUS_OK)
+        status = mysql_owed_read(session, diag);
     if (status != STATUS_OK)
         return status;
     mysql_rows_settle(session);

@@ -161,6 +161,10 @@ static void forget_transaction(struct db_session *session)
 
 static bool roll_back(struct db_session *session, struct diag *why)
 {
+    /* A reader holds no row locks, so nobody depends on the answer. A pooler
+     * could give the next pipeline to another server. */
+    const bool waits = session->writes || !session->prepare ||
+                       session->cancelled || session->streaming;
     enum status status;
 
     forget_transaction(session);
@@ -169,13 +173,15 @@ static bool roll_back(struct db_session *session, struct diag *why)
     session->deadline = 0; /* ROLLBACK must not be interrupted */
     if (session->conn == NULL || PQstatus(session->conn) == CONNECTION_BAD)
         return false;
-    if (PQtransactionStatus(session->conn) == PQTRANS_IDLE)
+    if (session->rolls_back ||
+        PQtransactionStatus(session->conn) == PQTRANS_IDLE)
         return true;
     status = postgres_pipe_start(session, why);
     if (status == STATUS_OK)
         status = postgres_pipe_text(session, PG_SENT_SETTING, "ROLLBACK", why);
     if (status == STATUS_OK)
-        status = postgres_pipe_finish(session, NULL, NULL, why);
+        status = waits ? postgres_pipe_finish(session, NULL, NULL, why)
+                       : postgres_pipe_leave_rollback(session, why);
     return status == STATUS_OK;
 }
 
@@ -276,11 +282,12 @@ static enum status rollback_to(struct db_session *session, int depth,
     return status == STATUS_OK ? release(session, depth, diag) : status;
 }
 
+#define NOW_QUERY "SELECT clock_timestamp()"
+
 static enum status now(struct db_session *session, int64_t *now_us,
                        struct diag *diag)
 {
-    const struct db_sql sql = db_sql_make(
-        TEXT_LITERAL("SELECT clock_timestamp()"), DB_HOST);
+    const struct db_sql sql = db_sql_make(TEXT_LITERAL(NOW_QUERY), DB_HOST);
     struct db_rows *rows;
     bool more;
     enum status status = postgres_rows_query(session, &sql, NULL, 0, &rows,
@@ -339,6 +346,7 @@ const struct db_driver db_postgres_driver = {
     .lookup_behind = postgres_lookup_behind,
     .script = postgres_statement_script,
     .now = now,
+    .now_query = NOW_QUERY,
     .round_trips = round_trips,
     .session_id = session_id,
     .deadline = set_deadline,

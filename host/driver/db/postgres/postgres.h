@@ -152,6 +152,10 @@ enum status postgres_pipe_finish(struct db_session *session, PGresult **last,
  */
 enum status postgres_pipe_leave(struct db_session *session,
                                 struct diag *diag) MUST_CHECK;
+/** Sends a pipeline that has only a ROLLBACK. The next pipeline reads the
+ * answer. */
+enum status postgres_pipe_leave_rollback(struct db_session *session,
+                                         struct diag *diag) MUST_CHECK;
 enum status postgres_pipe_answer(struct db_session *session, size_t *failed,
                                  struct diag *diag) MUST_CHECK;
 

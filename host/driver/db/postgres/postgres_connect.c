@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "driver/db/url.h"
 
+#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -259,7 +260,7 @@ static void append_settings(const struct db_session *session, bool local,
 const char *postgres_connect_settings(struct db_session *session)
 {
     if (session->prepare)
-        return NULL;
+        return session->timeout_unset ? session->settings.data : NULL;
     if (session->settings.len == 0)
         append_settings(session, true, &session->settings);
     return session->settings.data;
@@ -283,11 +284,16 @@ static enum status set_up(struct db_session *session, struct diag *diag)
 enum status postgres_connect_busy_timeout(struct db_session *session,
                                           int64_t timeout, struct diag *diag)
 {
+    (void)diag;
     if (timeout == session->busy_timeout)
         return STATUS_OK;
     session->busy_timeout = timeout;
     buffer_clear(&session->settings);
-    return session->prepare ? set_up(session, diag) : STATUS_OK;
+    session->timeout_unset = session->prepare;
+    if (session->prepare)
+        buffer_printf(&session->settings, "SET lock_timeout = %lld",
+                      (long long)(timeout / 1000));
+    return STATUS_OK;
 }
 
 #define IS_READ_ONLY "current_setting('default_transaction_read_only')::boolean"
@@ -413,6 +419,11 @@ enum status postgres_connect_writable(struct db_session *session,
 
 void postgres_connect_close(struct db_session *session)
 {
+    if (session->rolls_back && PQsocket(session->conn) >= 0 &&
+        postgres_probe_poll(PQsocket(session->conn), POLLIN,
+                            clock_monotonic() + DRIVER_CLOSE_US) > 0)
+        (void)PQconsumeInput(session->conn);
+    session->rolls_back = session->timeout_unset = false;
     if (session->conn != NULL)
         PQfinish(session->conn);
     session->conn = NULL;

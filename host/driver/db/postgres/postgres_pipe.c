@@ -97,7 +97,7 @@ static enum status send_settings(struct db_session *session, struct diag *diag)
 
     if (settings == NULL)
         return STATUS_OK;
-    return postgres_pipe_text(session, PG_SENT_SETTING, settings, diag);
+    return postgres_pipe_text(session, PG_SENT_SESSION, settings, diag);
 }
 
 /* A pooler keeps the connection open during a failover. The caller must not
@@ -139,7 +139,8 @@ enum status postgres_pipe_open(struct db_session *session, struct diag *diag)
 {
     if (session->streaming) /* the caller abandoned the stream */
         postgres_stream_drain(session);
-    session->ncommands = session->nread = 0;
+    session->ncommands = session->rolls_back ? 2 : 0;
+    session->nread = 0;
     session->cancelled = false;
     session->origin = DB_HOST;
     session->pipe++;
@@ -175,14 +176,22 @@ enum status postgres_pipe_start(struct db_session *session, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     return send_first(session,
-                      PQtransactionStatus(session->conn) == PQTRANS_IDLE, diag);
+                      session->rolls_back ||
+                          PQtransactionStatus(session->conn) == PQTRANS_IDLE,
+                      diag);
 }
 
 enum status postgres_pipe_start_ahead(struct db_session *session,
                                       struct diag *diag)
 {
-    enum status status = postgres_pipe_open(session, diag);
+    bool failed;
+    enum status status = STATUS_OK;
 
+    if (session
+            ->rolls_back) /* the first part is that of the announced queries */
+        status = postgres_pipe_read_to(session, 2, &failed, NULL, diag);
+    if (status == STATUS_OK)
+        status = postgres_pipe_open(session, diag);
     if (status == STATUS_OK)
         status = postgres_ahead_send(session, diag);
     if (status == STATUS_OK && session->ncommands > 0)
@@ -198,6 +207,7 @@ struct answers {
     PGresult *last;
     size_t *failed;
     bool committed;
+    bool has_set; /* the pipeline began with the session's settings */
     bool refused; /* by a reader, which the server does not know */
     enum status status;
     struct diag *diag;
@@ -259,6 +269,7 @@ static void take_answer(struct answers *answers,
      * transaction. */
     if (command->sent == PG_SENT_BEGIN && good && !session->in_flight)
         session->begin_pending = false;
+    answers->has_set |= command->sent == PG_SENT_SESSION;
     if (command->place >= 0 && !aborted)
         postgres_cache_answered(session, command->place, command->sent, good);
     /* Errors after a successful commit are ignored. A failed announced query
@@ -349,6 +360,7 @@ static enum status read_to(struct answers *answers, size_t end)
     struct db_session *session = answers->session;
     enum status status = STATUS_OK;
 
+    session->rolls_back = false;
     while (status == STATUS_OK && session->nread < end) {
         const struct postgres_command
             *command = &session->commands[session->nread++];
@@ -366,6 +378,19 @@ enum status postgres_pipe_end(struct db_session *session, struct diag *diag)
     if (PQpipelineSync(session->conn) == 0)
         return lost(session, diag);
     return flush(session, diag);
+}
+
+enum status postgres_pipe_leave_rollback(struct db_session *session,
+                                         struct diag *diag)
+{
+    enum status status = postgres_pipe_note(
+        session, PG_SENT_SYNC, -1, PG_NO_ITEM, PQpipelineSync(session->conn),
+        diag);
+
+    if (status == STATUS_OK)
+        status = flush(session, diag);
+    session->rolls_back = status == STATUS_OK;
+    return status;
 }
 
 /* Reads the remaining answers. `status` is the result of sending the
@@ -386,6 +411,10 @@ static enum status read_rest(struct answers *answers, enum status status,
     }
     if (status != STATUS_OK || answers->status == STATUS_LOST)
         return give_up(answers, status);
+    if (answers->committed ||
+        (answers->has_set && answers->status == STATUS_OK &&
+         PQtransactionStatus(answers->session->conn) == PQTRANS_IDLE))
+        answers->session->timeout_unset = false;
     if (answers->status == STATUS_OK && last != NULL)
         *last = answers->last;
     else

@@ -79,6 +79,7 @@ struct postgres_cache {
 enum postgres_sent {
     PG_SENT_BEGIN,
     PG_SENT_SETTING, /* the driver's savepoints and settings */
+    PG_SENT_SESSION, /* postgres_connect_settings */
     PG_SENT_DEALLOCATE,
     PG_SENT_PREPARE,
     PG_SENT_STATEMENT,
@@ -151,6 +152,9 @@ struct db_session {
     bool foreign; /* see struct db_options */
     bool prepare;
     int64_t busy_timeout;
+    /** The server lacks that timeout. Each transaction sets it, until one
+     * commits. */
+    bool timeout_unset;
     int64_t ddl_until; /* see db_driver.ddl_wait */
     /* Idle limit in a transaction, in microseconds; 0: IDLE_LIMIT. */
     int64_t silence;
@@ -180,6 +184,9 @@ struct db_session {
     size_t nread; /* number of commands already answered */
     /** The pipeline's COMMIT was sent, and its answer is still unread. */
     bool in_flight;
+    /** The first two commands are an earlier ROLLBACK and its sync, whose
+     * answers are unread. */
+    bool rolls_back;
     bool streaming;   /* command `nread` is being read row by row */
     uint64_t streams; /* number of streams started so far */
     uint64_t pipe;
