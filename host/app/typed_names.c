@@ -71,10 +71,13 @@ enum status typed_names_check(struct application *app,
 {
     const struct typed_names *names = &app->typed_names;
     enum status status = STATUS_OK;
+    size_t known = 0;
 
-    if (clock_monotonic() - names->read_at >= names->valid_for)
+    while (known < count && is_known(app->script, events[known].type))
+        known++;
+    if (known < count && clock_monotonic() - names->read_at >= names->valid_for)
         status = read_names(app, diag);
-    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
+    for (size_t i = known; status == STATUS_OK && i < count; i++) {
         if (!is_listed(names, events[i].type) ||
             is_known(app->script, events[i].type))
             continue;

@@ -98,6 +98,7 @@ static enum status write_once(void *arg, struct diag *diag)
 {
     const struct writing *w = arg;
     struct db *db = w->app->db;
+    bool confirms = false;
     enum status status;
 
     *w->bad = w->batch->count;
@@ -108,6 +109,8 @@ static enum status write_once(void *arg, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     status = write_events(w, diag);
+    if (status == STATUS_OK && only_repeats(w->batch))
+ status = repeat_ask(w->app, &confirms, diag);
     if (status != STATUS_OK) {
         db_rollback(db);
         return status;
@@ -122,7 +125,7 @@ static enum status write_once(void *arg, struct diag *diag)
         w->batch->unknown = false;
         note_store_save(w->app); /* those of synchronous listeners */
     }
-    return status == STATUS_OK && only_repeats(w->batch)
+    return status == STATUS_OK && confirms
                ? repeat_confirm(w->app, diag)
                : status;
 }

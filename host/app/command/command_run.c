@@ -3,8 +3,7 @@
 #include "app/command/repeat.h"
 #include "app/declared_consumer.h"
 #include "app/tries.h"
-#include "model/aggregate/command_digest.h"
-#include "model/aggregate/command_results.h"
+#include "sql_statements.h"
 
 /* Maximum number of expired results that each command deletes. A command adds
  * one result, so deleting two drains any backlog. */
@@ -29,19 +28,17 @@ struct running {
 enum status command_expire(struct application *app, size_t commands,
                            struct diag *diag)
 {
-    const int64_t limit = EXPIRE_LIMIT * (int64_t)commands;
-    int64_t now, before;
+    int64_t now = 0;
     enum status status = application_clock(app, &now, diag);
+    const struct db_value params[] = {
+        db_timestamp(now - app->settings->commands_keep_us),
+        db_integer(EXPIRE_LIMIT * (int64_t)commands)};
 
-    if (status != STATUS_OK)
-        return status;
-    before = now - app->settings->commands_keep_us;
-    status = command_results_expire(app->db, app->catalog, before, limit, NULL,
-                                    diag);
-    return status == STATUS_OK && app->settings->inputs.strict
-               ? command_digests_expire(app->db, app->catalog, before, limit,
-                                        NULL, diag)
-               : status;
+    if (status == STATUS_OK)
+        status = db_queue(app->db, catalog_sql(app->catalog, SQL_COMMAND_RESULTS_EXPIRE), params, 2, DB_ANY_ROWS, -1, diag);
+    if (status == STATUS_OK && app->settings->inputs.strict)
+        status = db_queue(app->db, catalog_sql(app->catalog, SQL_COMMAND_DIGESTS_EXPIRE), params, 2, DB_ANY_ROWS, -1, diag);
+    return status;
 }
 
 static enum status run_once(void *arg, struct diag *diag)

@@ -26,7 +26,7 @@ enum status command_run(struct application *app, struct aggregates *aggregates,
                         struct aggregate_outcome *outcome,
                         struct diag *diag) MUST_CHECK;
 
-/** Deletes expired command results in the caller's transaction. The number
+/** Queues the deletion of expired command results in the caller's transaction. The number
  * deleted is limited in proportion to `commands`. */
 enum status command_expire(struct application *app, size_t commands,
                            struct diag *diag) MUST_CHECK;

@@ -1,5 +1,6 @@
 #include "app/command/repeat.h"
 
+#include "driver/db/db_queue_query.h"
 #include "sql_statements.h"
 
 /* Changes that are replicated, and then undone. Each kind of writer has the
@@ -50,6 +51,22 @@ static enum status report_denial(struct application *app, struct diag *diag)
             "this privilege is granted: %s",
             denial.message);
     return status;
+}
+
+static enum status take_wait(void *needed, struct db_rows *row, struct diag *diag)
+{
+    (void)row;
+    (void)diag;
+    *(bool *)needed = true;
+    return STATUS_OK;
+}
+
+enum status repeat_ask(struct application *app, bool *needed, struct diag *diag)
+{
+    *needed = false;
+    if (catalog_raw(db_dialect(app->db), SQL_REPEAT_WAITS).len == 0)
+        return STATUS_OK;
+    return db_queue_query(app->db, catalog_sql(app->catalog, SQL_REPEAT_WAITS), NULL, 0, take_wait, needed, -1, diag);
 }
 
 enum status repeat_confirm(struct application *app, struct diag *diag)

@@ -80,6 +80,15 @@ static void finish_wait(struct admin_request *request)
     admin_finish(request, STATUS_OK, NULL);
 }
 
+/* Whether a request uses the progress before the read models are read. */
+static bool needs_progress(struct admin_request **requests, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        if (requests[i]->waits || requests[i]->call.op != &op_read_models[OP_READ_SHOW])
+            return true;
+    return false;
+}
+
 static void read_projection(struct application *app, const char *name,
                             struct admin_request **requests, size_t count)
 {
@@ -93,7 +102,9 @@ static void read_projection(struct application *app, const char *name,
                                             &diag);
 
     if (status == STATUS_OK)
-        status = read_progress_load(&progress, app, declaration, &arena, &diag);
+        status = read_progress_queue(&progress, app, declaration, &arena, &diag);
+    if (status == STATUS_OK && needs_progress(requests, count))
+        status = db_flush(app->db, NULL, &diag);
     for (size_t i = 0; i < count; i++) {
         struct admin_request *request = requests[i];
 
@@ -119,6 +130,7 @@ static void read_projection(struct application *app, const char *name,
     }
     if (nkeyed > 0)
         read_keys(&progress, keyed, nkeyed, &arena);
+    db_rollback(app->db); /* the progress may still be queued */
     /* The read may have failed because the table was renamed with its
      * projection. */
     for (size_t i = 0; i < count; i++)

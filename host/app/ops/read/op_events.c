@@ -1,5 +1,7 @@
 #include "app/ops/read/op_events.h"
 
+#include "sql_statements.h"
+#include "driver/db/db_queue_query.h"
 #include "app/archived_reads.h"
 #include "app/ops/read/event_cursor.h"
 #include "app/ops/read/op_read_models.h"
@@ -297,6 +299,23 @@ enum status op_events_archived(const struct op_event_reader *reader,
     return status;
 }
 
+/* Streams may be archived or restored during a read. One snapshot shows what
+ * the page lacks. A read by tags may write, so it asks before and afterwards.
+ * *through receives the last position that may be archived. */
+static enum status watch_archive(const struct op_event_reader *reader,
+                                 struct application *app, int64_t *through,
+                                 bool *archived, struct diag *diag)
+{
+    enum status status;
+
+    *through = INT64_MAX;
+    if (reader->ntags > 0 || strcmp(reader->topic, TOPIC_EVENT_STORE) != 0)
+        return op_events_archived(reader, app, archived, diag);
+    *through = 0;
+    status = db_begin_read(app->db, diag);
+    return status == STATUS_OK ? db_queue_query(app->db, catalog_sql(app->catalog, SQL_ARCHIVE_MARK), NULL, 0, db_queue_query_int64, through, -1, diag) : status;
+}
+
 enum status op_events_page(struct op_call *call, struct application *app,
                            struct op_event_reader reader, struct diag *diag)
 {
@@ -304,10 +323,11 @@ enum status op_events_page(struct op_call *call, struct application *app,
     char cursor[EVENT_CURSOR_SIZE] = "";
     const struct op_event_reader asked = reader;
     bool archived = false;
+    int64_t through = 0;
     enum status status = op_events_refresh(&reader, app, diag);
 
     if (status == STATUS_OK)
-        status = op_events_archived(&asked, app, &archived, diag);
+        status = watch_archive(&asked, app, &through, &archived, diag);
     while (status == STATUS_OK && reader.after < reader.upto &&
            reader.limit > 0 && call->items.len < SIZE(EVENTS_PAGE_BYTES)) {
         status = op_events_next(&reader, app, &page, diag);
@@ -321,7 +341,10 @@ enum status op_events_page(struct op_call *call, struct application *app,
         status = event_cursor_make(app, reader.topic, reader.after, cursor,
                                    diag);
     if (status == STATUS_OK)
+        status = db_flush(app->db, NULL, diag);
+    if (status == STATUS_OK && asked.after < through)
         status = op_events_archived(&asked, app, &archived, diag);
+    db_rollback(app->db);
     op_write(call,
              &(struct op_event_cursor){reader.after, reader.after < reader.upto,
                                        cursor, archived});

@@ -371,12 +371,11 @@ static enum status take_row(void *arg, struct text key, struct text state,
 }
 
 static enum status read_page(struct page *page,
-                             struct read_model_request request,
+                             struct read_model_request request, bool adapts,
                              struct diag *diag)
 {
     struct application *app = page->progress->app;
-    enum status status = live_fields_adapt(app, &request, &page->call->arena,
-                                           diag);
+    enum status status = adapts ? live_fields_adapt(app, &request, &page->call->arena, diag) : STATUS_OK;
 
     if (status == STATUS_OK && op_flag(page->call, "count"))
         status = read_model_count(app->db, &request, &page->total, diag);
@@ -397,10 +396,10 @@ enum status op_read_page(struct op_call *call,
     request.declaration = progress->declaration;
     request.paged = true;
     request.limit += request.limit < INT64_MAX;
-    status = read_page(&page, request, diag);
+    status = read_page(&page, request, !progress->same_shape, diag);
     if (status == STATUS_PERMANENT &&
         page.count == 0) /* the tables may just have switched */
-        status = read_page(&page, request, diag);
+        status = read_page(&page, request, true, diag);
     if (page.more) {
         size_t size = sodium_base64_encoded_len(page.cursor.len, BASE64);
 

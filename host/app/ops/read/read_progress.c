@@ -1,5 +1,6 @@
 #include "app/ops/read/read_progress.h"
 
+#include "driver/db/db_queue_query.h"
 #include "app/deploy/facts/manifest.h"
 #include "app/key_progress.h"
 #include "base/hash.h"
@@ -23,6 +24,7 @@ static void compare_declaration(struct read_progress *progress,
         stored, &progress->declaration->fingerprint);
     const char *end = memchr(stored.data, ',', stored.len);
 
+    progress->same_shape = !change.part[FINGERPRINT_SHAPE];
     progress->other_key = change.part[FINGERPRINT_KEY];
     progress->may_raise = progress->declaration->stable_key &&
                           !progress->other_key;
@@ -76,11 +78,10 @@ static enum status load_source(struct read_progress *progress,
     };
     for (size_t p = 0; p < count; p++)
         progress->partitions[p] = (struct read_partition){.pending = INT64_MAX};
-    return db_rows_each(app->db, catalog_sql(app->catalog, SQL_READ_PROGRESS),
-                        params, 3, take_partition, progress, diag);
+    return db_queue_query(app->db, catalog_sql(app->catalog, SQL_READ_PROGRESS), params, 3, take_partition, progress, -1, diag);
 }
 
-enum status read_progress_load(struct read_progress *progress,
+enum status read_progress_queue(struct read_progress *progress,
                                struct application *app,
                                const struct declaration *declaration,
                                struct arena *arena, struct diag *diag)
@@ -94,6 +95,16 @@ enum status read_progress_load(struct read_progress *progress,
         progress->next = arena_alloc(arena, sizeof(*progress));
         progress = progress->next;
     }
+}
+
+enum status read_progress_load(struct read_progress *progress,
+                               struct application *app,
+                               const struct declaration *declaration,
+                               struct arena *arena, struct diag *diag)
+{
+    enum status status = read_progress_queue(progress, app, declaration, arena, diag);
+
+    return status == STATUS_OK ? db_flush(app->db, NULL, diag) : status;
 }
 
 int64_t read_progress_of(const struct read_progress *progress, struct text key)

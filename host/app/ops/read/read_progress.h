@@ -33,12 +33,21 @@ struct read_progress {
      * empty. */
     char other_sources[FINGERPRINT_PART_MAX + 1];
     bool other_key;
+    bool same_shape; /* the table is known to have the declared columns */
     int64_t mark; /* readable end of the topic; -1: not read yet */
     struct read_progress *next; /* progress in the next source topic, or NULL */
 };
 
 /** Loads the progress snapshot. Call it before reading the read models. */
 enum status read_progress_load(struct read_progress *progress,
+                               struct application *app,
+                               const struct declaration *declaration,
+                               struct arena *arena,
+                               struct diag *diag) MUST_CHECK;
+
+/** Like read_progress_load, but the snapshot is complete only after the next
+ * statement; see db_queue_query. */
+enum status read_progress_queue(struct read_progress *progress,
                                struct application *app,
                                const struct declaration *declaration,
                                struct arena *arena,
