@@ -190,6 +190,7 @@ static enum status read_installation(struct application *app, struct diag *diag)
     if (status == STATUS_OK)
         status = installation_read(&app->installation, &state, diag);
     db_rollback(app->db);
+    app->rollout.may_check = status == STATUS_OK && state.readable;
     rollout_apply(app);
     return status;
 }

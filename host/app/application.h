@@ -45,6 +45,7 @@ struct application {
     struct {
         int64_t reviewed_at;
         bool has_older;
+        bool may_check;               /* see rollout_check_queue */
     } rollout;                        /* see app/rollout.h */
     struct installation installation; /* valid if `db` is set */
     unsigned reconnects;

@@ -1,8 +1,10 @@
 #include "app/rollout.h"
 
 #include "app/running_hosts.h"
+#include "driver/db/db_queue_query.h"
 #include "model/delivery_id.h"
 #include "model/saga/saga_step_operate.h"
+#include "sql_statements.h"
 
 #define RELEASE "0.6.0"
 /* Added to a deferral, so that it is rarely written. */
@@ -59,6 +61,8 @@ static enum status review(struct application *app, bool revives,
         status = installation_read(&app->installation, &state, diag);
     if (status != STATUS_OK)
         return status;
+    if (older != app->rollout.has_older || !state.readable)
+        app->rollout.may_check = !older && state.readable;
     app->rollout.has_older = older;
     rollout_apply(app);
     return STATUS_OK;
@@ -69,14 +73,82 @@ enum status rollout_start(struct application *app, struct diag *diag)
     return review(app, true, diag);
 }
 
+static bool is_due(struct application *app)
+{
+    return clock_now(&app->clock) - app->rollout.reviewed_at >=
+           running_hosts_timeout(app);
+}
+
 enum status rollout_step(struct application *app, bool busy, struct diag *diag)
 {
-    const bool due = clock_now(&app->clock) - app->rollout.reviewed_at >=
-                     running_hosts_timeout(app);
-
-    return due && (busy || app->rollout.has_older)
+    return is_due(app) && (busy || app->rollout.has_older)
                ? review(app, app->rollout.has_older, diag)
                : STATUS_OK;
+}
+
+static enum status take_release(void *arg, struct db_rows *row,
+                                struct diag *diag)
+{
+    struct rollout_check *check = arg;
+    char release[32];
+
+    (void)diag;
+    text_clean(db_get_text(row, 2), release, sizeof(release));
+    check->differs |= strverscmp(release, RELEASE) < 0;
+    return STATUS_OK;
+}
+
+static enum status take_installation(void *arg, struct db_rows *row,
+                                     struct diag *diag)
+{
+    struct rollout_check *check = arg;
+    const struct installation *known = &check->app->installation;
+    const size_t i = check->rows++;
+
+    (void)diag;
+    check->differs |= i >= known->count ||
+                      !text_equal(db_get_text(row, 0),
+                                  text_of(known->rows[i].name)) ||
+                      !text_equal(db_get_text(row, 1),
+                                  text_of(known->rows[i].key)) ||
+                      !text_equal(db_get_text(row, 2),
+                                  text_of(known->rows[i].value));
+    return STATUS_OK;
+}
+
+enum status rollout_check_queue(struct application *app,
+                                struct rollout_check *check, struct diag *diag)
+{
+    const struct db_value kinds[] = {db_string(RUNNING_HOSTS_KIND),
+                                     db_string(INSTALLATION_KIND)};
+    const db_row_fn takes[] = {take_release, take_installation};
+    enum status status = STATUS_OK;
+
+    *check = (struct rollout_check){.app = app,
+                                    .queued = is_due(app) &&
+                                              app->rollout.may_check &&
+                                              !app->rollout.has_older};
+    if (!check->queued)
+        return rollout_step(app, true, diag);
+    for (size_t i = 0; status == STATUS_OK && i < 2; i++)
+        status = db_queue_query(app->db,
+                                catalog_sql(app->catalog, SQL_STATE_OF_KIND),
+                                &kinds[i], 1, takes[i], check, -1, diag);
+    return status;
+}
+
+bool rollout_check_end(struct rollout_check *check)
+{
+    struct application *app = check->app;
+
+    if (!check->queued)
+        return true;
+    /* The record of a killed host stays, and would fail each further check. */
+    app->rollout.may_check = !check->differs &&
+                             check->rows == app->installation.count;
+    if (app->rollout.may_check)
+        rollout_apply(app);
+    return app->rollout.may_check;
 }
 
 enum status rollout_require_end(struct application *app, const char *what,

@@ -27,6 +27,21 @@ enum status rollout_start(struct application *app,
 enum status rollout_step(struct application *app, bool busy,
                          struct diag *diag) MUST_CHECK;
 
+struct rollout_check {
+    struct application *app;
+    bool queued, differs;
+    size_t rows; /* of the installation */
+};
+
+/** Like a busy rollout_step, but usually only queues the queries that show that
+ * nothing has changed. Call rollout_check_end before committing an event. */
+enum status rollout_check_queue(struct application *app,
+                                struct rollout_check *check,
+                                struct diag *diag) MUST_CHECK;
+/** Call it once the queue was sent, even in a transaction. If it returns false,
+ * drop the new events, and call rollout_step. */
+bool rollout_check_end(struct rollout_check *check);
+
 /** FAILED while an older host runs. `what` names the operator's request. */
 enum status rollout_require_end(struct application *app, const char *what,
                                 struct diag *diag) MUST_CHECK;

@@ -5,7 +5,7 @@
 #include "sql_statements.h"
 #include "store/schema/state_table.h"
 
-#define KIND "host-release"
+#define KIND RUNNING_HOSTS_KIND
 #define RELEASE                                                                \
     "0.6.0" /* or later; raise it when hosts must be distinguished */
 

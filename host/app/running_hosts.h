@@ -11,6 +11,9 @@
 #include "app/application.h"
 #include "store/schema/state_table.h"
 
+/** The rows of MOONTIDE_STATE whose value is a host's release. */
+#define RUNNING_HOSTS_KIND "host-release"
+
 /** The interval at which a host confirms its row. */
 int64_t running_hosts_interval(const struct application *app);
 

@@ -5,6 +5,7 @@
 #include "app/tries.h"
 #include "base/backoff.h"
 #include "base/map.h"
+#include "driver/db/db_queue_query.h"
 #include "model/aggregate/dispatch_buffer.h"
 #include "store/topic/notify.h"
 
@@ -28,6 +29,8 @@ struct group {
     struct dispatch_buffer buffer;
     struct map streams; /* of the round; see enum stream */
     struct failure failure;
+    struct rollout_check rollout;
+    bool confirms; /* a repeat of this round needs repeat_confirm */
     /* unless OK, the error with which the remaining commands fail */
     struct diag outage;
     command_done_fn done;
@@ -80,8 +83,11 @@ static enum status try_alone(void *arg, struct diag *diag)
     enum status status;
 
     aggregates_reset(member->group->aggregates);
-    status = aggregates_begin(member->group->aggregates, member->group->app->db,
-                              member->command, diag);
+    status = rollout_step(member->group->app, true, diag);
+    if (status == STATUS_OK)
+        status = aggregates_begin(member->group->aggregates,
+                                  member->group->app->db, member->command,
+                                  diag);
     if (status == STATUS_OK)
         status = decide(member, &dispatch, diag);
     if (status == STATUS_OK && !member->outcome.repeated)
@@ -210,20 +216,43 @@ static enum status decide_in_round(struct member *member,
     return status;
 }
 
-static bool begin_round(struct group *group, size_t count)
+static bool may_repeat(const struct group *group, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        if (!group->commands[i]->fresh_id)
+            return true;
+    return false;
+}
+
+/* The first read of events carries the other queries. */
+static enum status begin_round(struct group *group, size_t count,
+                               struct diag *diag)
 {
     struct db *db = group->app->db;
-    struct diag diag;
+    const bool has_ids = may_repeat(group, count);
+    enum status status = group->outage.status;
 
     map_clear(&group->streams);
     dispatch_buffer_clear(&group->buffer);
-    return group->outage.status == STATUS_OK &&
-           aggregates_begin(group->aggregates, db, group->commands[0], &diag) ==
-               STATUS_OK &&
-           aggregates_preload(group->aggregates, db, group->commands, count,
-                              &diag) == STATUS_OK &&
-           dispatch_buffer_preload(&group->buffer, group->aggregates, db,
-                                   group->commands, count, &diag) == STATUS_OK;
+    group->confirms = true;
+    if (status == STATUS_OK)
+        status = rollout_check_queue(group->app, &group->rollout, diag);
+    if (status == STATUS_OK)
+        status = db_clock_queue(db, diag);
+    if (status == STATUS_OK)
+        status = aggregates_begin(group->aggregates, db, group->commands[0],
+                                  diag);
+    if (status == STATUS_OK)
+        status = aggregates_preload(group->aggregates, db, group->commands,
+                                    count, diag);
+    if (status == STATUS_OK)
+        status = dispatch_buffer_preload(&group->buffer, group->aggregates, db,
+                                         group->commands, count, diag);
+    if (status == STATUS_OK && has_ids)
+        status = db_flush(db, NULL, diag);
+    if (status == STATUS_OK && may_repeat(group, count))
+        status = repeat_ask(group->app, &group->confirms, diag);
+    return status;
 }
 
 /* The commit of the round's other commands confirms the repeated ones too.
@@ -232,7 +261,7 @@ static bool finish_repeats(struct group *group, bool decided, bool committed)
 {
     struct diag diag;
     const bool confirmed = decided &&
-                           (committed ||
+                           (committed || !group->confirms ||
                             repeat_confirm(group->app, &diag) == STATUS_OK);
 
     for (struct member *m = group->members; m < group->members + group->count;
@@ -248,7 +277,8 @@ static void run_round(struct group *group)
 {
     struct diag diag;
     size_t listed = list_unfinished(group), count = 0;
-    bool together = begin_round(group, listed), repeats = false, committed;
+    bool together = begin_round(group, listed, &diag) == STATUS_OK;
+    bool repeats = false, committed;
 
     for (size_t i = 0; i < listed; i++) {
         struct member *member = group->round[i];
@@ -268,8 +298,9 @@ static void run_round(struct group *group)
             group->round[count++] = member;
     }
     if (together && count > 0)
-        together = commit(group->app, group->dispatches, count, &diag) ==
-                   STATUS_OK;
+        together = rollout_check_end(&group->rollout) &&
+                   commit(group->app, group->dispatches, count, &diag) ==
+                       STATUS_OK;
     committed = together;
     db_rollback(group->app->db);
     if (repeats)
@@ -283,11 +314,6 @@ static void run_round(struct group *group)
             run_alone(group->round[i]);
     if (group->aggregates != NULL)
         aggregates_reset(group->aggregates);
-}
-
-static enum status follow_rollout(void *app, struct diag *diag)
-{
-    return rollout_step(app, true, diag);
 }
 
 void command_group_run(struct application *app,
@@ -310,11 +336,7 @@ void command_group_run(struct application *app,
         commands[i].command_id = uuid_v7(&app->ids, clock_now(&app->clock));
         commands[i].has_command_id = commands[i].fresh_id = true;
     }
-    group.outage.status = tries_run(app->db, follow_rollout, app,
-                                    &group.outage);
-    if (group.outage.status == STATUS_OK)
-        group.outage.status = command_open(app, &group.aggregates,
-                                           &group.outage);
+    group.outage.status = command_open(app, &group.aggregates, &group.outage);
     while (group.left > 0)
         run_round(&group);
     dispatch_buffer_free(&group.buffer);

@@ -1,5 +1,6 @@
 #include "model/aggregate/aggregate_parts.h"
 
+#include "driver/db/db_queue_query.h"
 #include "sql_statements.h"
 
 struct asked {
@@ -47,7 +48,7 @@ static enum status preload_ids(struct aggregates *a, struct db *db,
                                struct aggregate_command **commands,
                                size_t count, struct diag *diag)
 {
-    struct asked asked = {commands, count};
+    struct asked *asked = arena_alloc(&a->arena, sizeof(*asked));
     struct text *ids = arena_alloc(&a->arena, count * sizeof(*ids));
     struct db_value param;
     size_t n = 0;
@@ -64,9 +65,10 @@ static enum status preload_ids(struct aggregates *a, struct db *db,
     if (n == 0)
         return STATUS_OK;
     param = db_texts(ids, n);
-    return db_rows_each(
+    *asked = (struct asked){commands, count};
+    return db_queue_query(
         db, catalog_sql(a->options.catalog, SQL_COMMAND_RESULTS_KNOWN), &param,
-        1, take_known, &asked, diag);
+        1, take_known, asked, -1, diag);
 }
 
 enum status aggregates_preload(struct aggregates *aggregates, struct db *db,

@@ -8,7 +8,7 @@
 
 /* A row's name is its scope, its key orders the names, and its value is
  * "POINT NAME". */
-#define KIND "installation"
+#define KIND INSTALLATION_KIND
 
 static enum status take_time(void *time_us, struct db_rows *row,
                              struct diag *diag)

@@ -12,6 +12,8 @@
 #include "driver/db/catalog.h"
 #include "store/schema/state_table.h"
 
+#define INSTALLATION_KIND "installation" /* in MOONTIDE_STATE */
+
 /** The scope whose points are times. Every other scope is a topic. */
 #define INSTALLATION_TIME ""
 

@@ -47,8 +47,7 @@ static void a_batch_is_a_few_round_trips(void **state)
     for (int i = 0; i < 50; i++)
         queue_one(f, INSERT, i, 1, 1);
     commit(f);
-    /* One of them checks read_only, which does not stop an administrator. */
-    assert_int_equal(db_round_trips(f->db) - before, on_oracle(f) ? 4 : 3);
+    assert_int_equal(db_round_trips(f->db) - before, on_oracle(f) ? 3 : 2);
     assert_int_equal(raw_number(f, "SELECT count(*) FROM t"), 51);
 }
 

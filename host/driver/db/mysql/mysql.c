@@ -120,20 +120,8 @@ static enum status end_reading(struct db_session *session, enum status status,
     return mysql_owed_send(session, "COMMIT", diag);
 }
 
-static enum status begin_reading(struct db_session *session, struct diag *diag)
-{
-    const char *level = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ";
-    const char *start = "START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY";
-
-    session->touched = true;
-    if (session->galera)
-        return mysql_statement_run_two(session, level, start, diag);
-    return mysql_owed_send(session, level, diag) == STATUS_OK
-               ? mysql_owed_send(session, start, diag)
-               : STATUS_LOST;
-}
-
-/* Without autocommit, the first statement begins a write transaction. */
+/* Without autocommit, the first statement begins the transaction. A read-only
+ * transaction sets its isolation level and snapshot in one round trip. */
 static enum status begin(struct db_session *session, bool write,
                          struct diag *diag)
 {
@@ -141,9 +129,14 @@ static enum status begin(struct db_session *session, bool write,
 
     if (status == STATUS_OK) /* an earlier result may still be open */
         status = end_alone(session, status, diag);
-    if (status == STATUS_OK)
-        status = write ? mysql_galera_begin(session, diag)
-                       : begin_reading(session, diag);
+    if (status == STATUS_OK && !write) {
+        status = mysql_statement_run_two(
+            session, "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ",
+            "START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY", diag);
+        session->touched = true;
+    } else if (status == STATUS_OK) {
+        status = mysql_galera_begin(session, diag);
+    }
     if (status == STATUS_OK)
         begun(session, write);
     return status;
