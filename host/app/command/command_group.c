@@ -58,14 +58,17 @@ static enum status decide(struct member *member, struct dispatch **dispatch,
                             &member->outcome, &group->failure, dispatch, diag);
 }
 
+/* Only a command that runs `alone` must know why its append is refused. */
 static enum status commit(struct application *app, struct dispatch **dispatches,
-                          size_t count, struct diag *diag)
+                          size_t count, bool alone, struct diag *diag)
 {
     enum status status = db_in_transaction(app->db) ? STATUS_OK
                                                     : db_begin(app->db, diag);
 
     if (status == STATUS_OK)
-        status = aggregate_write(dispatches, count, diag);
+        status = alone ? aggregate_write(dispatches, count, diag)
+                       : aggregate_write_queue(dispatches, count, true, NULL,
+                                               diag);
     if (status == STATUS_OK)
         status = command_expire(app, count, diag);
     if (status == STATUS_OK && app->settings->notify)
@@ -91,7 +94,7 @@ static enum status try_alone(void *arg, struct diag *diag)
     if (status == STATUS_OK)
         status = decide(member, &dispatch, diag);
     if (status == STATUS_OK && !member->outcome.repeated)
-        return commit(member->group->app, &dispatch, 1, diag);
+        return commit(member->group->app, &dispatch, 1, true, diag);
     db_rollback(member->group->app->db);
     return status == STATUS_OK ? repeat_confirm(member->group->app, diag)
                                : status;
@@ -299,7 +302,7 @@ static void run_round(struct group *group)
     }
     if (together && count > 0)
         together = rollout_check_end(&group->rollout) &&
-                   commit(group->app, group->dispatches, count, &diag) ==
+                   commit(group->app, group->dispatches, count, false, &diag) ==
                        STATUS_OK;
     committed = together;
     db_rollback(group->app->db);

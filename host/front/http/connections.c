@@ -13,6 +13,8 @@
 /* A request waits this long for a ping before it opens another connection. */
 #define AWAIT_PING_US (CLOCK_SECOND / 4)
 
+#define BUSY_US CLOCK_SECOND /* since the last use of a connection */
+
 /* If the server refuses a connection: the pause before the next attempt, and
  * how long a thread waits for the connection of another thread. */
 #define REFUSED_PAUSE_US CLOCK_SECOND
@@ -25,7 +27,6 @@ struct admin_connection {
     uint64_t server;
     unsigned era;
     const struct admin_loan *user; /* the latest one */
-    unsigned needs;                /* of that user */
     unsigned losses; /* admin_connections.losses when it last answered */
     int64_t used_at, answered_at;
     int64_t served_at; /* like used_at, but only for requests */
@@ -43,8 +44,8 @@ struct admin_connections {
     pthread_mutex_t mutex; /* static functions are called with it held */
     pthread_cond_t given, closes;
     pthread_t sweeper;
-    struct admin_connection *first;
-    struct waiter *waiters; /* in order of arrival */
+    struct admin_connection *first; /* the one that was opened last */
+    struct waiter *waiters;         /* in order of arrival */
     unsigned eras, losses;
     int64_t refused_until, reserved_until;
     bool pinging, closing;
@@ -154,10 +155,10 @@ static bool ping(struct admin_connections *all, struct admin_connection *c)
 
 /* --- taking --------------------------------------------------------------- */
 
-/* Prefers the thread's last connection, which has its prepared statements. */
+/* A busy thread keeps its connection. Occasional requests share the earliest
+ * one, which has the most prepared statements. */
 static struct admin_connection *find_idle(const struct admin_connections *all,
-                                          const struct admin_loan *loan,
-                                          unsigned needs)
+                                          const struct admin_loan *loan)
 {
     struct admin_connection *found = NULL;
 
@@ -166,10 +167,9 @@ static struct admin_connection *find_idle(const struct admin_connections *all,
     for (struct admin_connection *c = all->first; c != NULL; c = c->next) {
         if (c->taken)
             continue;
-        if (c->user == loan)
+        if (c->user == loan && clock_monotonic() - c->used_at < BUSY_US)
             return c;
-        if (found == NULL || c->needs == needs)
-            found = c;
+        found = c;
     }
     return found;
 }
@@ -215,11 +215,10 @@ static bool is_doubtful(const struct admin_connections *all,
 
 /* Returns NULL if the thread should open a connection. */
 static struct admin_connection *reuse(struct admin_connections *all,
-                                      const struct admin_loan *loan,
-                                      unsigned needs)
+                                      const struct admin_loan *loan)
 {
     for (;;) {
-        struct admin_connection *c = find_idle(all, loan, needs);
+        struct admin_connection *c = find_idle(all, loan);
         const int64_t now = clock_monotonic();
 
         if (c == NULL && now < all->refused_until && has_open(all))
@@ -261,13 +260,13 @@ static enum status add(struct admin_connections *all, struct db *db,
     return STATUS_OK;
 }
 
-static enum status obtain(struct admin_connections *all, unsigned needs,
+static enum status obtain(struct admin_connections *all,
                           const struct db_options *options,
                           struct admin_loan *loan, struct diag *diag)
 {
     const int64_t end = clock_monotonic() + REFUSED_FOR_US;
 
-    while ((loan->connection = reuse(all, loan, needs)) == NULL) {
+    while ((loan->connection = reuse(all, loan)) == NULL) {
         struct db *db;
         enum status status;
 
@@ -278,7 +277,7 @@ static enum status obtain(struct admin_connections *all, unsigned needs,
             return add(all, db, &loan->connection, diag);
         all->refused_until = clock_monotonic() + REFUSED_PAUSE_US;
         if (!has_open(all) ||
-            (clock_monotonic() >= end && find_idle(all, loan, needs) == NULL))
+            (clock_monotonic() >= end && find_idle(all, loan) == NULL))
             return status;
     }
     return STATUS_OK;
@@ -300,7 +299,7 @@ enum status admin_connections_take(struct admin_connections *all,
         pthread_mutex_lock(&all->mutex);
         if (loan->use == ADMIN_USE_BRIEF)
             all->reserved_until = clock_monotonic() + DB_IDLE_US;
-        status = obtain(all, needs, &options, loan, diag);
+        status = obtain(all, &options, loan, diag);
         if (status == STATUS_OK)
             take(loan->connection, loan);
         pthread_mutex_unlock(&all->mutex);
@@ -308,7 +307,6 @@ enum status admin_connections_take(struct admin_connections *all,
             return status;
         c = loan->connection;
         c->user = loan;
-        c->needs = needs;
         loan->era = c->era;
         handle = *db != NULL ? *db
                              : db_lend_handle(c->db, options.busy_timeout);
@@ -347,7 +345,7 @@ void admin_connections_return(struct admin_connections *all,
 static bool sweep_one(struct admin_connections *all)
 {
     const int64_t now = clock_monotonic();
-    struct admin_connection *oldest = NULL;
+    struct admin_connection *oldest = NULL, *latest = NULL;
     size_t idle = 0;
 
     for (struct admin_connection *c = all->first; c != NULL; c = c->next) {
@@ -358,11 +356,13 @@ static bool sweep_one(struct admin_connections *all)
             return true;
         }
         idle++;
+        if (latest == NULL && now - c->used_at >= BUSY_US)
+            latest = c;
         if (oldest == NULL || c->used_at < oldest->used_at)
             oldest = c;
     }
-    if (idle > 1 && now - oldest->used_at >= DB_IDLE_US) {
-        discard(all, oldest);
+    if (idle > 1 && latest != NULL && now - oldest->used_at >= DB_IDLE_US) {
+        discard(all, latest);
         return true;
     }
     if (idle != 1 || now - oldest->answered_at < PING_AFTER_US)

@@ -156,9 +156,9 @@ const struct declaration *
 aggregates_find(const struct aggregates *aggregates,
                 const struct aggregate_command *command);
 
-/** Sets `fresh_id`, which saves a query per command. All commands must have
- * ids. Also locks and selects the events of decisions, which need a transaction
- * that lasts until aggregate_write. */
+/** Queues the query that sets `fresh_id`; send it before aggregate_decide. All
+ * commands must have ids. Also locks and selects the events of decisions, which
+ * need a transaction that lasts until aggregate_write. */
 enum status aggregates_preload(struct aggregates *aggregates, struct db *db,
                                struct aggregate_command **commands,
                                size_t count, struct diag *diag) MUST_CHECK;

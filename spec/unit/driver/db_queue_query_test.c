@@ -1,6 +1,7 @@
-/* Queries that wait in the queue and share a round trip. */
+/* Queued queries, and other statements that share a round trip. */
 /* Tags: #wide */
 #include "db_support.h"
+#include "driver/db/db_lend.h"
 #include "driver/db/db_queue_query.h"
 
 #define ABOVE "SELECT a FROM t WHERE a > ?1"
@@ -139,6 +140,51 @@ static void large_parameters_can_follow_a_large_result(void **state)
     assert_int_equal(sum, 24);
 }
 
+static void the_end_of_a_read_is_not_awaited(void **state)
+{
+    struct fixture *f = *state;
+    int64_t trips;
+
+    fill(f);
+    ok(f, db_begin_read(f->db, &f->diag));
+    assert_int_equal(number(f, "SELECT count(*) FROM t"), 3);
+    trips = db_round_trips(f->db);
+    db_rollback(f->db);
+    assert_int_equal(number(f, "SELECT count(*) FROM t"), 3);
+    if ((db_abilities(f->db) & DB_CAN_MANY_HOSTS) != 0)
+        assert_int_equal(db_round_trips(f->db) - trips, 1);
+    for (int i = 4; i < 6; i++) {
+        ok(f, db_begin_read(f->db, &f->diag));
+        assert_int_equal(number(f, "SELECT count(*) FROM t"), i - 1);
+        db_rollback(f->db);
+        begin(f);
+        insert_later(f, i, 0);
+        ok(f, db_commit_begin(f->db, &f->diag));
+        ok(f, db_commit_end(f->db, NULL, &f->diag));
+    }
+}
+
+static void a_borrowers_lock_wait_survives_a_rollback(void **state)
+{
+    const char *query =
+        "SELECT setting::bigint FROM pg_settings WHERE name = 'lock_timeout'";
+    struct fixture *f = *state;
+    struct db *owner = f->db;
+    const int64_t trips = db_round_trips(owner);
+
+    f->db = db_lend_handle(owner, 77000);
+    ok(f, db_lend(owner, f->db, &f->diag));
+    assert_int_equal(db_round_trips(f->db), trips);
+    begin(f);
+    assert_int_equal(number(f, query), 77);
+    db_rollback(f->db);
+    for (int i = 0; i < 2; i++)
+        assert_int_equal(number(f, query), 77);
+    assert_true(db_lend_end(owner, f->db));
+    db_close(f->db);
+    f->db = owner;
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -148,6 +194,8 @@ int main(void)
         on_every_driver(a_failure_has_its_tag_and_hides_later_rows),
         on_postgres(a_refusal_cannot_deny_a_commit_that_was_sent),
         on_every_driver(large_parameters_can_follow_a_large_result),
+        on_every_driver(the_end_of_a_read_is_not_awaited),
+        on_postgres(a_borrowers_lock_wait_survives_a_rollback),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

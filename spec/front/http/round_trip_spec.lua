@@ -1,0 +1,98 @@
+-- The round trips of single requests, and the checks that travel with them.
+-- Tags: #wide
+local application = require "spec.support.application"
+local dialect = require "spec.support.dialect"
+local http = require "spec.support.http"
+local process = require "spec.support.process"
+local proxy = require "spec.support.proxy"
+
+local ADD = "/v1/commands/counter/A/add"
+
+dialect.servers(function(database)
+  local app, api
+
+  before_each(function()
+    app = application.new { database = database, config = "workers = 1, strict = true,",
+      handlers = { ["spec.lua"] = http.HANDLERS:gsub("snapshot = %b{},", "") } }
+    app:append { { aggregate_type = "counter", aggregate_id = "A", type = "Added", payload = '{"by":1}' } }
+  end)
+  after_each(function() app:close() end)
+
+  it("answers a command with the events that its repeat reads from the store", function()
+    api = http.serve(app)
+    for i = 1, 2 do
+      local key = { ["Idempotency-Key"] = "key-" .. i }
+      local first, again = api:post(ADD, { by = i }, key), api:post(ADD, { by = i }, key)
+      assert.same({ false, true, i }, { first.json.repeated, again.json.repeated, first.json.version })
+      assert.same(again.json.events, first.json.events)
+      assert.equal(again.headers["moontide-position"], first.headers["moontide-position"])
+    end
+    assert.equal(3, app:count())
+  end)
+
+  for cause, sql in pairs {
+    ["an older host"] = [[INSERT INTO MOONTIDE_STATE VALUES ('host-release', '$id', '', '0.5.0');
+      INSERT INTO SCRIPT_VERSIONS (id, host_id, host_name, version, changes, outcome, loaded_at, seen_at)
+      VALUES ('$id', '$id', 'old', 'v', '[]', 'LIVE', '9000-01-01', '9000-01-01')]],
+    ["a deferral"] = "INSERT INTO MOONTIDE_STATE VALUES ('installation', 'moontide:unmarked', '', '9000000000000000')",
+  } do
+    it("stops marking the events of commands after " .. cause .. " appears #slow", function()
+      app:write("handlers/spec.lua", [[local moontide = require "moontide"
+        return moontide.aggregate "counter" { apply = { Added = function() end },
+          commands = { add = function() return moontide.event("Added", {}) end } }]])
+      app:shorten_leases()
+      api = http.serve(app)
+      local function marks() return api:post(ADD, {}).json.events[1].id:sub(16, 16) >= "c" end
+      assert.is_true(marks())
+      app.db:execute((sql:gsub("%$id", "0195f3a0-7c1e-7000-8000-000000000002")))
+      process.pause(5000) -- the interval of the check
+      assert.is_false(marks())
+      assert.equal(3, app:count())
+    end)
+  end
+
+  -- On MariaDB, the proxy cannot tell where a round trip ends. The driver's C tests count those.
+  if database.name ~= "postgres" then return end
+
+  it("serves each kind of request in a few round trips", function()
+    app:ok("run", "--until-idle")
+    local proxied = proxy.start(app, {})
+    api = http.serve(app, "--database", proxied.url)
+
+    -- Counts on the connection that runs `statement`. The answer to a ROLLBACK is not awaited.
+    local function count(statement, request)
+      local before, turns, used = #proxied:trace(), {}, nil
+      assert.equal(200, request().code)
+      for i, event in ipairs(proxied:trace()) do
+        if i > before and event.statement and event.statement ~= "ROLLBACK" then
+          local list = turns[event.connection] or {}
+          turns[event.connection] = list
+          if list[#list] ~= event.turn then list[#list + 1] = event.turn end
+          if event.statement:find(statement, 1, true) then used = list end
+        end
+      end
+      return #assert(used, statement)
+    end
+
+    -- A request takes more while the connection is new, or shared with a sample of the history.
+    local function reaches(goal, statement, request)
+      local seen
+      process.wait_until(function()
+        seen = count(statement, request)
+        return seen <= goal
+      end, 30, function() return ("%d round trips, not %d"):format(goal, seen) end)
+    end
+
+    local keys = 0
+    local function keyed(step)
+      keys = keys + step
+      return api:post(ADD, { by = 1 }, { ["Idempotency-Key"] = "key-" .. keys })
+    end
+    reaches(1, "k.partition_no, k.position, c.state", function() return api:get "/v1/read-models/totals/A" end)
+    reaches(2, 'FROM "totals"', function() return api:get "/v1/read-models/totals?where=total=1" end)
+    reaches(2, "SELECT topic_start FROM", function() return api:get "/v1/events" end)
+    reaches(2, "COMMAND_RESULTS", function() return api:post(ADD, { by = 1 }) end)
+    reaches(3, "COMMAND_RESULTS", function() return keyed(1) end)
+    reaches(4, "COMMAND_RESULTS", function() return keyed(0) end)
+  end)
+end)
