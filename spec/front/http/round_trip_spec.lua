@@ -36,7 +36,8 @@ dialect.servers(function(database)
       VALUES ('$id', '$id', 'old', 'v', '[]', 'LIVE', '9000-01-01', '9000-01-01')]],
     ["a deferral"] = "INSERT INTO MOONTIDE_STATE VALUES ('installation', 'moontide:unmarked', '', '9000000000000000')",
   } do
-    it("stops marking the events of commands after " .. cause .. " appears #slow", function()
+    local quick = cause == "an older host" and database.name == "postgres"
+    it("stops marking the events of commands after " .. cause .. " appears" .. (quick and "" or " #slow"), function()
       app:write("handlers/spec.lua", [[local moontide = require "moontide"
         return moontide.aggregate "counter" { apply = { Added = function() end },
           commands = { add = function() return moontide.event("Added", {}) end } }]])
