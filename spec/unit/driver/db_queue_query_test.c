@@ -152,7 +152,7 @@ static void the_end_of_a_read_is_not_awaited(void **state)
     db_rollback(f->db);
     assert_int_equal(number(f, "SELECT count(*) FROM t"), 3);
     if ((db_abilities(f->db) & DB_CAN_MANY_HOSTS) != 0)
-        assert_int_equal(db_round_trips(f->db) - trips, 1);
+        assert_int_equal(db_round_trips(f->db) - trips, f->no_prepare ? 2 : 1);
     for (int i = 4; i < 6; i++) {
         ok(f, db_begin_read(f->db, &f->diag));
         assert_int_equal(number(f, "SELECT count(*) FROM t"), i - 1);
