@@ -30,7 +30,9 @@ struct host_jobs {
     struct typed_env env;
     struct arena arena; /* memory for one step */
     struct job_heads heads;
-    struct deferred *listeners; /* ordered by priority */
+    struct job_poll next_poll;
+    const struct deferred *last; /* the listener that has worked last */
+    struct deferred *listeners;  /* ordered by priority */
     size_t count;
     bool stores; /* some typed event is stored */
     int64_t poll_at, upkeep_at, due_at, stalled_until; /* monotonic */
@@ -85,6 +87,7 @@ static enum status open_listeners(void *self, struct diag *diag)
     http_client_set_wake(app->http, host_wakeup_send, host);
     jobs->open = true;
     jobs->env = typed_events_env(app, app->script, &jobs->arena);
+    jobs->next_poll.env = jobs->env;
     jobs->due_at = JOB_NEVER;
     jobs->listeners = mem_alloc(types->nlisteners * sizeof(*jobs->listeners) +
                                 1);
@@ -109,7 +112,8 @@ static bool drain(struct host_jobs *jobs)
         struct job_lane *lane = jobs->listeners[i].lane;
 
         waits |= job_lane_has_jobs(lane) &&
-                 job_lane_step(lane, NULL, &progress, &ignored) == STATUS_OK &&
+                 job_lane_step(lane, NULL, NULL, &progress, &ignored) ==
+                     STATUS_OK &&
                  job_lane_has_jobs(lane);
     }
     for (size_t i = 0; i < host->nconsumers; i++) {
@@ -143,6 +147,7 @@ static void close_listeners(void *self, int64_t timeout_us)
         job_lane_free(jobs->listeners[i].lane);
     }
     http_client_set_wake(host->app->http, NULL, NULL);
+    arena_free(&jobs->next_poll.arena);
     arena_free(&jobs->arena);
     mem_free(jobs->listeners);
     *jobs = (struct host_jobs){.host = host};
@@ -174,19 +179,22 @@ static enum status upkeep(struct host_jobs *jobs, int64_t now,
     return job_store_heads(&jobs->env, &jobs->heads, diag);
 }
 
-static enum status step_metered(struct host *host, struct deferred *d,
+static enum status step_metered(struct host_jobs *jobs, struct deferred *d,
                                 const struct job_head *head,
                                 struct job_progress *own, struct diag *diag)
 {
+    struct host *host = jobs->host;
+    /* Only the step's last transaction can read the next poll. */
+    struct job_poll *poll = d == jobs->last ? &jobs->next_poll : NULL;
     enum status status;
 
     if (d->account == NULL)
         d->account = host_meter_account(host, d->declaration->name, "");
     if (d->account == NULL)
-        return job_lane_step(d->lane, head, own, diag);
+        return job_lane_step(d->lane, head, poll, own, diag);
     meter_await_end(d->account);
     meter_switch(host->env.meter, d->account);
-    status = job_lane_step(d->lane, head, own, diag);
+    status = job_lane_step(d->lane, head, poll, own, diag);
     meter_switch(host->env.meter, NULL);
     d->account->items[METER_MESSAGES] += own->completed;
     if (status == STATUS_OK && job_lane_has_jobs(d->lane))
@@ -196,7 +204,7 @@ static enum status step_metered(struct host *host, struct deferred *d,
 
 /* Steps one listener. It claims no job if its priority is less urgent than
  * *urgent, the priority of a listener that is working off its queue. */
-static enum status step_listener(struct host *host, struct deferred *d,
+static enum status step_listener(struct host_jobs *jobs, struct deferred *d,
                                  struct job_head head, int *urgent,
                                  struct job_progress *total, struct diag *diag)
 {
@@ -205,11 +213,13 @@ static enum status step_listener(struct host *host, struct deferred *d,
     enum status status;
 
     head.paused |= priority > *urgent;
-    status = step_metered(host, d, &head, &own, diag);
-    metrics_add(host->app->telemetry.metrics, METRIC_EVENTS_HANDLED,
+    status = step_metered(jobs, d, &head, &own, diag);
+    metrics_add(jobs->host->app->telemetry.metrics, METRIC_EVENTS_HANDLED,
                 d->declaration->name, "", own.completed);
     if (own.worked && !head.paused)
         *urgent = priority;
+    if (own.worked)
+        jobs->last = d;
     total->completed += own.completed;
     total->failed += own.failed;
     total->worked |= own.worked;
@@ -237,7 +247,7 @@ static enum status step_listeners(struct host_jobs *jobs, int64_t now,
 
         if (head == NULL || d->error.status != STATUS_OK)
             continue;
-        status = step_listener(host, d, *head, &urgent, progress, &own);
+        status = step_listener(jobs, d, *head, &urgent, progress, &own);
         due = job_lane_due(d->lane, head, now);
         if (due != JOB_NEVER && began + (due - now) < jobs->due_at)
             jobs->due_at = began + (due - now);
@@ -253,27 +263,51 @@ static enum status step_listeners(struct host_jobs *jobs, int64_t now,
     return result;
 }
 
+static enum status step_heads(struct host_jobs *jobs,
+                              struct job_progress *progress, struct diag *diag)
+{
+    int64_t now = 0;
+    enum status status = job_store_now(&jobs->env, &now, diag);
+
+    if (status == STATUS_OK && clock_monotonic() >= jobs->upkeep_at)
+        status = upkeep(jobs, now, diag);
+    if (status == STATUS_OK)
+        status = step_listeners(jobs, now, progress, diag);
+    job_poll_end_step(&jobs->next_poll);
+    return status;
+}
+
+/* Only a new poll may find the worker idle, because a job's notification can
+ * have been read since the previous step. */
+static enum status poll_and_step(struct host_jobs *jobs,
+                                 struct job_progress *progress,
+                                 struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    jobs->due_at = JOB_NEVER;
+    if (job_poll_take(&jobs->next_poll, &jobs->heads, &jobs->arena))
+        status = step_heads(jobs, progress, diag);
+    if (status != STATUS_OK || progress->worked)
+        return status;
+    arena_reset(&jobs->arena);
+    status = job_store_heads(&jobs->env, &jobs->heads, diag);
+    return status == STATUS_OK ? step_heads(jobs, progress, diag) : status;
+}
+
 static enum status step(void *self, enum status status, bool *worked,
                         struct diag *diag)
 {
     struct host_jobs *jobs = self;
     struct host *host = jobs->host;
     struct job_progress progress = {.worked = false};
-    int64_t now = 0;
 
+    if (*worked) /* a consumer may have emitted more urgent jobs */
+        job_poll_forget(&jobs->next_poll);
     if (!jobs->stores || clock_monotonic() < jobs->stalled_until ||
         (*worked && clock_monotonic() < jobs->poll_at))
         return STATUS_OK;
-    arena_reset(&jobs->arena);
-    jobs->heads.count = 0;
-    jobs->due_at = JOB_NEVER;
-    status = job_store_heads(&jobs->env, &jobs->heads, diag);
-    if (status == STATUS_OK)
-        status = job_store_now(&jobs->env, &now, diag);
-    if (status == STATUS_OK && clock_monotonic() >= jobs->upkeep_at)
-        status = upkeep(jobs, now, diag);
-    if (status == STATUS_OK)
-        status = step_listeners(jobs, now, &progress, diag);
+    status = poll_and_step(jobs, &progress, diag);
     jobs->poll_at = progress.worked ? 0 : clock_monotonic() + BUSY_POLL_US;
     host->before.applied += progress.completed;
     host->before.failed += progress.failed;
@@ -290,6 +324,7 @@ static void notify(void *self, enum host_notice notice)
 {
     struct host_jobs *jobs = self;
 
+    job_poll_forget(&jobs->next_poll);
     if (notice == HOST_WAKES)
         jobs->upkeep_at = 0;
     for (size_t i = 0; notice == HOST_OUTAGE_ENDED && i < jobs->count; i++)

@@ -3,11 +3,11 @@
 #include "base/telemetry/span.h"
 #include "driver/db/db_cluster.h"
 #include "driver/db/db_meter.h"
+#include "feature/jobs/job_commit.h"
 #include "feature/jobs/job_error.h"
 #include "feature/jobs/job_failing.h"
 #include "feature/jobs/job_input.h"
 #include "feature/jobs/job_rivals.h"
-#include "model/typed/job_detail.h"
 
 /* A transaction starts no further job after running this long. */
 #define HANDLERS_US (CLOCK_SECOND / 20)
@@ -28,7 +28,7 @@ struct step {
     bool decided;  /* the step has decided the outcome of a job */
     struct job_rivals rivals;
     struct pass *unread; /* all ready jobs, until their input is loaded */
-    bool flushes;        /* see commits_at_once */
+    struct job_commit commit;
 };
 
 struct pass {
@@ -39,9 +39,7 @@ struct pass {
     struct unit *units;
     size_t count;
     struct failure failure;
-    bool explained;     /* `failure` says why the transaction failed */
-    int64_t failed_tag; /* of a statement that was sent with COMMIT, or -1 */
-    bool repeats;       /* the failure has no known cause yet */
+    bool explained; /* `failure` says why the transaction failed */
 };
 
 static void fail(const struct pass *p, struct task *task)
@@ -261,60 +259,6 @@ static enum status run_handlers(struct pass *p, struct diag *diag)
     return status;
 }
 
-/* Ends a transaction in which no job has completed. Saving the keys of new
- * calls here spares a rollback. After an error, the lane saves them by
- * themselves. */
-static void commit_keys(const struct job_batch *batch, const struct jobs *jobs)
-{
-    struct diag ignored;
-
-    if (!batch->blocked && call_store_has_unsaved(batch->calls) &&
-        (db_abilities(batch->env->db) & DB_CAN_MANY_HOSTS) != 0 &&
-        job_store_write(batch->env, JOB_UPDATE, jobs, &ignored) == STATUS_OK)
-        (void)!call_store_commit(batch->calls, &ignored);
-}
-
-/* Whether COMMIT travels with the handlers' statements. Only those have a time
- * limit, so a timeout elsewhere repeats the transaction with a separate COMMIT.
- * That must not repeat an effect outside the database. */
-static bool commits_at_once(const struct pass *p)
-{
-    const struct job_batch *batch = p->batch;
-
-    return (db_abilities(batch->env->db) & DB_CAN_LEAVE) != 0 &&
-           (db_abilities(batch->env->db) & DB_CAN_MANY_HOSTS) != 0 &&
-           !p->step->flushes && !batch->blocked &&
-           !effects_options_of(listener_effects(batch->listener))->unconfined;
-}
-
-static enum status send_commit(struct pass *p, const struct jobs *done,
-                               struct diag *diag)
-{
-    const struct typed_env *env = p->batch->env;
-    const bool at_once = commits_at_once(p);
-    enum status status = STATUS_OK;
-
-    db_deadline(env->db, clock_monotonic() + p->batch->time_limit);
-    if (!at_once) {
-        status = db_flush(env->db, NULL, diag);
-        db_deadline(env->db, 0);
-    }
-    if (status == STATUS_OK)
-        status = job_rivals_reclaim(&p->step->rivals, diag);
-    if (status == STATUS_OK)
-        status = job_detail_update(env, done, diag);
-    if (status == STATUS_OK && job_limits_keys(p->batch->declaration))
-        status = db_lock_wait(env->db, DB_WAIT_USUAL, diag);
-    if (status == STATUS_OK && job_limits_keys(p->batch->declaration))
-        status = job_store_pass_keys(env, done, diag);
-    if (status == STATUS_OK)
-        status = db_commit(env->db, &p->failed_tag, diag);
-    db_deadline(env->db, 0);
-    p->repeats = at_once && status == STATUS_FAILED && p->failed_tag < 0;
-    p->step->flushes |= p->repeats;
-    return status;
-}
-
 static enum status commit(struct pass *p, struct diag *diag)
 {
     const struct typed_env *env = p->batch->env;
@@ -327,7 +271,7 @@ static enum status commit(struct pass *p, struct diag *diag)
         job_add(p->tasks[i]->done ? &done : &others, &p->tasks[i]->job,
                 env->arena);
     if (done.count == 0) {
-        commit_keys(p->batch, &others);
+        job_commit_keys(&p->step->commit, &others);
         return STATUS_OK;
     }
     for (size_t i = 0; i < done.count; i++)
@@ -341,7 +285,7 @@ static enum status commit(struct pass *p, struct diag *diag)
                                         diag);
     p->explained = status == STATUS_FAILED;
     if (status == STATUS_OK)
-        status = send_commit(p, &done, diag);
+        status = job_commit_done(&p->step->commit, &done, diag);
     if (status != STATUS_OK)
         return status;
     p->step->decided = true;
@@ -359,9 +303,9 @@ static enum status commit(struct pass *p, struct diag *diag)
 
 static void explain(struct pass *p, enum status status, const struct diag *diag)
 {
+    const int64_t tag = p->step->commit.failed_tag;
     const char *where = p->applier.ops->where(
-        p->applier.self,
-        p->failed_tag >= 0 ? p->failed_tag : db_failed_tag(p->batch->env->db));
+        p->applier.self, tag >= 0 ? tag : db_failed_tag(p->batch->env->db));
     const char *class = status == STATUS_FAILED ? "timeout" : "sql";
 
     if (status == STATUS_UNIQUE || !applier_is_fault(status))
@@ -376,6 +320,7 @@ static enum status run_halves(const struct pass *p, struct diag *diag)
     struct pass half = *p;
     enum status status;
 
+    p->step->commit.poll = NULL;
     half.count = p->count / 2;
     status = run(&half, diag);
     half.tasks += half.count;
@@ -405,8 +350,8 @@ static enum status transact(struct pass *p, bool *blamed, struct diag *diag)
     enum status status = acknowledge(p, diag);
     bool began = status == STATUS_OK;
 
-    p->explained = p->repeats = false;
-    p->failed_tag = -1;
+    p->explained = p->step->commit.repeats = false;
+    p->step->commit.failed_tag = -1;
     if (began)
         status = run_handlers(p, diag);
     if (status == STATUS_OK)
@@ -445,7 +390,7 @@ static enum status run(struct pass *p, struct diag *diag)
                          (size > 0 && p->count > size)))
         return run_halves(p, diag);
     status = transact(p, &blamed, diag);
-    if (p->repeats)
+    if (p->step->commit.repeats)
         status = transact(p, &blamed, diag);
     if (status != STATUS_OK && !blamed)
         return status;
@@ -467,7 +412,9 @@ enum status job_batch_run(struct job_batch *batch, struct task *tasks,
     struct arena *arena = batch->env->arena;
     struct step step = {
         .until = clock_monotonic() + STEP_US,
-        .rivals = {.batch = batch, .tasks = tasks, .ntasks = count}};
+        .rivals = {.batch = batch, .tasks = tasks, .ntasks = count},
+        .commit = {
+            .batch = batch, .rivals = &step.rivals, .poll = batch->poll}};
     struct pass p = {
         .batch = batch,
         .step = &step,

@@ -17,6 +17,7 @@
 #ifndef HOST_FEATURE_JOBS_JOB_BATCH_H
 #define HOST_FEATURE_JOBS_JOB_BATCH_H
 
+#include "feature/jobs/job_poll.h"
 #include "model/effect/listener.h"
 #include "model/http/journal.h"
 #include "model/typed/job_store.h"
@@ -50,6 +51,7 @@ struct job_batch {
     struct call_store *calls;
     const struct log *log;
     struct tracer *tracer; /* may be NULL */
+    struct job_poll *poll; /* may be NULL */
     int64_t time_limit;    /* time limit of queued statements */
     int64_t room;          /* how many more jobs may be suspended */
     bool isolates;         /* one transaction per job */

@@ -430,7 +430,7 @@ static enum status take_due(struct job_lane *lane, const struct job_head *head,
     return claim_jobs(lane, JOB_PENDING, progress, diag);
 }
 
-static enum status run_claimed(struct job_lane *lane,
+static enum status run_claimed(struct job_lane *lane, struct job_poll *poll,
                                struct job_progress *progress, struct diag *diag)
 {
     const struct declaration *d = lane->declaration;
@@ -440,6 +440,7 @@ static enum status run_claimed(struct job_lane *lane,
                               .calls = lane->calls,
                               .log = lane->options.log,
                               .tracer = lane->options.tracer,
+                              .poll = poll,
                               .time_limit = lane->options.listener.time_limit,
                               .room = waiting_max(lane),
                               .isolates = lane->isolates,
@@ -481,8 +482,10 @@ static enum status run_claimed(struct job_lane *lane,
 }
 
 enum status job_lane_step(struct job_lane *lane, const struct job_head *head,
-                          struct job_progress *progress, struct diag *diag)
+                          struct job_poll *poll, struct job_progress *progress,
+                          struct diag *diag)
 {
+    const bool claims = head != NULL && head->due_at[JOB_PENDING] != JOB_NEVER;
     enum status status;
 
     /* An operator may have ended the wait. */
@@ -491,13 +494,13 @@ enum status job_lane_step(struct job_lane *lane, const struct job_head *head,
         lane->throttle.until = least(lane->throttle.until, head->rate_at);
     }
     /* The lane renews its own leases before it recovers expired ones. */
-    status = run_claimed(lane, progress, diag);
+    status = run_claimed(lane, claims ? NULL : poll, progress, diag);
     if (clock_monotonic() > lane->postponed_until + POSTPONED_GRACE_US)
         lane->postponed_until = 0;
     if (status == STATUS_OK && head != NULL)
         status = take_due(lane, head, progress, diag);
     if (status == STATUS_OK && head != NULL)
-        status = run_claimed(lane, progress, diag);
+        status = run_claimed(lane, poll, progress, diag);
     if (status == STATUS_CONFLICT && drop_lost(lane)) {
         progress->worked = true;
         status = STATUS_OK;

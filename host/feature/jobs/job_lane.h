@@ -7,6 +7,7 @@
 #define HOST_FEATURE_JOBS_JOB_LANE_H
 
 #include "engine/core/attempt_slot.h"
+#include "feature/jobs/job_poll.h"
 #include "model/effect/listener.h"
 #include "model/typed/job_store.h"
 
@@ -32,9 +33,9 @@ struct job_lane *job_lane_new(const struct job_lane_options *options);
 void job_lane_free(struct job_lane *lane);
 
 /** Runs at most one batch and adds to *progress. Without a `head` it claims
- * nothing. */
+ * nothing. Its last transaction may fill `poll`, which can be NULL. */
 enum status job_lane_step(struct job_lane *lane, const struct job_head *head,
-                          struct job_progress *progress,
+                          struct job_poll *poll, struct job_progress *progress,
                           struct diag *diag) MUST_CHECK;
 
 /** Returns all claimed jobs to the queue without counting their attempts. */

@@ -232,8 +232,8 @@ void call_store_drop(struct call_store *store, const struct call_keys *keys)
 }
 
 static enum status write_changes(const struct call_store *store, struct db *db,
-                                 int64_t now, struct arena *arena,
-                                 struct diag *diag)
+                                 int64_t now, struct arena *arena, int64_t tag,
+                                 int64_t *failed_tag, struct diag *diag)
 {
     const struct db_table whole = table_of(store, COLUMN_SAVED_AT);
     const struct db_value oldest = db_timestamp(now - KEEP_US);
@@ -258,26 +258,27 @@ static enum status write_changes(const struct call_store *store, struct db *db,
     if (now >= store->sweep_at[db != store->env.db])
         status = db_queue(db,
                           catalog_sql(store->env.catalog, SQL_CALL_KEYS_EXPIRE),
-                          &oldest, 1, DB_ANY_ROWS, -1, diag);
+                          &oldest, 1, DB_ANY_ROWS, tag, diag);
     if (status == STATUS_OK && nrows > 0)
-        status = db_queue_bulk(db, DB_UPSERT, &whole, rows, nrows, -1, diag);
+        status = db_queue_bulk(db, DB_UPSERT, &whole, rows, nrows, tag, diag);
     dropped = db_texts(ids, nids);
     if (status == STATUS_OK && nids > 0)
         status = db_queue(db,
                           catalog_sql(store->env.catalog, SQL_CALL_KEYS_DELETE),
-                          &dropped, 1, DB_ANY_ROWS, -1, diag);
+                          &dropped, 1, DB_ANY_ROWS, tag, diag);
     if (status == STATUS_OK)
-        status = db_commit(db, NULL, diag);
+        status = db_commit(db, failed_tag, diag);
     db_rollback(db);
     return status;
 }
 
-static enum status commit(struct call_store *store, struct db *db,
-                          struct diag *diag)
+static enum status commit(struct call_store *store, struct db *db, int64_t tag,
+                          int64_t *failed_tag, struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
     const int64_t now = clock_now(store->env.clock);
-    enum status status = write_changes(store, db, now, &arena, diag);
+    enum status status = write_changes(store, db, now, &arena, tag, failed_tag,
+                                       diag);
 
     arena_free(&arena);
     if (status != STATUS_OK)
@@ -293,9 +294,12 @@ bool call_store_has_unsaved(const struct call_store *store)
     return call_store_is_usable(store) && store->unsaved;
 }
 
-enum status call_store_commit(struct call_store *store, struct diag *diag)
+enum status call_store_commit(struct call_store *store, int64_t tag,
+                              int64_t *failed_tag, struct diag *diag)
 {
-    return commit(store, store->env.db, diag);
+    return call_store_has_unsaved(store)
+               ? commit(store, store->env.db, tag, failed_tag, diag)
+               : db_commit(store->env.db, failed_tag, diag);
 }
 
 static enum status save(struct call_store *store, struct db *db,
@@ -306,7 +310,7 @@ static enum status save(struct call_store *store, struct db *db,
     if (!call_store_has_unsaved(store))
         return STATUS_OK;
     status = db_begin(db, diag);
-    return status == STATUS_OK ? commit(store, db, diag) : status;
+    return status == STATUS_OK ? commit(store, db, -1, NULL, diag) : status;
 }
 
 static enum status save_on_second(struct call_store *store, struct diag *diag)

@@ -1,7 +1,7 @@
 /*
  * Call store -- keeps the call keys of one listener for later attempts, which
  * any worker may make. A handler's effects are undone while it waits, so the
- * changes are collected and saved apart from any handler's effects.
+ * changes are collected and saved after the handlers have run.
  */
 #ifndef HOST_MODEL_HTTP_CALL_STORE_H
 #define HOST_MODEL_HTTP_CALL_STORE_H
@@ -40,9 +40,10 @@ void call_store_save_early(struct call_store *store);
 
 /** Whether call_store_save would need a transaction. */
 bool call_store_has_unsaved(const struct call_store *store);
-/** Commits the open transaction with the unsaved changes, or rolls it back. The
+/** Like db_commit, and adds any unsaved changes under `tag`. The
  * held requests and, after an error, the changes wait for call_store_save. */
-enum status call_store_commit(struct call_store *store,
+enum status call_store_commit(struct call_store *store, int64_t tag,
+                              int64_t *failed_tag,
                               struct diag *diag) MUST_CHECK;
 
 /** Delays the request until its key is saved, since the worker could die. */

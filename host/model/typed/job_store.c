@@ -159,6 +159,15 @@ struct reading {
     void *list;
 };
 
+/* For a queued query, which outlives its caller's frame. */
+static struct reading *reading_new(const struct typed_env *env, void *list)
+{
+    struct reading *reading = arena_alloc(env->arena, sizeof(*reading));
+
+    *reading = (struct reading){env->arena, list};
+    return reading;
+}
+
 static int64_t time_or(struct db_rows *row, size_t column, int64_t otherwise)
 {
     return db_is_null(row, column) ? otherwise : db_get_timestamp(row, column);
@@ -221,11 +230,10 @@ enum status job_store_queue_take(const struct typed_env *env,
     const struct db_value params[] = {db_string(listener),
                                       db_string(STATUSES[status]),
                                       db_timestamp(until), db_integer(limit)};
-    struct reading *reading = arena_alloc(env->arena, sizeof(*reading));
 
-    *reading = (struct reading){env->arena, jobs};
     return db_queue_query(env->db, catalog_sql(env->catalog, SQL_JOB_TAKE),
-                          params, 4, take_job, reading, -1, diag);
+                          params, 4, take_job, reading_new(env, jobs), -1,
+                          diag);
 }
 
 enum status job_store_take(const struct typed_env *env, const char *listener,
@@ -310,6 +318,16 @@ static enum status take_head(void *arg, struct db_rows *row, struct diag *diag)
                               sizeof(head));
     heads->items[heads->count++] = head;
     return STATUS_OK;
+}
+
+enum status job_store_queue_heads(const struct typed_env *env,
+                                  struct job_heads *heads, int64_t tag,
+                                  struct diag *diag)
+{
+    *heads = (struct job_heads){.count = 0};
+    return db_queue_query(env->db, catalog_sql(env->catalog, SQL_JOB_HEADS),
+                          NULL, 0, take_head, reading_new(env, heads), tag,
+                          diag);
 }
 
 enum status job_store_heads(const struct typed_env *env,

@@ -170,6 +170,9 @@ enum status job_store_lock(const struct typed_env *env, const char *listener,
                            int64_t *rate_at, struct diag *diag) MUST_CHECK;
 
 /** These only queue their query; see db_queue_query. */
+enum status job_store_queue_heads(const struct typed_env *env,
+                                  struct job_heads *heads, int64_t tag,
+                                  struct diag *diag) MUST_CHECK;
 enum status job_store_queue_lock(const struct typed_env *env,
                                  const char *listener, int64_t *rate_at,
                                  struct diag *diag) MUST_CHECK;
