@@ -60,7 +60,7 @@ local CASES = {
   ["dispatch with the event's id"] = {
     LISTENER:format 'ctx:dispatch("stock", e.payload.item, "take", {}, { command_id = e.id })', 0, 0 },
   ["dispatch whose events are read"] = {
-    LISTENER:format 'assert(ctx:dispatch("stock", e.payload.item, "take")[1].position > 0)', 2, 4 },
+    LISTENER:format 'assert(ctx:dispatch("stock", e.payload.item, "take")[1].position > 0)', 2, 3 },
   ["dispatch from a helper, after two reads"] = { LISTENER:format([[
     local function take() return ]] .. TAKE .. [[ end
     for _ = 1, 2 do ctx:read("items", e.payload.item) end
@@ -69,6 +69,8 @@ local CASES = {
     0, 0 },
   ["dispatch in a try"] = { LISTENER:format("ctx:try(function() " .. TAKE .. " end)" .. UPSERT), 2, 4 },
   ["dispatch beside a statement"] = { LISTENER:format(TAKE .. INSERT), 1, 2 },
+  ["a rejection beside a statement"] = { LISTENER:format(TAKE:gsub("take", "refuse") .. INSERT), 1, 1 },
+  ["read beside a statement"] = { LISTENER:format('ctx:read("items", e.payload.item)' .. INSERT), 1, 1 },
   ["a local step"] = { SAGA:format [[steps = { { name = "take", aggregate = "stock", command = "take",
     id = function(saga) return saga.id end, compensate = false } }]], 0, 0 },
   deadline = { SAGA:format [[deadlines = { due = type }, on = { Asked = function(s) s:deadline("due", "1d") end }]],

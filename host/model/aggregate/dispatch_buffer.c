@@ -24,6 +24,7 @@ struct buffered_command {
     struct buffered_stream *stream;
     size_t nevents; /* of the stream before the command */
     struct snapshot snapshot;
+    bool current; /* see dispatch_buffer_note_current */
 };
 
 void dispatch_buffer_free(struct dispatch_buffer *b)
@@ -315,7 +316,7 @@ static void remember(struct dispatch_buffer *b, struct buffered_stream *s,
     b->commands = arena_grow(arena, b->commands, b->count,
                              sizeof(*b->commands));
     b->commands[b->count++] = (struct buffered_command){d, s, s->events.count,
-                                                        s->snapshot};
+                                                        s->snapshot, false};
     if (d->snapshot.found)
         s->snapshot = d->snapshot;
     for (size_t i = 0; i < d->decision.count; i++) {
@@ -451,6 +452,11 @@ void dispatch_buffer_preview(struct dispatch_buffer *b,
     outcome->nevents = d->decision.count;
 }
 
+void dispatch_buffer_note_current(struct dispatch_buffer *b)
+{
+    b->commands[b->count - 1].current = true;
+}
+
 void dispatch_buffer_undo(struct dispatch_buffer *b, size_t count)
 {
     while (b->count > count && b->count > b->written) {
@@ -518,7 +524,7 @@ enum status dispatch_buffer_write(struct dispatch_buffer *b, size_t count,
     }
     status = aggregate_write_queue(all, count, false, &b->turns.lost, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
-        if (!commands[i].stream->verified)
+        if (!commands[i].stream->verified && !commands[i].current)
             status = verify(commands + i, count - i, diag);
     if (status == STATUS_REFUSED)
         status = diag->status = STATUS_CONFLICT;

@@ -113,6 +113,10 @@ enum status dispatch_buffer_preload(struct dispatch_buffer *buffer,
 struct dispatch *dispatch_buffer_last(struct dispatch_buffer *buffer,
                                       struct aggregate_outcome *outcome);
 
+/** The stream of the last command was read for that command, not ahead of it.
+ * A result without events then needs no check of the stream's end. */
+void dispatch_buffer_note_current(struct dispatch_buffer *buffer);
+
 /** Removes the unwritten commands after the first `count`. */
 void dispatch_buffer_undo(struct dispatch_buffer *buffer, size_t count);
 

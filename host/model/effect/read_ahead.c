@@ -344,6 +344,8 @@ enum status read_ahead_dispatch(struct read_ahead *r,
         handler_sql_note_command(r->sql);
     if (*done && status == STATUS_OK)
         dispatch_buffer_preview(&r->commands, outcome);
+    if (*done && status == STATUS_OK && streams.count > 0)
+        dispatch_buffer_note_current(&r->commands);
     return status;
 }
 

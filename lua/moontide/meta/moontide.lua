@@ -134,12 +134,12 @@ function Ctx:cancel_jobs(unique) end
 function Ctx:read(projection, key) end
 
 --- Runs a command in the current transaction. Returns its events, or nil, reason and details
---- if it is rejected. Listeners and sagas only.
+--- if it is rejected. With `events = false`, it returns true in place of the events. Listeners and sagas only.
 ---@param aggregate string
 ---@param id string
 ---@param command string
 ---@param args? any
----@param options? { metadata?: table, command_id?: string }
+---@param options? { metadata?: table, command_id?: string, events?: boolean }
 ---@return table[]? events, string? reason, any details
 ---@overload fun(self: table, decision: string, args?: table, options?: table): table[]?, string?, any
 function Ctx:dispatch(aggregate, id, command, args, options) end
