@@ -1,22 +1,22 @@
 #include "model/aggregate/dispatch_buffer.h"
 
+#include "base/hash.h"
 #include "base/sizes.h"
 #include "driver/db/traits.h"
 #include "model/aggregate/aggregate_parts.h"
 #include "sql_statements.h"
 #include "store/topic/events/append.h"
 
-/* How long a conflict has an effect. */
-#define CALM_US (30 * CLOCK_SECOND)
-
-/* A declaration's index, and an id of up to four bytes per character. */
-#define KEY_SIZE (sizeof(size_t) + (size_t)4 * MESSAGE_KEY_MAX)
+/* A cautious transaction buffers few commands, which leaves outside writers
+ * little time between the read and the append. */
+#define CAUTIOUS_COMMANDS 8
 
 struct buffered_stream {
     struct event_stream events; /* not `whole` if it cannot be buffered */
     struct snapshot snapshot;
     int64_t stored_end;
-    bool verified; /* a write has checked `stored_end` */
+    bool continues; /* only its first page was read */
+    bool verified;  /* a write has checked `stored_end` */
 };
 
 struct buffered_command {
@@ -31,6 +31,8 @@ void dispatch_buffer_free(struct dispatch_buffer *b)
 {
     map_free(&b->places);
     map_free(&b->ids);
+    map_free(&b->seconds.known);
+    contention_free(&b->contention);
 }
 
 void dispatch_buffer_clear(struct dispatch_buffer *b)
@@ -39,39 +41,37 @@ void dispatch_buffer_clear(struct dispatch_buffer *b)
         return;
     map_clear(&b->places);
     map_clear(&b->ids);
-    *b = (struct dispatch_buffer){
-        .places = b->places, .ids = b->ids, .turns = b->turns};
+    map_clear(&b->seconds.known);
+    b->streams = NULL;
+    b->commands = NULL;
+    b->nstreams = b->count = b->written = 0;
+    b->active = false;
 }
 
 /* --- taking turns --------------------------------------------------------- */
 
 void dispatch_buffer_begin(struct dispatch_buffer *b, bool lockless)
 {
-    struct dispatch_turns *t = &b->turns;
-    const int64_t now = clock_monotonic();
-
     dispatch_buffer_clear(b);
-    if (t->lost && now < t->turns_until)
-        t->closed_until = now + CALM_US;
-    if (t->lost)
-        t->turns_until = now + CALM_US;
-    t->lost = false;
-    t->locked = lockless;
+    b->in_batch = true;
+    b->lockless = lockless;
+    b->dispatches = false;
 }
 
 enum status dispatch_buffer_lock(struct dispatch_buffer *b,
                                  struct aggregates *a, struct db *db,
                                  struct diag *diag)
 {
-    struct dispatch_turns *t = &b->turns;
     enum status status;
     bool turn;
 
-    if (t->locked)
+    if (b->dispatches)
         return STATUS_OK;
-    t->locked = true;
-    turn = clock_monotonic() < t->turns_until;
-    if ((db_abilities(db) & (turn ? DB_CAN_MANY_HOSTS : DB_CAN_SEQUENCE)) == 0)
+    b->dispatches = true;
+    contention_begin(&b->contention, clock_monotonic());
+    turn = b->contention.turn;
+    if (b->lockless ||
+        (db_abilities(db) & (turn ? DB_CAN_MANY_HOSTS : DB_CAN_SEQUENCE)) == 0)
         return STATUS_OK;
     /* The gate always comes first, so that an erasure causes no deadlock. */
     status = aggregates_hold_erasures(a, db, diag);
@@ -83,10 +83,38 @@ enum status dispatch_buffer_lock(struct dispatch_buffer *b,
                     NULL, 0, DB_ANY_ROWS, -1, diag);
 }
 
-void dispatch_buffer_note(struct dispatch_buffer *b, enum status status,
-                          const struct diag *diag)
+static uint64_t hash_of(const struct aggregate_command *command)
 {
-    b->turns.lost |= status == STATUS_CONFLICT && !db_is_lock_timeout(diag);
+    return 31 * hash_fnv1a64(command->aggregate) + hash_fnv1a64(command->id);
+}
+
+static void note_status(struct dispatch_buffer *b, enum status status,
+                        const struct diag *diag)
+{
+    b->contention.lost |= status == STATUS_CONFLICT &&
+                          !db_is_lock_timeout(diag);
+}
+
+void dispatch_buffer_note(struct dispatch_buffer *b,
+                          const struct aggregate_command *command,
+                          const struct aggregate_outcome *outcome,
+                          enum status status, const struct diag *diag)
+{
+    note_status(b, status, diag);
+    contention_bypassed(&b->contention, hash_of(command),
+                        status == STATUS_OK && outcome->nevents > 0);
+}
+
+/* Whether no trigger or foreign key could notice a late append. */
+static enum status is_plain(const struct aggregates *a, struct db *db,
+                            struct text type, bool *plain, struct diag *diag)
+{
+    const struct traits *traits;
+    enum status status = traits_of(
+        db, event_store_table(a->options.store, type), &traits, diag);
+
+    *plain = status == STATUS_OK && traits->reach < TRAITS_TABLES;
+    return status;
 }
 
 enum status dispatch_buffer_admits(const struct dispatch_buffer *b,
@@ -94,35 +122,20 @@ enum status dispatch_buffer_admits(const struct dispatch_buffer *b,
                                    const struct declaration *d, bool *admits,
                                    struct diag *diag)
 {
-    const struct traits *traits;
-    enum status status;
-
-    *admits = clock_monotonic() >= b->turns.closed_until &&
+    *admits = (!b->contention.cautious || b->count < CAUTIOUS_COMMANDS) &&
               (!b->active || a->arena.used < SIZE(READ_AHEAD_BYTES));
-    if (!*admits)
-        return STATUS_OK;
-    status = traits_of(db,
-                       event_store_table(a->options.store, text_of(d->name)),
-                       &traits, diag);
-    *admits = status == STATUS_OK && traits->reach < TRAITS_TABLES;
-    return status;
+    return *admits ? is_plain(a, db, text_of(d->name), admits, diag)
+                   : STATUS_OK;
 }
 
 /* --- reading -------------------------------------------------------------- */
 
-static struct text key_of(const struct declaration *d, struct text id,
-                          char key[KEY_SIZE])
-{
-    memcpy(key, &d->index, sizeof(d->index));
-    memcpy(key + sizeof(d->index), id.data, id.len);
-    return (struct text){key, sizeof(d->index) + id.len};
-}
-
 static struct buffered_stream *find(const struct dispatch_buffer *b,
                                     const struct declaration *d, struct text id)
 {
-    char key[KEY_SIZE];
-    const int64_t place = map_get(&b->places, key_of(d, id, key));
+    char key[SECOND_STREAMS_KEY_SIZE];
+    const int64_t place = map_get(
+        &b->places, second_streams_key(text_of(d->name), id, key));
 
     return place != MAP_ABSENT ? b->streams[place] : NULL;
 }
@@ -156,18 +169,21 @@ static void keep(struct dispatch_buffer *b, struct arena *arena,
                  const struct snapshot *snapshot)
 {
     struct buffered_stream *s = arena_alloc(arena, sizeof(*s));
-    char key[KEY_SIZE];
+    char key[SECOND_STREAMS_KEY_SIZE];
     bool added;
 
     *s = (struct buffered_stream){
         *events, *snapshot,
         events->count > 0 ? events->messages[events->count - 1].sequence : -1,
+        events->count == SIZE(AGGREGATE_PAGE_EVENTS) && !snapshot->other_code,
         false};
     /* Only the stored events show whether such a snapshot is needed. */
     s->events.whole &= !snapshot->other_code;
     b->streams = arena_grow(arena, b->streams, b->nstreams,
                             sizeof(struct buffered_stream *));
-    map_put(&b->places, arena_copy(arena, key_of(d, events->id, key)),
+    map_put(&b->places,
+            arena_copy(arena,
+                       second_streams_key(text_of(d->name), events->id, key)),
             (int64_t)b->nstreams, &added);
     b->streams[b->nstreams++] = s;
 }
@@ -294,18 +310,47 @@ enum status dispatch_buffer_read_ids(struct dispatch_buffer *b,
 
 /* --- deciding ------------------------------------------------------------- */
 
-/* Whether the append can fail only through another writer, and changes only the
- * command's own stream. */
-static bool can_wait(const struct dispatch *d)
+/* Only a stream that gets a command is read beyond its first page. One that
+ * exceeds the limit is not tried again for a while. */
+static enum status read_rest(struct dispatch_buffer *b, struct aggregates *a,
+                             struct db *db,
+                             const struct aggregate_command *command,
+                             struct buffered_stream *s, struct diag *diag)
 {
-    const struct append_event *events = d->decision.events;
-    bool can = !d->closed;
+    enum status status = event_stream_read_rest(
+        a->options.store, db, command->aggregate, &s->events,
+        SIZE(AGGREGATE_PAGE_EVENTS), a->arena.used + SIZE(READ_AHEAD_BYTES),
+        &a->arena, diag);
 
-    for (size_t i = 0; can && i < d->decision.count; i++)
-        can = events[i].expect != APPEND_ANY && !events[i].has_id &&
-              append_check(&events[i], d->aggregates->options.payload_limit,
-                           NULL) == STATUS_OK;
-    return can;
+    s->continues = false;
+    s->stored_end = s->events.messages[s->events.count - 1].sequence;
+    if (status == STATUS_OK && !s->events.whole)
+        contention_exclude(&b->contention, hash_of(command));
+    return status;
+}
+
+/* Sets whether the append can fail only through another writer. */
+static enum status can_wait(struct dispatch_buffer *b, const struct dispatch *d,
+                            bool *can, struct diag *diag)
+{
+    const struct aggregates *a = d->aggregates;
+    enum status status = STATUS_OK;
+
+    *can = !d->was_closed;
+    for (size_t i = 0; *can && i < d->decision.count; i++) {
+        const struct append_event *e = &d->decision.events[i];
+        const bool own = e->expect != APPEND_ANY;
+
+        *can = !e->has_id &&
+               append_check(e, a->options.payload_limit, NULL) == STATUS_OK &&
+               ((own && d->declaration->closes) ||
+                !text_equal(e->type, TEXT_LITERAL(MESSAGE_CLOSED)));
+        if (*can && !own)
+            status = second_streams_check(&b->seconds, d, e, can, diag);
+        if (*can && !own)
+            status = is_plain(a, d->db, e->aggregate_type, can, diag);
+    }
+    return status;
 }
 
 static void remember(struct dispatch_buffer *b, struct buffered_stream *s,
@@ -324,6 +369,9 @@ static void remember(struct dispatch_buffer *b, struct buffered_stream *s,
 
         e->occurred_at = e->has_occurred_at ? e->occurred_at : d->now_us;
         e->has_occurred_at = e->checked = true;
+        second_streams_note(&b->seconds, arena, e);
+        if (e->expect == APPEND_ANY)
+            continue;
         s->events.messages = arena_grow(
             arena, s->events.messages, s->events.count, sizeof(struct message));
         s->events.messages[s->events.count++] = (struct message){
@@ -336,7 +384,7 @@ static void remember(struct dispatch_buffer *b, struct buffered_stream *s,
             .occurred_at = e->occurred_at,
             .aggregate_type = e->aggregate_type,
             .aggregate_id = e->aggregate_id,
-            .sequence = d->last + 1 + (int64_t)i,
+            .sequence = e->expected + 1,
         };
     }
 }
@@ -359,6 +407,18 @@ copy_command(struct arena *arena, const struct aggregate_command *command,
     return copy;
 }
 
+/* Returns NULL for a stream that may lack an event of another stream's command.
+ */
+static struct buffered_stream *find_current(const struct dispatch_buffer *b,
+                                            const struct declaration *d,
+                                            struct text id)
+{
+    return second_streams_get(&b->seconds, text_of(d->name), id) <
+                   SECOND_STREAM_WRITTEN
+               ? find(b, d, id)
+               : NULL;
+}
+
 /* Only aggregate_dispatch deals with twins. */
 static bool lacks_twin(const struct dispatch_buffer *b,
                        const struct aggregates *a, const struct declaration *d,
@@ -369,7 +429,7 @@ static bool lacks_twin(const struct dispatch_buffer *b,
 
     if (!a->options.strict || !uuid_twin(id, text))
         return true;
-    twin = find(b, d, text_of(text));
+    twin = find_current(b, d, text_of(text));
     return twin != NULL && twin->events.whole && twin->events.count == 0;
 }
 
@@ -380,7 +440,7 @@ enum status dispatch_buffer_add(struct dispatch_buffer *b, struct aggregates *a,
                                 struct aggregate_outcome *outcome, bool *taken,
                                 struct failure *failure, struct diag *diag)
 {
-    struct buffered_stream *s = find(b, declaration, command->id);
+    struct buffered_stream *s = find_current(b, declaration, command->id);
     char id[UUID_TEXT_LEN + 1];
     struct dispatch *d;
     bool added;
@@ -389,7 +449,16 @@ enum status dispatch_buffer_add(struct dispatch_buffer *b, struct aggregates *a,
     uuid_format(&command->command_id, id);
     if (command->has_command_id && command->fresh_id)
         map_put(&b->ids, arena_copy(&a->arena, text_of(id)), true, &added);
+    *taken = false;
+    if (s != NULL && s->continues && b->in_batch &&
+        !contention_excludes(&b->contention, hash_of(command))) {
+        status = read_rest(b, a, db, command, s, diag);
+        if (status != STATUS_OK)
+            return status;
+    }
     *taken = s != NULL && s->events.whole &&
+             contention_admits(&b->contention, hash_of(command),
+                               s->stored_end) &&
              lacks_twin(b, a, declaration, command->id) &&
              (!command->has_command_id ||
               map_get(&b->ids, text_of(id)) == true);
@@ -399,13 +468,15 @@ enum status dispatch_buffer_add(struct dispatch_buffer *b, struct aggregates *a,
     status = aggregate_decide(a, db, copy_command(&a->arena, command, s),
                               arena_alloc(&a->arena, sizeof(*outcome)), failure,
                               &d, diag);
-    *taken = !d->needs_stored && status != STATUS_REFUSED &&
-             (status != STATUS_OK || can_wait(d));
+    *taken = !d->needs_stored && status != STATUS_REFUSED;
     *outcome = *d->outcome;
     if (!*taken)
         *failure = (struct failure){.permanent = false};
     if (!*taken || status != STATUS_OK)
         return *taken ? status : STATUS_OK;
+    status = can_wait(b, d, taken, diag);
+    if (!*taken)
+        return status;
     d->assumed = true;
     d->failure = NULL;
     if (command->has_command_id)
@@ -508,7 +579,7 @@ enum status dispatch_buffer_write(struct dispatch_buffer *b, size_t count,
 {
     const struct buffered_command *commands;
     struct dispatch **all;
-    enum status status;
+    enum status status = STATUS_OK;
 
     if (count <= b->written)
         return STATUS_OK;
@@ -522,12 +593,15 @@ enum status dispatch_buffer_write(struct dispatch_buffer *b, size_t count,
         *appended |= all[i]->decision.count > 0;
         commands[i].stream->verified |= all[i]->decision.count > 0;
     }
-    status = aggregate_write_queue(all, count, false, &b->turns.lost, diag);
+    /* The append may add to these streams, as second streams. */
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         if (!commands[i].stream->verified && !commands[i].current)
             status = verify(commands + i, count - i, diag);
+    if (status == STATUS_OK)
+        status = aggregate_write_queue(all, count, false, &b->contention.lost,
+                                       diag);
     if (status == STATUS_REFUSED)
         status = diag->status = STATUS_CONFLICT;
-    dispatch_buffer_note(b, status, diag);
+    note_status(b, status, diag);
     return status;
 }

@@ -6,36 +6,32 @@
  * The buffer shares the memory of its `struct aggregates`. Write and clear it
  * before any other use of that, and before any statement that could read or
  * append events.
- *
- * After a conflict, the consumer's transactions take turns with others that
- * dispatch, for a while. If outside writers still win, the buffer closes for a
- * while, because late appends collide more often.
  */
 #ifndef HOST_MODEL_AGGREGATE_DISPATCH_BUFFER_H
 #define HOST_MODEL_AGGREGATE_DISPATCH_BUFFER_H
 
 #include "base/map.h"
 #include "model/aggregate/aggregate.h"
+#include "model/aggregate/contention.h"
+#include "model/aggregate/second_streams.h"
 
 struct buffered_stream;
 struct buffered_command;
 
-struct dispatch_turns {
-    bool locked;                       /* in this transaction */
-    bool lost;                         /* a queued append has conflicted */
-    int64_t turns_until, closed_until; /* monotonic */
-};
-
-/** Starts as zero. The fields are private. */
+/** Starts as zero. The owner may set the guess of `seconds`; the rest is
+ * private. */
 struct dispatch_buffer {
-    struct map places; /* declaration and id -> index in `streams` */
+    struct map places; /* type and id -> index in `streams` */
     struct buffered_stream **streams;
     size_t nstreams;
     struct map ids; /* command id -> whether it is unused */
     struct buffered_command *commands;
     size_t count, written;
     bool active; /* it uses the memory of the aggregates */
-    struct dispatch_turns turns;
+    struct second_streams seconds;
+    struct contention contention;
+    bool in_batch;             /* it serves a consumer */
+    bool lockless, dispatches; /* of the transaction */
 };
 
 void dispatch_buffer_free(struct dispatch_buffer *buffer);
@@ -51,8 +47,10 @@ void dispatch_buffer_begin(struct dispatch_buffer *buffer, bool lockless);
 enum status dispatch_buffer_lock(struct dispatch_buffer *buffer,
                                  struct aggregates *aggregates, struct db *db,
                                  struct diag *diag) MUST_CHECK;
-void dispatch_buffer_note(struct dispatch_buffer *buffer, enum status status,
-                          const struct diag *diag);
+void dispatch_buffer_note(struct dispatch_buffer *buffer,
+                          const struct aggregate_command *command,
+                          const struct aggregate_outcome *outcome,
+                          enum status status, const struct diag *diag);
 
 /** Sets whether it may take a further command of this aggregate. It takes none
  * if a user's trigger or foreign key could notice a late append. Statuses as
@@ -86,7 +84,8 @@ enum status dispatch_buffer_read_ids(struct dispatch_buffer *buffer,
 /**
  * Like aggregate_dispatch, for a command whose stream and id were read. The
  * outcome has no events. *taken is false if the command needs
- * aggregate_dispatch instead. Nothing has happened then.
+ * aggregate_dispatch instead. Nothing has happened then, and a failure is that
+ * of a read.
  */
 enum status dispatch_buffer_add(struct dispatch_buffer *buffer,
                                 struct aggregates *aggregates, struct db *db,
@@ -121,8 +120,8 @@ void dispatch_buffer_note_current(struct dispatch_buffer *buffer);
 void dispatch_buffer_undo(struct dispatch_buffer *buffer, size_t count);
 
 /** Writes the first `count` commands, and sets *appended if one has events.
- * CONFLICT if a stream has changed since it was read. No failure is attributed
- * to a command. */
+ * If a stream has changed since it was read, this call or the one that sends
+ * the queue returns CONFLICT. No failure is attributed to a command. */
 enum status dispatch_buffer_write(struct dispatch_buffer *buffer, size_t count,
                                   bool *appended, struct diag *diag) MUST_CHECK;
 

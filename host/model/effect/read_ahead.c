@@ -290,6 +290,32 @@ static bool lacks_id(const struct guess *g, struct text text)
            !dispatch_buffer_has_id(target->commands, text);
 }
 
+struct second_target {
+    const struct second_streams *streams;
+    struct text type;
+};
+
+static bool lacks_second(const struct guess *g, struct text id)
+{
+    const struct second_target *target = g->arg;
+
+    return second_streams_get(target->streams, target->type, id) ==
+           SECOND_STREAM_UNKNOWN;
+}
+
+static size_t guess_seconds(void *self, struct text type, struct text id,
+                            const struct text **ids)
+{
+    struct read_ahead *r = self;
+    const struct second_target target = {&r->commands.seconds, type};
+    struct guess g = {
+        .wanted = lacks_second, .arg = &target, .most = SIZE(READ_AHEAD_KEYS)};
+
+    guess(r, &g, id);
+    *ids = g.ids;
+    return g.count;
+}
+
 enum status read_ahead_dispatch(struct read_ahead *r,
                                 struct aggregates *aggregates,
                                 const struct declaration *declaration,
@@ -338,11 +364,14 @@ enum status read_ahead_dispatch(struct read_ahead *r,
     }
     if (status != STATUS_OK)
         return handler_sql_ahead_done(r->sql, status, diag);
+    r->commands.seconds.guess = guess_seconds;
+    r->commands.seconds.arg = r;
     status = dispatch_buffer_add(&r->commands, aggregates, r->db, declaration,
                                  command, outcome, done, failure, diag);
-    if (*done)
-        handler_sql_note_command(r->sql);
-    if (*done && status == STATUS_OK)
+    if (!*done)
+        return handler_sql_ahead_done(r->sql, status, diag);
+    handler_sql_note_command(r->sql);
+    if (status == STATUS_OK)
         dispatch_buffer_preview(&r->commands, outcome);
     if (*done && status == STATUS_OK && streams.count > 0)
         dispatch_buffer_note_current(&r->commands);
@@ -363,6 +392,6 @@ enum status read_ahead_bypass(struct read_ahead *r,
     if (status == STATUS_OK)
         status = aggregate_dispatch(aggregates, r->db, command, outcome,
                                     failure, diag);
-    dispatch_buffer_note(&r->commands, status, diag);
+    dispatch_buffer_note(&r->commands, command, outcome, status, diag);
     return status;
 }

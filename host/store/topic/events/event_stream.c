@@ -164,6 +164,36 @@ enum status event_stream_read_tails(struct event_store *store, struct db *db,
     return status;
 }
 
+enum status event_stream_read_rest(struct event_store *store, struct db *db,
+                                   struct text aggregate_type,
+                                   struct event_stream *stream, size_t limit,
+                                   size_t bytes, struct arena *arena,
+                                   struct diag *diag)
+{
+    const struct db_sql *sql =
+        &store->streams[topic_table_of(&store->topic, aggregate_type)].read;
+    struct short_streams s = {
+        .arena = arena, .streams = stream, .bytes = bytes};
+    enum status status;
+    size_t before;
+    bool added;
+
+    map_put(&s.places, stream->id, 0, &added);
+    stream->whole = true;
+    do {
+        const struct db_value params[] = {
+            db_text_value(aggregate_type), db_text_value(stream->id),
+            db_integer(stream->messages[stream->count - 1].sequence + 1),
+            db_integer((int64_t)limit)};
+
+        before = stream->count;
+        status = db_rows_each(db, sql, params, 4, take_event, &s, diag);
+        stream->whole &= status == STATUS_OK;
+    } while (stream->whole && stream->count - before == limit);
+    map_free(&s.places);
+    return status;
+}
+
 static enum status take_last(void *arg, struct db_rows *row, struct diag *diag)
 {
     int64_t *ends = arg;
@@ -186,4 +216,28 @@ enum status event_stream_ends(struct event_store *store, struct db *db,
         (struct db_value[]){db_text_value(aggregate_type),
                             db_texts(ids, count)},
         2, take_last, ends, diag);
+}
+
+static enum status take_closing(void *arg, struct db_rows *row,
+                                struct diag *diag)
+{
+    bool *closed = arg;
+
+    (void)diag;
+    if (!db_is_null(row, 2) &&
+        text_equal(db_get_text(row, 2), TEXT_LITERAL(MESSAGE_CLOSED)))
+        closed[db_get_int64(row, 0)] = true;
+    return STATUS_OK;
+}
+
+enum status event_stream_closings(struct event_store *store, struct db *db,
+                                  struct text aggregate_type,
+                                  const struct text *ids, size_t count,
+                                  bool *closed, struct diag *diag)
+{
+    return db_rows_each(
+        db, &store->streams[topic_table_of(&store->topic, aggregate_type)].sql,
+        (struct db_value[]){db_text_value(aggregate_type),
+                            db_texts(ids, count)},
+        2, take_closing, closed, diag);
 }

@@ -46,10 +46,24 @@ enum status event_stream_read_tails(struct event_store *store, struct db *db,
                                     struct arena *arena,
                                     struct diag *diag) MUST_CHECK;
 
+/** Continues a stream of which event_stream_read_tails has read `limit` events.
+ * It becomes `whole` unless the arena grows to `bytes`. */
+enum status event_stream_read_rest(struct event_store *store, struct db *db,
+                                   struct text aggregate_type,
+                                   struct event_stream *stream, size_t limit,
+                                   size_t bytes, struct arena *arena,
+                                   struct diag *diag) MUST_CHECK;
+
 /** Sets ends[i] to the last sequence number of stream ids[i], or to -1. */
 enum status event_stream_ends(struct event_store *store, struct db *db,
                               struct text aggregate_type,
                               const struct text *ids, size_t count,
                               int64_t *ends, struct diag *diag) MUST_CHECK;
+
+/** Sets closed[i] if stream ids[i] ends with stream.Closed. */
+enum status event_stream_closings(struct event_store *store, struct db *db,
+                                  struct text aggregate_type,
+                                  const struct text *ids, size_t count,
+                                  bool *closed, struct diag *diag) MUST_CHECK;
 
 #endif

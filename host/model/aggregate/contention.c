@@ -1,0 +1,134 @@
+#include "model/aggregate/contention.h"
+
+#include "base/memory.h"
+
+/* A stream that finds no free place gets no note. */
+#define NOTES  2048
+#define PROBES 8
+
+/* The transactions that take turns after a conflict. They multiply if conflicts
+ * recur, because a deadlock does not show all the shared streams. */
+#define TURNS_MIN    4
+#define TURNS_GROWTH 16
+#define TURNS_MAX    65536
+
+#define END_UNKNOWN INT64_MIN
+
+enum heat { CALM, SHARED, HOT, EXCLUDED };
+
+struct contention_note {
+    uint64_t stream;
+    int64_t transaction, end; /* of its last use, and at the first use there */
+    int64_t until;            /* when it is calm again */
+    enum heat heat;
+    bool held; /* that transaction has appended to it */
+};
+
+void contention_free(struct contention *c)
+{
+    mem_free(c->notes);
+}
+
+void contention_begin(struct contention *c, int64_t now)
+{
+    if (c->notes == NULL)
+        c->notes = mem_alloc(NOTES * sizeof(*c->notes));
+    if (now - c->lost_at >= CONTENTION_US)
+        c->turns = c->turns_left = 0;
+    if (c->lost) {
+        if (c->turns == 0)
+            c->turns = TURNS_MIN;
+        else if (!c->turn && c->turns < TURNS_MAX)
+            c->turns *= TURNS_GROWTH;
+        c->turns_left = c->turns;
+        c->lost_at = now;
+    }
+    c->cautious = c->lost && c->turn;
+    c->repeats = c->lost;
+    c->lost = false;
+    c->turn = c->turns_left > 0;
+    c->turns_left -= c->turn;
+    c->now = now;
+    c->transaction++;
+}
+
+static struct contention_note *note_of(struct contention *c, uint64_t stream)
+{
+    struct contention_note *oldest = NULL;
+
+    for (size_t i = 0; c->notes != NULL && i < PROBES; i++) {
+        struct contention_note *note = &c->notes[(stream + i) % NOTES];
+
+        if (note->until <= c->now)
+            note->heat = CALM;
+        if (note->stream == stream)
+            return note;
+        if (note->heat == CALM &&
+            (oldest == NULL || note->transaction < oldest->transaction))
+            oldest = note;
+    }
+    if (oldest != NULL)
+        *oldest = (struct contention_note){.stream = stream,
+                                           .end = END_UNKNOWN};
+    return oldest;
+}
+
+static void warm(const struct contention *c, struct contention_note *note,
+                 enum heat heat)
+{
+    if (heat < note->heat)
+        return;
+    note->heat = heat;
+    note->until = c->now + CONTENTION_US;
+}
+
+static void use(struct contention *c, struct contention_note *note, int64_t end)
+{
+    if (note->transaction == c->transaction)
+        return;
+    if (c->repeats && note->transaction == c->transaction - 1 &&
+        note->end != END_UNKNOWN && end > note->end)
+        warm(c, note, c->cautious ? HOT : SHARED);
+    if (note->heat != CALM)
+        c->turns_left = c->turns;
+    note->transaction = c->transaction;
+    note->end = end;
+    note->held = false;
+}
+
+bool contention_admits(struct contention *c, uint64_t stream, int64_t end)
+{
+    struct contention_note *note = note_of(c, stream);
+
+    if (note == NULL)
+        return true;
+    use(c, note, end);
+    return note->heat < HOT || (note->heat == HOT && note->held);
+}
+
+void contention_bypassed(struct contention *c, uint64_t stream, bool appended)
+{
+    struct contention_note *note = note_of(c, stream);
+
+    if (note == NULL)
+        return;
+    use(c, note, END_UNKNOWN);
+    note->held |= appended;
+    if (c->lost)
+        warm(c, note, SHARED);
+}
+
+void contention_exclude(struct contention *c, uint64_t stream)
+{
+    struct contention_note *note = note_of(c, stream);
+
+    if (note != NULL)
+        warm(c, note, EXCLUDED);
+}
+
+bool contention_excludes(struct contention *c, uint64_t stream)
+{
+    const struct contention_note *note = note_of(c, stream);
+
+    return note != NULL && note->heat == EXCLUDED;
+}
