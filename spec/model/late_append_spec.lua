@@ -1,0 +1,105 @@
+-- Commands whose events are appended with their batch: closings, second streams, long streams and rivals.
+local application = require "spec.support.application"
+local dialect = require "spec.support.dialect"
+local json = require("moontide").json
+local kit = require "spec.support.kit"
+local process = require "spec.support.process"
+local proxy = require "spec.support.proxy"
+
+local SCRIPT = [[local m = require "moontide"
+return {
+  m.aggregate "spec.thing" { closes = true, apply = { Added = function(state) state.n = (state.n or 0) + 1 end },
+    commands = {
+      add = function(state, args) return m.event("Added", { n = state.n or 0 }, { occurred_at = args.at }) end,
+      pass = function(state, args)
+        return { m.event("Added", {}, { aggregate_id = args.to }), m.event("Added", { n = state.n or 0 }) }
+      end,
+      refuse = function() return m.reject "no" end,
+      close = function() return m.close() end,
+    } },
+  m.listener "work" { start = "beginning", on_error = "dead_letter", retry = { attempts = 1 },
+    on = { Asked = function(event, ctx)
+      local asked = event.payload
+      local ok, reason = ctx:dispatch("spec.thing", asked.id, asked.command, asked)
+      assert(not asked.fails, "on purpose")
+      ctx:emit("Noted", { ok and "accepted" or reason })
+    end } } }]]
+
+local RESULTS = {
+  "SELECT aggregate_id, sequence_no, event_type, payload FROM EVENT_STORE ORDER BY global_position",
+  "SELECT payload FROM EVENT_CAPTURE_RECORDS ORDER BY global_position",
+  "SELECT failure_reason FROM CONSUMER_UNDELIVERED_MESSAGES ORDER BY message_position",
+  "SELECT aggregate_id FROM MOONTIDE_CLOSED_STREAMS ORDER BY global_position",
+  "SELECT occurred_at FROM EVENT_STORE WHERE aggregate_id = 'dated' ORDER BY sequence_no",
+}
+
+dialect.each(function(database)
+  -- A command is "NAME ID [SECOND_ID] [!]", where ! makes its handler fail afterwards.
+  local function outcome(commands, batch, history)
+    local rig = kit.start(database, SCRIPT, { batch = batch, partitions = 1 })
+    local ok, result = pcall(function()
+      local events, tables = {}, {}
+      if history then rig:append_all(history) end
+      for i, text in ipairs(commands) do
+        local command, id, to, mark = text:match "^(%w+) (%w+) ?([^ !]*) ?(!?)$"
+        events[i] = { "ask" .. i, "Asked",
+          { command = command, id = id, to = to, at = id == "dated" and to or nil, fails = mark == "!" } }
+      end
+      rig:append_all(events)
+      rig:run()
+      for i, sql in ipairs(RESULTS) do
+        tables[i] = rig:query(sql)
+        for _, row in ipairs(tables[i]) do row.payload = row.payload and json.decode(row.payload) end
+      end
+      return tables
+    end)
+    rig:close()
+    return assert(ok, result) and result
+  end
+
+  local function compare(commands, history)
+    local single = outcome(commands, 1, history)
+    assert.same(single, outcome(commands, 50, history))
+    return single
+  end
+
+  describe("a batch equals single events", function()
+    it("if commands close streams and write to second ones", function()
+      local tables = compare { "refuse b", "pass a b", "add a", "add b", "pass a c !", "add c", "close c !", "add c",
+        "close c", "pass a c !", "add a", "pass a c !", "pass a c", "add c", "pass a d", "close d", "close e", "add e" }
+      assert.equal(3, #tables[4])
+    end)
+
+    it("if a stream has several pages", function()
+      local history = {}
+      for i = 1, 1001 do history[i] = { "a", "Added", {} } end
+      local events = compare({ "add b", "refuse a", "add a", "add a !", "add a" }, history)[1]
+      assert.equal(1002, events[#events].payload.n)
+    end)
+
+    it("if commands give the times of their events", function()
+      assert.equal(2, #compare { "add dated 1969-12-31T23:59:58.000001Z", "add dated 9999-12-31T23:59:59.999999Z" }[5])
+    end)
+  end)
+
+  if database.name ~= "postgres" and database.name ~= "mysql" then return end
+
+  it("a queued append takes no sequence number that a deletion has freed #wide", function()
+    local app = application.new { database = database, config = "partitions = 1" }
+    finally(function() app:close() end)
+    app:write("handlers/work.lua", (SCRIPT:gsub("closes = true,", "")))
+    local added = { aggregate_id = "a", type = "Added", payload = '{"note":"LastSeen"}' }
+    local asked = { aggregate_id = "ask", type = "Asked", payload = '{"command":"add","id":"a"}' }
+    app:append { added, asked, asked }
+    local stalling = proxy.start(app, { stall = "LastSeen" })
+    local host = app:start("run", "--until-idle", "--database", stalling.url)
+    process.wait_until(function()
+      return process.read_file(("/proc/%d/stat"):format(stalling.process.pid)):find "%) T"
+    end, 60, "the stalled answer")
+    app:append { added, added, added }
+    app.db:execute "DELETE FROM EVENT_STORE WHERE aggregate_id = 'a' AND sequence_no IN (1, 2)"
+    stalling.process:signal "CONT"
+    assert.matches("applied 2 messages", host:wait(60).err)
+    assert.equal(2, app:count "EVENT_STORE WHERE aggregate_id = 'a' AND sequence_no > 3")
+  end)
+end)
