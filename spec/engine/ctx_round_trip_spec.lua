@@ -33,6 +33,9 @@ local UPSERT = 'ctx:upsert("done", { id = e.key }, { n = 1 })\n'
 local INSERT = 'ctx:execute("INSERT INTO done VALUES (?, 1)", e.key)\n'
 local TAKE = 'ctx:dispatch("stock", e.payload.item, "take")\n'
 local PERSONAL = ', m.event_type "Joined" { personal = { subject = "id", erase = { name = "" } } }'
+local TICKET = [[, m.aggregate "ticket" { closes = true, apply = { Put = function() end }, commands = {
+  close = function() return m.close() end,
+  pass = function(_, args) return { m.event "Put", m.event("Put", {}, { aggregate_id = args.item }) } end } }]]
 
 -- The declaration, and its round trips per event on PostgreSQL and on MariaDB. A batch may add a few.
 local CASES = {
@@ -71,6 +74,11 @@ local CASES = {
   ["dispatch beside a statement"] = { LISTENER:format(TAKE .. INSERT), 1, 2 },
   ["a rejection beside a statement"] = { LISTENER:format(TAKE:gsub("take", "refuse") .. INSERT), 1, 1 },
   ["read beside a statement"] = { LISTENER:format('ctx:read("items", e.payload.item)' .. INSERT), 1, 1 },
+  ["dispatch that closes its stream"] = { LISTENER:format 'ctx:dispatch("ticket", e.key, "close")' .. TICKET, 0, 0 },
+  ["dispatch to a second stream"] = {
+    LISTENER:format 'ctx:dispatch("ticket", e.key, "pass", e.payload)' .. TICKET, 0, 0 },
+  ["dispatch to long streams"] = {
+    LISTENER:format 'ctx:dispatch("stock", "long" .. e.payload.n % 2, "take")', 0, 0, history = 1020 },
   ["a local step"] = { SAGA:format [[steps = { { name = "take", aggregate = "stock", command = "take",
     id = function(saga) return saga.id end, compensate = false } }]], 0, 0 },
   deadline = { SAGA:format [[deadlines = { due = type }, on = { Asked = function(s) s:deadline("due", "1d") end }]],
@@ -81,7 +89,7 @@ dialect.each(function(database)
   if database.name ~= "postgres" and database.name ~= "mysql" then return end
 
   -- Returns the round trips and connections of a run in which the consumer handles all events.
-  local function measure(declaration)
+  local function measure(declaration, history)
     local app = application.new { database = database, config = ("partitions = 1, batch = %d"):format(BATCH) }
     local ok, trips, connections = pcall(function()
       local function append(aggregate, event_type)
@@ -95,13 +103,19 @@ dialect.each(function(database)
       app:write("handlers/work.lua", SCRIPT:format(declaration))
       append("stock", "Put")
       append("cached", "Put")
+      if history then
+        local long = {}
+        for i = 1, history do long[i] = { aggregate_type = "stock", aggregate_id = "long" .. i % 2, type = "Taken" } end
+        app:append(long)
+      end
       app.db:execute "CREATE TABLE done (id VARCHAR(40) PRIMARY KEY, n INTEGER)"
       app:ok("run", "--until-idle")
       local proxied, last = proxy.start(app, {}), 0
       local spec = app:write("spec/measure_spec.lua", MEASURE:format(proxied.url, EVENTS))
       local said = app:ok("test", spec, { env = app:fixed_clock() })
       for _, event in ipairs(proxied:trace()) do last = math.max(last, event.connection or 0) end
-      assert.is_true(3 * EVENTS <= tonumber(app.db:value "SELECT min(position) FROM CONSUMER_CHECKPOINTS \z
+      assert.is_true(3 * EVENTS + (history or 0) <=
+        tonumber(app.db:value "SELECT min(position) FROM CONSUMER_CHECKPOINTS \z
         JOIN CONSUMERS ON id = consumer_id WHERE consumer_name = 'work'"))
       return tonumber(said:match "trips: (%d+)"), last
     end)
@@ -116,7 +130,7 @@ dialect.each(function(database)
 
     for name, case in pairs(CASES) do
       it("takes its round trips, and no connection, for " .. name, function()
-        local trips, opened = measure(case[1])
+        local trips, opened = measure(case[1], case.history)
         local own = trips - EVENTS * case[database.name == "mysql" and 3 or 2]
         assert.is_true(own > 0 and own <= PER_RUN + PER_BATCH * EVENTS / BATCH, trips .. " round trips")
         assert.is_true(opened <= connections)
