@@ -461,12 +461,20 @@ static void frame_restore(struct handler_code *code, const struct frame *frame)
     limits_of(code->L)->caller = frame->caller;
 }
 
+/* The build clears all local variables. For the 8 KiB that only a failed or
+ * nested call uses, that would take a twentieth of a projection's CPU time. */
+#if __has_attribute(uninitialized) && !defined(__SANITIZE_ADDRESS__)
+#define NOT_CLEARED __attribute__((uninitialized))
+#else
+#define NOT_CLEARED
+#endif
+
 static enum status run_job(struct handler_code *code, enum handler_entry entry,
                            struct handler_job *job, struct diag *diag)
 {
-    struct lua_failure failure;
+    struct lua_failure failure NOT_CLEARED;
     enum lua_outcome outcome;
-    struct frame frame;
+    struct frame frame NOT_CLEARED;
     enum status status;
     bool reported;
 

@@ -17,6 +17,8 @@ struct stream_sql {
     struct db_sql read; /* reads one stream */
     struct buffer many_text;
     struct db_sql many; /* reads several streams */
+    struct buffer tails_text;
+    struct db_sql tails; /* PostgreSQL; filled on first use */
     struct buffer next_text;
     struct db_sql next; /* appends one event; filled on first use */
     struct buffer check_text;

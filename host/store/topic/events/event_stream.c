@@ -2,6 +2,7 @@
 
 #include "base/sizes.h"
 #include "driver/db/db_sets.h"
+#include "sql_statements.h"
 #include "store/topic/events/event_store_parts.h"
 
 struct reading {
@@ -132,32 +133,73 @@ enum status event_stream_read_short(struct event_store *store, struct db *db,
     return status;
 }
 
+static enum status read_by_sets(struct event_store *store, struct db *db,
+                                struct text aggregate_type,
+                                struct short_streams *s, struct diag *diag)
+{
+    enum { WIDTH = 4 };
+    const struct db_value nothing[WIDTH] = {db_text_value(aggregate_type),
+                                            db_string(""), db_integer(0),
+                                            db_integer(s->max_events)};
+    struct db_value *params = arena_alloc(s->arena, s->count * sizeof(nothing));
+
+    for (size_t i = 0; i < s->count; i++) {
+        memcpy(params + i * WIDTH, nothing, sizeof(nothing));
+        params[i * WIDTH + 1] = db_text_value(s->streams[i].id);
+        params[i * WIDTH + 2] = db_integer(s->streams[i].from);
+    }
+    return db_sets_each(
+        db, &store->streams[topic_table_of(&store->topic, aggregate_type)].read,
+        params, WIDTH, s->count, nothing, take_event, s, diag);
+}
+
+static enum status read_by_arrays(struct event_store *store, struct db *db,
+                                  struct text aggregate_type,
+                                  struct short_streams *s, struct diag *diag)
+{
+    const size_t table = topic_table_of(&store->topic, aggregate_type);
+    struct stream_sql *sql = &store->streams[table];
+    struct text *ids = arena_alloc(s->arena, s->count * sizeof(*ids));
+    int64_t *firsts = arena_alloc(s->arena, s->count * sizeof(*firsts));
+    const struct db_value params[] = {
+        db_text_value(aggregate_type), db_texts(ids, s->count),
+        db_integers(firsts, s->count), db_integer(s->max_events)};
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; i < s->count; i++) {
+        ids[i] = s->streams[i].id;
+        firsts[i] = s->streams[i].from;
+    }
+    if (sql->tails_text.len == 0)
+        status = topic_statement(&store->topic, table, SQL_EVENT_STREAM_TAILS,
+                                 &sql->tails_text, &sql->tails, diag);
+    sql->tails.large = true;
+    return status == STATUS_OK
+               ? db_rows_each(db, &sql->tails, params, 4, take_event, s, diag)
+               : status;
+}
+
 enum status event_stream_read_tails(struct event_store *store, struct db *db,
                                     struct text aggregate_type,
                                     struct event_stream *streams, size_t count,
                                     size_t limit, size_t bytes,
                                     struct arena *arena, struct diag *diag)
 {
-    enum { WIDTH = 4 };
-    const struct db_value nothing[WIDTH] = {db_text_value(aggregate_type),
-                                            db_string(""), db_integer(0),
-                                            db_integer((int64_t)limit)};
-    struct db_value *params = arena_alloc(arena, count * sizeof(nothing));
-    struct short_streams s = {
-        .arena = arena, .streams = streams, .bytes = bytes};
+    struct short_streams s = {.arena = arena,
+                              .streams = streams,
+                              .count = count,
+                              .max_events = (int64_t)limit,
+                              .bytes = bytes};
     bool added;
     enum status status;
 
     for (size_t i = 0; i < count; i++) {
-        memcpy(params + i * WIDTH, nothing, sizeof(nothing));
-        params[i * WIDTH + 1] = db_text_value(streams[i].id);
-        params[i * WIDTH + 2] = db_integer(streams[i].from);
         map_put(&s.places, streams[i].id, (int64_t)i, &added);
         streams[i].whole = true;
     }
-    status = db_sets_each(
-        db, &store->streams[topic_table_of(&store->topic, aggregate_type)].read,
-        params, WIDTH, count, nothing, take_event, &s, diag);
+    status = count > 1 && (db_abilities(db) & DB_CAN_SEQUENCE) != 0
+                 ? read_by_arrays(store, db, aggregate_type, &s, diag)
+                 : read_by_sets(store, db, aggregate_type, &s, diag);
     for (size_t i = 0; i < count; i++)
         streams[i].whole &= status == STATUS_OK && streams[i].count < limit;
     map_free(&s.places);
