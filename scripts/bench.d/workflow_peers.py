@@ -10,6 +10,7 @@ disconnects and prints the Unix time at which it began with them.
 
 import argparse
 import contextlib
+import math
 import re
 import shutil
 import subprocess
@@ -25,6 +26,7 @@ from workflow import (CLIENTS, COMMITS, DISTANCE_US, HERE, RATE, Reports, Result
 
 EVENTS_PER_ORDER = 50  # --events 100000 means 2,000 orders
 WINDOW = 4  # seconds of the live part
+BACKLOG_SECONDS = 3  # a slow peer gets a smaller backlog, which takes about this long
 
 # Each setting's description, and its words in a request.
 AXON = {"tracking processor, 4 threads, polling every second": "tracking 4 1000",
@@ -104,18 +106,20 @@ class RunningPeer(NamedTuple):
         self.ship(setting, RATE * seconds, RATE)
         return Result(rate, commit_delay(self.db, self.peer.name, self.peer.commits))
 
-    def choose(self, orders: int) -> dict[str, str]:
-        """Tries each setting at half the size. Returns the best ones by their report's name."""
+    def choose(self, orders: int) -> dict[str, tuple[str, int]]:
+        """Tries each setting briefly. Returns the setting and the backlog for each report."""
         name, tried = self.peer.name, {}
         for _ in range(self.peer.warm_ups):
             self._replace(delay_us=0).ship(next(iter(self.peer.settings)), orders, 0)
         for setting in self.peer.settings:
-            found = tried[setting] = self.measure(setting, (orders + 1) // 2, WINDOW // 2)
+            found = tried[setting] = self.measure(setting, (orders + 3) // 4, WINDOW // 2)
             self.bench.say(f"trial of {name}: {found.rate:,.0f} orders/s,"
                            f" p50 {found.delay:.1f} ms; {setting}")
         for_rate = max(tried, key=lambda setting: tried[setting].rate)
         for_delay = min(tried, key=lambda setting: tried[setting].delay)
-        return {name: for_rate} | ({} if for_delay == for_rate else {f"{name}-p50": for_delay})
+        best = {name: for_rate} | ({} if for_delay == for_rate else {f"{name}-p50": for_delay})
+        return {report: (setting, min(orders, math.ceil(BACKLOG_SECONDS * tried[setting].rate)))
+                for report, setting in best.items()}
 
 
 @contextlib.contextmanager
@@ -147,23 +151,23 @@ def peers(bench: Any, options: argparse.Namespace, db: Any, delay_us: int = 0) -
     version = bench.must([bench.MOONTIDE, "--version"]).strip().capitalize()
     with contextlib.ExitStack() as stack:
         own, _ = stack.enter_context(recording_server(bench, statements=False))
-        # A contender's name, version and setting, and one round of it.
+        # A contender's name, version, setting and backlog, and one round of it.
         rounds = {
-            ("moontide", version, "2 workers"):
+            ("moontide", version, "2 workers", orders):
                 partial(measure_own, bench, own, "dispatch", orders, delay_us),
-            ("loop", "the bare loop", "1 connection"):
+            ("loop", "the bare loop", "1 connection", orders):
                 partial(measure_own, bench, own, "bare", orders, delay_us)}
         for peer in install_axon(bench), install_dbos(bench):
             running = stack.enter_context(start(bench, own, peer, delay_us))
-            for name, setting in running.choose(orders).items():
-                rounds[name, peer.version, setting] = partial(running.measure, setting, orders,
-                                                              WINDOW)
+            for name, (setting, backlog) in running.choose(orders).items():
+                rounds[name, peer.version, setting, backlog] = partial(
+                    running.measure, setting, backlog, WINDOW)
         found = [[run() for run in rounds.values()] for _ in range(options.rounds)]
     reports = []
-    for (name, version, setting), results in zip(rounds, zip(*found)):
+    for (name, version, setting, backlog), results in zip(rounds, zip(*found)):
         report = figures(f"{'distance' if delay_us else 'workflow'}-{name}", list(results))
-        reports.append(report | {"version": version, "setting": setting,
-                                 "text": f"{report['text']}; {version}; {setting}"})
+        report["text"] += f"; {version}; {setting}; backlog of {backlog:,}"
+        reports.append(report | {"version": version, "setting": setting, "backlog": backlog})
     return reports
 
 
