@@ -33,6 +33,7 @@ struct parked {
     size_t entries;     /* and this many entries of the batch */
     struct map taken;   /* positions in the batch's source */
     struct map applied; /* likewise */
+    struct map dead;    /* likewise */
     struct list queue;  /* in order of delivery, from `next` on */
     size_t next;
     struct list moved, ownerless;
@@ -211,6 +212,20 @@ enum status parked_last(struct consumer *c, struct text alias,
 bool parked_was_applied(const struct consumer *c, int64_t position)
 {
     return map_get(&c->batch.parked->applied, position_key(&position)) !=
+           MAP_ABSENT;
+}
+
+void parked_add_dead(struct consumer *c, const struct unit *unit)
+{
+    bool added;
+
+    (void)map_put(&c->batch.parked->dead,
+                  position_key(&unit->message->position), 0, &added);
+}
+
+bool parked_is_dead(const struct consumer *c, int64_t position)
+{
+    return map_get(&c->batch.parked->dead, position_key(&position)) !=
            MAP_ABSENT;
 }
 
@@ -437,6 +452,7 @@ void parked_end(struct consumer *c)
     map_free(&p->sought);
     map_free(&p->taken);
     map_free(&p->applied);
+    map_free(&p->dead);
 }
 
 enum status parked_record(struct consumer *c, struct diag *diag)

@@ -30,6 +30,11 @@ enum status parked_last(struct consumer *consumer, struct text alias,
 /** Whether the batch has applied this source's message at `position`. */
 bool parked_was_applied(const struct consumer *consumer, int64_t position);
 
+/** Notes that the retried unit becomes a dead letter that blocks no key. Its
+ * stored row shows that only after the batch. */
+void parked_add_dead(struct consumer *consumer, const struct unit *unit);
+bool parked_is_dead(const struct consumer *consumer, int64_t position);
+
 /** Whether a claim has taken the parked row of a retried unit. */
 bool parked_is_taken(const struct consumer *consumer, const struct unit *unit);
 /** Keeps claims from taking the unit's row, which the batch deletes. */

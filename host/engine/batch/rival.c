@@ -102,7 +102,9 @@ enum status rival_find(const struct unit *unit, struct text alias,
     for (size_t i = 0; status == STATUS_OK && i < c->batch.rivals->count; i++) {
         struct alias_row *row = &c->batch.rivals->items[i];
 
-        if (!competes(unit, row->key, row->position, row->retried, before))
+        if (!competes(unit, row->key, row->position,
+                      row->retried && !parked_is_dead(c, row->position),
+                      before))
             continue;
         if (row->message == NULL)
             status = undelivered_message(c->env->db, c->env->names, row->id,

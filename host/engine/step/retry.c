@@ -131,10 +131,15 @@ static enum key_hold unit_fails(struct consumer *c, void *arg, size_t unit,
 {
     struct batch *batch = arg;
     struct retry *attempt = &batch->attempts[c->batch.units[unit].origin];
+    const enum key_hold hold = attempt->row->unresolved
+                                   ? key_fails(c, attempt, unit, failure)
+                                   : row_fails(c, attempt,
+                                               attempt_of(attempt->row),
+                                               failure);
 
-    return attempt->row->unresolved
-               ? key_fails(c, attempt, unit, failure)
-               : row_fails(c, attempt, attempt_of(attempt->row), failure);
+    if (hold == KEY_FREE && alias_is_used(c))
+        parked_add_dead(c, &c->batch.units[unit]);
+    return hold;
 }
 
 static void unit_waits(struct consumer *c, void *arg, size_t unit,

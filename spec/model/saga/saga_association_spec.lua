@@ -204,6 +204,16 @@ dialect.each(function(database)
       assert.same({ { B = "4" }, {} }, { seen(), rig:waiting() })
     end)
 
+    it("does not yield a value to a message that has just become a dead letter", function()
+      rig, sent = kit.start(database, (script { policy = "dead_letter" }
+        :gsub("attempts = 1", "attempts = 2, delay = '10s', jitter = 0"):gsub("moontide.permanent ", ""))), 0
+      give { { order = "A", take = "S", broken = true }, { order = "B", take = "S" } }
+      assert.same({ "1 A FAILED", "2 B FAILED" }, rig:waiting())
+      rig.host:advance "1m"
+      rig:run()
+      assert.same({ { B = "2" }, { "1 A DEAD_LETTER" } }, { seen(), rig:waiting() })
+    end)
+
     it("gives a waiting event to the next owner if its blocked saga releases the value #slow", function()
       start()
       give {
