@@ -7,7 +7,12 @@
 #include "app/config/settings.h"
 #include "app/ipc/script_store.h"
 
+#include <signal.h>
 #include <stdatomic.h>
+
+/** The HTTP server sends it to the supervisor after a write, if the database
+ * has no notifications. By default, a process ignores this signal. */
+#define ADMIN_WROTE_SIGNAL SIGURG
 
 /** Shared memory that only the supervisor writes. */
 struct admin_shared {

@@ -200,24 +200,49 @@ static uint64_t activity_of(const struct host *host)
     return activity;
 }
 
+static void notice_activity(struct host_outbox *own)
+{
+    const uint64_t activity = activity_of(own->host);
+
+    if (activity != own->activity)
+        wake_relays(&own->publishing, own->host->app->stand_in != NULL);
+    own->activity = activity;
+}
+
+static bool is_staged(const struct publishing_lane *lane, uint64_t routes)
+{
+    return lane->relay != NULL &&
+           (routes & outbox_route_bit(text_of(lane->name))) != 0;
+}
+
+/* The relays that are known to have messages precede all polls. */
 static enum status step(void *self, enum status status, bool *worked,
                         struct diag *diag)
 {
     struct host_outbox *own = self;
     struct host *host = own->host;
-    const struct publishing *publishing = &own->publishing;
-    uint64_t activity;
+    const struct publishing_lane *lanes = own->publishing.lanes;
+    const size_t count = own->publishing.count;
+    const uint64_t routes = host->env.live ? host->app->outbox.staged_routes
+                                           : 0;
 
-    for (size_t i = 0; i < publishing->count; i++)
-        sender_watch(publishing->lanes[i].sender);
-    status = step_delays(own, worked, diag);
-    activity = activity_of(host);
-    if (activity != own->activity)
-        wake_relays(publishing, host->app->stand_in != NULL);
-    own->activity = activity;
-    for (size_t i = 0; status == STATUS_OK && i < publishing->count; i++)
-        if (publishing->lanes[i].relay != NULL)
-            status = step_relay(host, publishing->lanes[i].relay, worked, diag);
+    host->app->outbox.staged_routes = 0;
+    for (size_t i = 0; i < count; i++)
+        sender_watch(lanes[i].sender);
+    notice_activity(own);
+    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
+        if (!is_staged(&lanes[i], routes))
+            continue;
+        relay_expect(lanes[i].relay);
+        status = step_relay(host, lanes[i].relay, worked, diag);
+    }
+    if (status == STATUS_OK)
+        status = step_delays(own, worked, diag);
+    notice_activity(own);
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        if (lanes[i].relay != NULL && !is_staged(&lanes[i], routes) &&
+            relay_delay(lanes[i].relay) <= 0 && !host_hurry_yields(host))
+            status = step_relay(host, lanes[i].relay, worked, diag);
     return status;
 }
 

@@ -165,6 +165,13 @@ void relay_wake(struct relay *relay, bool urgent)
     relay_prune_soon(relay);
 }
 
+void relay_expect(struct relay *relay)
+{
+    relay_wake(relay, false);
+    if (!sender_busy(relay->options.sender) && relay->window.skipped == 0)
+        relay->rest_until = 0;
+}
+
 void relay_prune_soon(struct relay *relay)
 {
     relay->pruned = false;

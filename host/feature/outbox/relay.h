@@ -39,6 +39,10 @@ struct leases *relay_leases(struct relay *relay);
  * or at once if `urgent`. */
 void relay_wake(struct relay *relay, bool urgent);
 
+/** Notifies the relay that this worker has staged messages for it. It polls at
+ * once, unless its scans have to skip rows. */
+void relay_expect(struct relay *relay);
+
 /** Makes the next steps delete the rows that are no longer needed. */
 void relay_prune_soon(struct relay *relay);
 

@@ -240,6 +240,17 @@ static void run_query(struct admin_pool *pool, const struct op_context *context,
         withdraw_answer(query);
 }
 
+/* On a server without notifications, the supervisor would find the new messages
+ * only at its next poll. */
+static void report_write(const struct admin_options *options,
+                         const struct db *db)
+{
+    if (options->supervisor > 0 && options->settings->notify &&
+        (db_abilities(db) & (DB_CAN_NOTIFY | DB_CAN_MANY_HOSTS)) ==
+            DB_CAN_MANY_HOSTS)
+        (void)kill(options->supervisor, ADMIN_WROTE_SIGNAL);
+}
+
 static void run_batch(struct thread *thread, struct admin_request **batch,
                       size_t count)
 {
@@ -274,6 +285,8 @@ static void run_batch(struct thread *thread, struct admin_request **batch,
         run_query(thread->pool, &context, batch[0]);
     else
         task->run(&context, batch, count);
+    if (is_write(task))
+        report_write(options, session->app.db);
     for (size_t i = 0; i < count; i++) {
         struct admin_request *request = batch[i];
 

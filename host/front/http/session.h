@@ -15,7 +15,8 @@ struct admin_options {
     struct telemetry telemetry;
     int scripts_fd; /* descriptor of the script store */
     int listen_fd;
-    int stop_fd; /* becomes readable to stop the server */
+    int stop_fd;      /* becomes readable to stop the server */
+    pid_t supervisor; /* 0: none */
     bool quiet;
     /* If set, every request gets 503 with this text, and needs no scripts. */
     const char *unavailable;

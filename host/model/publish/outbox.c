@@ -1,5 +1,6 @@
 #include "model/publish/outbox.h"
 
+#include "base/hash.h"
 #include "base/map.h"
 #include "model/publish/outbox_delay.h"
 #include "model/publish/outbox_stamp.h"
@@ -428,6 +429,8 @@ enum status outbox_stage(const struct outbox *outbox,
         if (status == STATUS_OK && staging.delays)
             status = outbox_delay_require(outbox, diag);
     }
+    if (status == STATUS_OK && outbox->hlc != NULL)
+        status = outbox_stamp_queue(outbox, diag);
     if (status == STATUS_OK)
         status = find_known(outbox, &staging, arena, diag);
     map_free(&staging.named);
@@ -449,11 +452,20 @@ enum status outbox_stage(const struct outbox *outbox,
     return status;
 }
 
+uint64_t outbox_route_bit(struct text route)
+{
+    return UINT64_C(1) << hash_fnv1a64(route) % 64;
+}
+
 static enum status stage(void *self, const struct outgoing *messages,
                          size_t count, int64_t now_us, struct arena *arena,
                          size_t *bad, struct diag *diag)
 {
-    return outbox_stage(self, messages, count, now_us, arena, bad, diag);
+    struct outbox *outbox = self;
+
+    for (size_t i = 0; i < count; i++)
+        outbox->staged_routes |= outbox_route_bit(messages[i].route);
+    return outbox_stage(outbox, messages, count, now_us, arena, bad, diag);
 }
 
 struct outgoing_stage outbox_outgoing(struct outbox *outbox)

@@ -28,7 +28,13 @@ struct outbox {
     struct hlc *hlc;
     const struct log *log;
     bool has_delays; /* the table of delayed messages can be used */
+    /** The outbox_route_bit of each route that outbox_outgoing has staged for,
+     * even if that was rolled back. The relays' host clears it. */
+    uint64_t staged_routes;
 };
+
+/** Several routes may share a bit. */
+uint64_t outbox_route_bit(struct text route);
 
 /**
  * Queues the messages in order, as pending from `now_us` (microseconds since

@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/system.h"
+#include "driver/db/db_queue_query.h"
 #include "sql_statements.h"
 
 #include <inttypes.h>
@@ -9,21 +10,33 @@
 #define NODE_KEYS 64
 #define RESEND    "resend"
 
+static enum status take_highest(void *arg, struct db_rows *row,
+                                struct diag *diag)
+{
+    struct hlc *hlc = arg;
+
+    (void)diag;
+    if (!db_is_null(row, 0) && db_get_int64(row, 0) > hlc->last)
+        hlc->last = db_get_int64(row, 0);
+    return STATUS_OK;
+}
+
+enum status outbox_stamp_queue(const struct outbox *outbox, struct diag *diag)
+{
+    return db_queue_query(outbox->db,
+                          catalog_sql(outbox->catalog, SQL_HLC_READ), NULL, 0,
+                          take_highest, outbox->hlc, -1, diag);
+}
+
 enum status outbox_stamp_begin(const struct outbox *outbox,
                                const struct outgoing *messages, size_t count,
                                int64_t now_us, struct diag *diag)
 {
     struct hlc *hlc = outbox->hlc;
-    int64_t highest = 0;
-    bool found = false;
-    enum status status = db_query_int64(
-        outbox->db, catalog_sql(outbox->catalog, SQL_HLC_READ), NULL, 0,
-        &highest, &found, diag);
+    enum status status = db_flush(outbox->db, NULL, diag);
 
     if (status != STATUS_OK)
         return status;
-    if (found && highest > hlc->last)
-        hlc->last = highest;
     for (size_t i = 0; i < count; i++)
         if (!hlc_observe(hlc, messages[i].cause_hlc, now_us))
             log_write(outbox->log, LOG_WARN, NULL,

@@ -7,6 +7,10 @@
 
 #include "model/publish/outbox.h"
 
+/** Queues the query that outbox_stamp_begin needs. */
+enum status outbox_stamp_queue(const struct outbox *outbox,
+                               struct diag *diag) MUST_CHECK;
+
 /** Advances the clock past every committed stamp and past the stamps of the
  * events that caused the messages. A key that moves to another host therefore
  * keeps its order. */

@@ -250,26 +250,44 @@ static void count_progress(const struct host *host,
     }
 }
 
-enum status host_step(struct host *host, struct host_progress *progress,
-                      struct diag *diag)
+/* Runs the polls that are due before the consumers take their steps. */
+static enum status prepare_round(struct host *host, bool *worked,
+                                 struct diag *diag)
 {
-    bool refreshes = host_refresh_is_due(host), worked = false;
+    const bool refreshes = host_refresh_is_due(host);
     enum status status = refreshes ? host_rollback_step(host, diag) : STATUS_OK;
+    bool hurried;
 
     if (status == STATUS_OK && refreshes)
         status = host_end_stalls(host, diag);
     if (status == STATUS_OK)
         status = host_tasks_open(host, false, diag);
-    if (status == STATUS_OK)
+    host_hurry_begin(host);
+    hurried = host->hurry.active;
+    if (status == STATUS_OK && !hurried)
         status = host_lease_step(host, diag);
     if (status == STATUS_OK)
         status = rollout_step(host->app, host->worked, diag);
     if (status == STATUS_OK)
         status = host_advance_marks(host, diag);
-    if (refreshes)
+    host->refresh_owed |= refreshes;
+    if (host->refresh_owed && !host_hurry_now(host)) {
+        host->refresh_owed = false;
         status = refresh(host, status, diag);
-    if (status == STATUS_OK)
-        status = host_fill_topics(host, &worked, diag);
+    }
+    if (status == STATUS_OK && !host_hurry_now(host))
+        status = host_fill_topics(host, worked, diag);
+    if (status == STATUS_OK && !hurried && host_hurry_now(host))
+        status = host_advance_marks(host, diag);
+    return status;
+}
+
+enum status host_step(struct host *host, struct host_progress *progress,
+                      struct diag *diag)
+{
+    bool worked = false;
+    enum status status = prepare_round(host, &worked, diag);
+
     if (status == STATUS_OK)
         status = host_live_step(host, &worked, diag);
     status = step_consumers(host, status, &worked, diag);

@@ -194,13 +194,11 @@ static void take_unfilled(void *arg, struct text projection)
 static enum status find_unfilled(struct host *host, struct diag *diag)
 {
     struct application *app = host->app;
-    enum status status = db_begin_read(app->db, diag);
+    enum status status;
 
     host_fill_forget(host);
-    if (status == STATUS_OK)
-        status = read_model_switch_unfilled(app->db, app->catalog,
-                                            take_unfilled, host, diag);
-    db_rollback(app->db);
+    status = read_model_switch_unfilled(app->db, app->catalog, take_unfilled,
+                                        host, diag);
     host->fill.known = status == STATUS_OK;
     return status;
 }

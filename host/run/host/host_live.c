@@ -51,34 +51,93 @@ static bool has_work(const struct readers *readers)
     return false;
 }
 
+static struct filter_union unite_filters(const struct readers *readers)
+{
+    struct filter_union sum = {.count = 0};
+
+    for (struct host_consumer *f = next_follower(readers, NULL); f != NULL;
+         f = next_follower(readers, f)) {
+        const struct event_filter filter = poll_filter(consumer_of(f));
+
+        filter_union_add(&sum, &filter);
+    }
+    return sum;
+}
+
+static struct event_range tail_range(int64_t after, int64_t upto)
+{
+    return (struct event_range){
+        .after = after,
+        .upto = upto,
+        .limit = SIZE(LIVE_TAIL_POSITIONS),
+        .byte_limit = SIZE(LIVE_TAIL_BYTES),
+    };
+}
+
+static bool is_disconnected(enum status status)
+{
+    return status == STATUS_LOST || status == STATUS_UNAVAILABLE;
+}
+
 /* If the read fails, each consumer reads for itself and reports the error. */
 static enum status read_tail(const struct readers *readers, bool *any,
                              struct diag *diag)
 {
     struct host *host = readers->host;
-    const struct event_range range = {
-        .after = readers->after,
-        .upto = readers->shared.mark->mark,
-        .limit = SIZE(LIVE_TAIL_POSITIONS),
-        .byte_limit = SIZE(LIVE_TAIL_BYTES),
-    };
-    struct filter_union sum = {.count = 0};
-    struct event_filter filter;
+    const struct event_range range = tail_range(readers->after,
+                                                readers->shared.mark->mark);
+    struct filter_union sum = unite_filters(readers);
+    const struct event_filter filter = filter_union_get(&sum);
     enum status status = STATUS_OK;
 
-    for (struct host_consumer *f = next_follower(readers, NULL); f != NULL;
-         f = next_follower(readers, f)) {
-        filter = poll_filter(consumer_of(f));
-        filter_union_add(&sum, &filter);
-    }
-    filter = filter_union_get(&sum);
     if (sum.count > 0 && range.upto > range.after)
         status = page_cache_load(&host->pages,
                                  consumer_of(readers->first)->topic,
                                  host->app->db, &filter, &range, any, diag);
     filter_union_free(&sum);
-    return status == STATUS_LOST || status == STATUS_UNAVAILABLE ? status
-                                                                 : STATUS_OK;
+    return is_disconnected(status) ? status : STATUS_OK;
+}
+
+/* Leaves *mark unchanged if no reader has caught up. */
+static enum status read_mark_and_tail(const struct readers *readers,
+                                      struct high_water_mark *mark,
+                                      struct diag *diag)
+{
+    struct host *host = readers->host;
+    const struct event_range range = tail_range(
+        readers->after, readers->after + SIZE(LIVE_TAIL_POSITIONS));
+    struct filter_union sum = unite_filters(readers);
+    const struct event_filter filter = filter_union_get(&sum);
+    enum status status = STATUS_OK;
+
+    if (sum.count > 0)
+        status = page_cache_load_with_mark(
+            &host->pages, consumer_of(readers->first)->topic, host->app->db,
+            &filter, &range, mark, diag);
+    filter_union_free(&sum);
+    return status;
+}
+
+enum status host_live_read_mark(struct host *host, struct host_topic *topic,
+                                struct diag *diag)
+{
+    struct readers readers = {.host = host, .after = topic->served};
+    struct high_water_mark mark = {.end = -1};
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; readers.first == NULL && i < host->nconsumers; i++)
+        if (host->consumers[i].topic == topic)
+            readers.first = &host->consumers[i];
+    if (host->env.live && readers.first != NULL && !topic->leaped)
+        status = read_mark_and_tail(&readers, &mark, diag);
+    if (!is_disconnected(status) && (status != STATUS_OK || mark.end < 0))
+        status = high_water_mark_read(host->app->db, host->app->catalog,
+                                      topic->name, &mark, diag);
+    if (status != STATUS_OK)
+        return status;
+    topic->leaped = mark.end - topic->served > SIZE(LIVE_TAIL_POSITIONS);
+    topic->watch.mark = mark;
+    return STATUS_OK;
 }
 
 static enum status serve(struct readers *readers, bool *worked,

@@ -13,6 +13,7 @@
 #include <stdint.h>
 
 struct host;
+struct host_topic;
 
 /** Zero-initialize. Times are monotonic. */
 struct host_live {
@@ -31,6 +32,11 @@ struct host_live_counts {
  * stopped. */
 void host_live_enable(struct host *host);
 struct host_live_counts host_live_counts(const struct host *host);
+
+/** Reads a mark that has moved. The same round trip reads the new messages for
+ * host_live_step. */
+enum status host_live_read_mark(struct host *host, struct host_topic *topic,
+                                struct diag *diag) MUST_CHECK;
 
 /** Does nothing unless the host runs until it is stopped. Returns only errors
  * of the connection; the consumers' own steps meet any other error again. */

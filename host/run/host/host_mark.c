@@ -123,14 +123,14 @@ void host_marks_moved(struct host *host, unsigned marks)
 }
 
 /* Whether the supervisor would have reported a move of the mark. */
-static bool is_unchanged(const struct host *host,
-                         const struct host_topic *topic)
+static bool is_unchanged(struct host *host, const struct host_topic *topic)
 {
-    return host->options.supervised && !topic->announced &&
+    const bool can_wait = clock_monotonic() - topic->marked_at <
+                              host->app->settings->poll_max_us ||
+                          host_hurry_now(host);
 
-           high_water_mark_kind_of(topic->name) != HIGH_WATER_MARK_KINDS &&
-           clock_monotonic() - topic->marked_at <
-               host->app->settings->poll_max_us;
+    return can_wait && host->options.supervised && !topic->announced &&
+           high_water_mark_kind_of(topic->name) != HIGH_WATER_MARK_KINDS;
 }
 
 /*
@@ -196,6 +196,7 @@ enum status host_hold_mark(struct host *host, struct host_topic *topic,
 static enum status poll_mark(struct host *host, struct host_topic *topic,
                              struct diag *diag)
 {
+    const bool announced = topic->announced;
     int64_t began;
     enum status status = host_deadlines_clock(host, &began, diag);
 
@@ -208,6 +209,8 @@ static enum status poll_mark(struct host *host, struct host_topic *topic,
         status = high_water_mark_advance(host->app->db, host->app->catalog,
                                          topic->watch.topic, &topic->watch.mark,
                                          diag);
+    else if (announced)
+        status = host_live_read_mark(host, topic, diag);
     else
         status = high_water_mark_read(host->app->db, host->app->catalog,
                                       topic->watch.topic, &topic->watch.mark,

@@ -12,6 +12,7 @@
 #include "base/backoff.h"
 #include "engine/batch/pending_commit.h"
 #include "run/host/host.h"
+#include "run/host/host_hurry.h"
 #include "run/host/host_lease.h"
 #include "run/host/host_live.h"
 #include "run/host/host_meter.h"
@@ -35,6 +36,7 @@ struct host_topic {
     char *name;
     int64_t marked_at; /* monotonic time of the last poll */
     int64_t served;    /* the mark of the previous round (host_live.c) */
+    bool leaped;       /* the last move was too long for host_live.c */
     bool announced; /* the supervisor has seen the mark move since the last poll
                      */
     struct host_table *table; /* set only for a source */
@@ -88,6 +90,7 @@ struct host {
     struct pending_commit pending_commit;
     struct host_lease lease;
     struct host_live live;
+    struct host_hurry hurry;
     struct host_tasks tasks;
     struct host_tags tags;
     struct host_rollback rollback;
@@ -110,6 +113,7 @@ struct host {
     struct wake *wake;      /* during host_run, unless options.wait is set */
     struct backoff backoff; /* after conflicts and lost connections */
     int64_t refreshed_at;   /* monotonic */
+    bool refresh_owed;      /* due, but postponed (host_hurry.h) */
     uint64_t server_id;     /* the server that has the registrations */
     bool lose_answer;
     bool error_logged;

@@ -261,7 +261,8 @@ static enum status run_on(struct host *host, const volatile sig_atomic_t *stop,
         }
         if (host->marked_at >= began)
             poll_later(host);
-        if (wait_idle(host, host->poll_at - clock_monotonic(), stop))
+        if (host->hurry.woken ||
+            wait_idle(host, host->poll_at - clock_monotonic(), stop))
             poll_now(host);
     }
     host->poll_at = 0;

@@ -28,6 +28,8 @@ static int64_t compaction_left(struct host *host)
 
 int64_t host_next_due(struct host *host, int64_t us)
 {
+    if (host->refresh_owed)
+        return 0;
     if (us > REFRESH_US)
         us = REFRESH_US;
     us = host_tasks_due(host, us);

@@ -17,6 +17,7 @@ struct http_process {
     struct shared_memory shared;
     uv_process_t process;
     uv_timer_t restart;
+    uv_signal_t wrote;
     struct backoff backoff;
     int64_t started_at;
     bool alive; /* true until the process handle is closed */
@@ -56,6 +57,15 @@ static void on_ended(uv_process_t *process, int64_t code, int number)
     else if (!supervisor->stopping)
         log_write(&supervisor->log, LOG_ERROR, NULL, "%s and is restarted",
                   diag.message);
+}
+
+static void on_wrote(uv_signal_t *handle, int number)
+{
+    const struct supervisor *supervisor = handle->data;
+
+    (void)number;
+    if (supervisor->maintenance != NULL && !supervisor->maintenance_ended)
+        maintenance_expect_messages(supervisor->maintenance);
 }
 
 static void spawn(uv_timer_t *timer)
@@ -113,6 +123,8 @@ enum status http_process_open(struct supervisor *supervisor,
     http->backoff = backoff_make(RESTART_FIRST_US, RESTART_CAP_US);
     (void)uv_timer_init(&supervisor->loop, &http->restart);
     http->restart.data = http->process.data = http;
+    (void)uv_signal_init(&supervisor->loop, &http->wrote);
+    http->wrote.data = supervisor;
     status = admin_listener_open(options->settings, options->listen,
                                  &http->listener, diag);
     if (status != STATUS_OK)
@@ -126,6 +138,7 @@ void http_process_start(struct http_process *http)
     if (http == NULL)
         return;
     http_process_switch(http, reloader_place(http->supervisor->reloader));
+    (void)uv_signal_start(&http->wrote, on_wrote, ADMIN_WROTE_SIGNAL);
     spawn(&http->restart);
     log_write(&http->supervisor->log, LOG_INFO, NULL, "listening on %s",
               http->listener.url.data);
@@ -161,8 +174,10 @@ void http_process_stop(struct http_process *http, int number)
 
 void http_process_close(struct http_process *http)
 {
-    if (http != NULL)
-        uv_close((uv_handle_t *)&http->restart, NULL);
+    if (http == NULL)
+        return;
+    uv_close((uv_handle_t *)&http->restart, NULL);
+    uv_close((uv_handle_t *)&http->wrote, NULL);
 }
 
 void http_process_free(struct http_process *http)

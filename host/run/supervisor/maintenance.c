@@ -46,6 +46,7 @@ struct maintenance {
     struct dead_list dead;
     struct script_queue scripts; /* has a mutex of its own */
     bool stop;
+    bool expects;   /* see maintenance_expect_messages */
     unsigned moved; /* marks that advanced; the loop is not yet notified */
     bool ended;
 
@@ -126,6 +127,14 @@ void maintenance_record(struct maintenance *maintenance,
 void maintenance_set_consumers(struct maintenance *maintenance, size_t count)
 {
     mark_keeper_set_consumers(&maintenance->marks, count);
+}
+
+void maintenance_expect_messages(struct maintenance *maintenance)
+{
+    pthread_mutex_lock(&maintenance->mutex);
+    maintenance->expects = true;
+    pthread_mutex_unlock(&maintenance->mutex);
+    ask(maintenance);
 }
 
 void maintenance_stop(struct maintenance *maintenance)
@@ -419,10 +428,13 @@ static void wait_until(struct maintenance *maintenance, int64_t until)
 static bool wait_for_work(struct maintenance *maintenance)
 {
     for (;;) {
-        int64_t until = next_due(maintenance);
+        int64_t until;
         bool stop, due, over;
 
         pthread_mutex_lock(&maintenance->mutex);
+        if (maintenance->expects)
+            mark_keeper_expect(&maintenance->marks);
+        maintenance->expects = false;
         stop = maintenance->stop;
         due = (maintenance->dead.count > 0 ||
                script_queue_waits(&maintenance->scripts)) &&
@@ -430,6 +442,7 @@ static bool wait_for_work(struct maintenance *maintenance)
         pthread_mutex_unlock(&maintenance->mutex);
         if (stop || due)
             return !stop;
+        until = next_due(maintenance);
         /* consume pending notifications even if work is already due */
         over = clock_monotonic() >= until;
         wait_until(maintenance, until);

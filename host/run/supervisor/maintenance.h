@@ -78,6 +78,9 @@ void maintenance_record(struct maintenance *maintenance,
 void maintenance_stop(struct maintenance *maintenance);
 void maintenance_close(struct maintenance *maintenance);
 
+/** Reports that the HTTP server may have appended messages. */
+void maintenance_expect_messages(struct maintenance *maintenance);
+
 /** Reports how many consumers the live scripts declare. */
 void maintenance_set_consumers(struct maintenance *maintenance, size_t count);
 

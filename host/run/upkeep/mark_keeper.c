@@ -1,5 +1,7 @@
 #include "run/upkeep/mark_keeper.h"
 
+#include "base/sizes.h"
+
 /* The minimum interval between two moves of a mark is GATHER_EACH_US per
  * consumer, up to GATHER_MAX_US. A message that follows a pause is never
  * delayed. */
@@ -44,6 +46,13 @@ void mark_keeper_notified(struct mark_keeper *keeper)
     keeper->notified = true;
 }
 
+void mark_keeper_expect(struct mark_keeper *keeper)
+{
+    pace_begin(&keeper->pace);
+    if (keeper->due_at != 0)
+        keeper->due_at = keeper->polled_at + pace_next(&keeper->pace, false);
+}
+
 int64_t mark_keeper_due(const struct mark_keeper *keeper)
 {
     int64_t earliest = keeper->moved_at + keeper->gather_us;
@@ -58,6 +67,16 @@ static bool is_unchanged(const struct high_water_mark *known,
            known->end == seen->end;
 }
 
+/* Whether the glance has left nothing for a full poll. A gap is usually an
+ * append that commits before the next one. */
+static bool has_followed(const struct high_water_mark *known,
+                         const struct high_water_mark *seen)
+{
+    return seen->mark > known->mark && seen->end >= seen->mark &&
+           seen->end - seen->mark <= SIZE(MARK_FOLLOW_POSITIONS) &&
+           seen->mark - known->mark < SIZE(MARK_FOLLOW_POSITIONS);
+}
+
 static void schedule(struct mark_keeper *keeper, bool moved, bool held)
 {
     if (moved)
@@ -67,7 +86,8 @@ static void schedule(struct mark_keeper *keeper, bool moved, bool held)
     for (int i = 0; moved && !held && keeper->notified && i < 2; i++)
         (void)pace_next(&keeper->pace, false);
     keeper->notified = false;
-    keeper->due_at = clock_monotonic() + pace_next(&keeper->pace, held);
+    keeper->polled_at = clock_monotonic();
+    keeper->due_at = keeper->polled_at + pace_next(&keeper->pace, held);
 }
 
 enum status mark_keeper_poll(struct mark_keeper *keeper,
@@ -77,9 +97,12 @@ enum status mark_keeper_poll(struct mark_keeper *keeper,
 {
     struct high_water_mark seen[HIGH_WATER_MARK_KINDS];
     int64_t began = clock_monotonic();
+    struct mark_watch *events = &keeper->watches[HIGH_WATER_MARK_EVENTS];
+    /* Only the detector of a sequence sets free_at. */
+    const bool follows = keeper->notified && events->detector.free_at != 0;
     bool held = false;
-    enum status status = high_water_mark_glance(app->db, app->catalog, seen,
-                                                diag);
+    enum status status = high_water_mark_glance(
+        app->db, app->catalog, follows ? &events->detector : NULL, seen, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < HIGH_WATER_MARK_KINDS; i++) {
         struct mark_watch *watch = &keeper->watches[i];
@@ -88,7 +111,10 @@ enum status mark_keeper_poll(struct mark_keeper *keeper,
         if (is_unchanged(&watch->mark, &seen[i]))
             continue;
         watch->detector.seen = seen[i];
-        status = mark_watch_poll(watch, app, diag);
+        if (follows && watch == events && has_followed(&watch->mark, &seen[i]))
+            watch->mark = seen[i];
+        else
+            status = mark_watch_poll(watch, app, diag);
         held |= watch->mark.mark < watch->mark.end;
         if (watch->mark.mark == before)
             continue;

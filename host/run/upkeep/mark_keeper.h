@@ -12,8 +12,9 @@
 struct mark_keeper {
     struct mark_watch watches[HIGH_WATER_MARK_KINDS];
     struct pace pace;
-    int64_t due_at;   /* time of the next poll */
-    int64_t moved_at; /* start of the last poll that saw a mark move */
+    int64_t due_at;    /* time of the next poll */
+    int64_t moved_at;  /* start of the last poll that saw a mark move */
+    int64_t polled_at; /* end of the last poll */
     bool notified;
     _Atomic int64_t gather_us;
 };
@@ -32,6 +33,10 @@ void mark_keeper_set_consumers(struct mark_keeper *keeper, size_t count);
 
 /** Call it when the database has announced new messages. */
 void mark_keeper_notified(struct mark_keeper *keeper);
+
+/** Call it when this host may have appended messages that no notification
+ * announces. The next poll follows after the shortest interval. */
+void mark_keeper_expect(struct mark_keeper *keeper);
 
 /** The monotonic time of the next poll. */
 int64_t mark_keeper_due(const struct mark_keeper *keeper);

@@ -1,5 +1,6 @@
 #include "store/topic/high_water_mark.h"
 
+#include "driver/db/db_queue_query.h"
 #include "sql_statements.h"
 #include "store/topic/mark_horizon.h"
 #include "store/topic/message.h"
@@ -10,6 +11,19 @@
 
 /* Attempts of the compare-and-set before CONFLICT is returned. */
 #define ADVANCE_TRIES 10
+
+static enum status take_mark(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct high_water_mark *mark = arg;
+
+    (void)diag;
+    if (db_is_null(row, 2))
+        return STATUS_OK;
+    mark->mark = db_get_int64(row, 0);
+    mark->start = db_get_int64(row, 1);
+    mark->end = db_get_int64(row, 2);
+    return STATUS_OK;
+}
 
 static enum status read_row(struct db_rows *rows, const char *topic,
                             struct high_water_mark *mark, bool *left,
@@ -30,9 +44,7 @@ static enum status read_row(struct db_rows *rows, const char *topic,
                         "topic %s has no position counter in this database; "
                         "run `moontide schema upgrade`",
                         topic);
-    mark->mark = db_get_int64(rows, 0);
-    mark->start = db_get_int64(rows, 1);
-    mark->end = db_get_int64(rows, 2);
+    (void)take_mark(mark, rows, diag);
     *left = db_get_bool(rows, 3);
     return db_next(rows, &more, diag);
 }
@@ -84,17 +96,59 @@ static enum status take_glance(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
+enum status high_water_mark_queue(struct db *db, const struct catalog *catalog,
+                                  const char *topic,
+                                  struct high_water_mark *mark,
+                                  struct diag *diag)
+{
+    const struct db_value params[] = {db_string(high_water_mark_of(db, topic)),
+                                      db_null()};
+
+    *mark = (struct high_water_mark){.end = -1};
+    return db_queue_query(db, catalog_sql(catalog, SQL_MARK_READ), params, 2,
+                          take_mark, mark, -1, diag);
+}
+
+static enum status glance_at_counters(struct db *db,
+                                      const struct catalog *catalog,
+                                      struct high_water_mark *seen,
+                                      struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (enum high_water_mark_kind kind = 0;
+         status == STATUS_OK && kind < HIGH_WATER_MARK_KINDS; kind++)
+        status = high_water_mark_queue(db, catalog, high_water_mark_name(kind),
+                                       &seen[kind], diag);
+    if (status == STATUS_OK)
+        status = db_flush(db, NULL, diag);
+    db_rollback(db);
+    return status;
+}
+
 enum status
 high_water_mark_glance(struct db *db, const struct catalog *catalog,
+                       const struct mark_detector *follower,
                        struct high_water_mark seen[HIGH_WATER_MARK_KINDS],
                        struct diag *diag)
 {
+    const struct db_sql *sql;
+    enum status status;
+
     for (size_t kind = 0; kind < HIGH_WATER_MARK_KINDS; kind++)
         seen[kind] = (struct high_water_mark){.end = -1};
     if (!has_sequence(db))
-        return STATUS_OK;
-    return db_rows_each(db, catalog_sql(catalog, SQL_MARK_GLANCE), NULL, 0,
-                        take_glance, seen, diag);
+        return glance_at_counters(db, catalog, seen, diag);
+    sql = catalog_sql(catalog, SQL_MARK_GLANCE);
+    if (follower == NULL)
+        return db_rows_each(db, sql, NULL, 0, take_glance, seen, diag);
+    status = mark_horizon_begin_follow(db, catalog, follower, diag);
+    if (status == STATUS_OK)
+        status = db_queue_query(db, sql, NULL, 0, take_glance, seen, -1, diag);
+    if (status == STATUS_OK)
+        status = db_commit(db, NULL, diag);
+    db_rollback(db);
+    return status;
 }
 
 static enum status read_as(struct db *db, const struct catalog *catalog,
@@ -191,12 +245,17 @@ static enum status follow_counter(struct db *db, const struct catalog *catalog,
                                   struct high_water_mark *mark,
                                   struct diag *diag)
 {
-    struct high_water_mark read;
+    struct high_water_mark read = detector->seen;
+    /* The move checks the mark, the counter and the lease itself. */
+    const bool known = read.end > read.mark && !detector->left;
 
+    detector->seen.end = 0;
     for (int i = 0; i < ADVANCE_TRIES; i++) {
         bool moved = false;
-        enum status status = read_as(db, catalog, topic, detector->owner, &read,
-                                     &detector->left, diag);
+        enum status status = known && i == 0
+                                 ? STATUS_OK
+                                 : read_as(db, catalog, topic, detector->owner,
+                                           &read, &detector->left, diag);
 
         if (status != STATUS_OK)
             return status;

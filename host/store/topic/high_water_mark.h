@@ -39,13 +39,6 @@ const char *high_water_mark_name(enum high_water_mark_kind kind);
 /** Returns HIGH_WATER_MARK_KINDS if no supervisor advances the topic's mark. */
 enum high_water_mark_kind high_water_mark_kind_of(const char *topic);
 
-/** Reads the mark and end of all kinds in one cheap statement, where the
- * database has one. An entry that was not read has a negative end. */
-enum status
-high_water_mark_glance(struct db *db, const struct catalog *catalog,
-                       struct high_water_mark seen[HIGH_WATER_MARK_KINDS],
-                       struct diag *diag) MUST_CHECK;
-
 /** Returns the name under which a topic's mark is stored, which read model
  * topics may share. The functions below accept either name. */
 const char *high_water_mark_of(const struct db *db, const char *topic);
@@ -69,6 +62,23 @@ struct mark_detector {
     /** A sentence naming what keeps the mark below the end, or "". */
     char blocked[MARK_BLOCKED_SIZE];
 };
+
+/** Reads the mark and end of all kinds in one round trip. An entry that was not
+ * read has a negative end. With `follower`, which may be NULL, that round trip
+ * first moves the event store's mark over gapless events, if positions come
+ * from a sequence. */
+enum status
+high_water_mark_glance(struct db *db, const struct catalog *catalog,
+                       const struct mark_detector *follower,
+                       struct high_water_mark seen[HIGH_WATER_MARK_KINDS],
+                       struct diag *diag) MUST_CHECK;
+
+/** Reads a topic's mark row with db_queue_query. The end stays negative until
+ * the row arrives, and if high_water_mark_read would return CONFIG. */
+enum status high_water_mark_queue(struct db *db, const struct catalog *catalog,
+                                  const char *topic,
+                                  struct high_water_mark *mark,
+                                  struct diag *diag) MUST_CHECK;
 
 /** Reads a topic's mark row. CONFIG if the topic has no row. */
 enum status high_water_mark_read(struct db *db, const struct catalog *catalog,

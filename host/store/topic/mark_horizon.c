@@ -275,11 +275,10 @@ static enum status settle(struct db *db, const struct catalog *catalog,
     return end(db, catalog, topic, detector, status, diag);
 }
 
-/* Unlike `pend`, it does not wait for unrelated transactions. */
-static enum status follow(struct db *db, const struct catalog *catalog,
-                          const char *topic,
-                          const struct mark_detector *detector,
-                          struct diag *diag)
+enum status mark_horizon_begin_follow(struct db *db,
+                                      const struct catalog *catalog,
+                                      const struct mark_detector *detector,
+                                      struct diag *diag)
 {
     const struct db_value params[] = {db_string(detector->owner),
                                       db_integer(detector->lease_us),
@@ -289,7 +288,7 @@ static enum status follow(struct db *db, const struct catalog *catalog,
     if (status == STATUS_OK)
         status = db_queue(db, catalog_sql(catalog, SQL_MARK_FOLLOW), params, 3,
                           DB_ANY_ROWS, 0, diag);
-    return end(db, catalog, topic, detector, status, diag);
+    return status;
 }
 
 static enum status repair(struct db *db, const struct catalog *catalog,
@@ -406,7 +405,9 @@ static enum status move_to_end(struct db *db, const struct catalog *catalog,
         seen.mark.end - seen.mark.mark <= SIZE(MARK_FOLLOW_POSITIONS)) {
         /* A gap is usually an append that commits before the next cycle. */
         *target = seen.mark.mark + 1;
-        return follow(db, catalog, topic, detector, diag);
+        return end(db, catalog, topic, detector,
+                   mark_horizon_begin_follow(db, catalog, detector, diag),
+                   diag);
     }
     *target = seen.mark.end;
     return pend(db, catalog, topic, detector, &seen, diag);

@@ -33,4 +33,12 @@ enum status mark_horizon_blocker(struct db *db, const struct catalog *catalog,
                                  const char *topic, struct buffer *out,
                                  struct diag *diag) MUST_CHECK;
 
+/** Begins a transaction, and queues the move of the event store's mark over
+ * gapless events, which waits for no other transaction. The caller commits or
+ * rolls back. */
+enum status mark_horizon_begin_follow(struct db *db,
+                                      const struct catalog *catalog,
+                                      const struct mark_detector *detector,
+                                      struct diag *diag) MUST_CHECK;
+
 #endif

@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "base/sizes.h"
+#include "store/topic/high_water_mark.h"
 #include "store/topic/topic_parts.h"
 
 #include <assert.h>
@@ -213,11 +214,47 @@ enum status page_cache_load(struct page_cache *cache, struct topic *topic,
                             struct diag *diag)
 {
     struct event_page page = {.fits = range->limit};
-    enum status status = event_page_read(topic, db, filter, range, &page, diag);
+    const struct event_page *cached = find(cache, topic, filter, range->after);
+    enum status status;
 
+    if (cached != NULL && cached->through >= range->upto) {
+        *any = cached->count > 0;
+        return STATUS_OK;
+    }
+    status = event_page_read(topic, db, filter, range, &page, diag);
     if (status == STATUS_OK)
         put(cache, topic, filter, range->after, &page);
     *any = page.count > 0;
+    event_page_free(&page);
+    return status;
+}
+
+/* The mark is read first, so the page lacks no message up to it. Beyond the
+ * mark, an open transaction may still add one. */
+enum status page_cache_load_with_mark(struct page_cache *cache,
+                                      struct topic *topic, struct db *db,
+                                      const struct event_filter *filter,
+                                      const struct event_range *range,
+                                      struct high_water_mark *mark,
+                                      struct diag *diag)
+{
+    struct event_page page = {.fits = range->limit};
+    int64_t readable;
+    enum status status = high_water_mark_queue(db, topic->catalog,
+                                               topic_name(topic), mark, diag);
+
+    if (status == STATUS_OK)
+        status = event_page_read(topic, db, filter, range, &page, diag);
+    db_rollback(db); /* drops an unsent query */
+    readable = high_water_mark_readable(db, mark);
+    if (page.through > readable)
+        page.through = readable;
+    while (page.count > 0 &&
+           page.messages[page.count - 1].position > page.through)
+        page.count--;
+    if (status == STATUS_OK && readable > range->after &&
+        readable <= range->upto)
+        put(cache, topic, filter, range->after, &page);
     event_page_free(&page);
     return status;
 }

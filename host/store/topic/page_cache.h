@@ -25,6 +25,18 @@ void page_cache_put(struct page_cache *cache, const struct topic *topic,
                     const struct event_filter *filter, int64_t after,
                     const struct event_page *page);
 
+struct high_water_mark;
+
+/** Reads the topic's mark and the range in one round trip. If the readable
+ * messages end within the range, it caches them. *mark is as for
+ * high_water_mark_queue. No transaction may be open. */
+enum status page_cache_load_with_mark(struct page_cache *cache,
+                                      struct topic *topic, struct db *db,
+                                      const struct event_filter *filter,
+                                      const struct event_range *range,
+                                      struct high_water_mark *mark,
+                                      struct diag *diag) MUST_CHECK;
+
 /** Reads the newest messages of any topic into the cache, which must not be
  * NULL. *any is true if messages were found. Returns the statuses of
  * event_page_read. */

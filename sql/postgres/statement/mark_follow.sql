@@ -1,7 +1,7 @@
 -- Moves the event store's mark over the events that follow it without a gap.
 -- Each is committed or commits with this transaction, so no lower position can
--- be open. It never waits for the mark's row. The commit must reach the disk,
--- as in mark_own.
+-- be open. It never waits for the mark's row, and locks it only to move it.
+-- The commit must reach the disk, as in mark_own.
 -- not for: sqlite mysql
 -- ?1 the owner that takes the lease, or NULL to ignore the lease
 -- ?2 lease duration in microseconds  ?3 the most positions to pass
@@ -17,6 +17,8 @@ UPDATE ${high_water_mark_store_table} AS m
          WHERE topic_name = 'event-store'
            AND (lease_owner <> ?1::text
                 AND lease_expires_at > clock_timestamp()) IS NOT TRUE
+           AND EXISTS (SELECT 1 FROM ${event_store_table}
+                        WHERE global_position = high_water_mark + 1 OFFSET 0)
            FOR NO KEY UPDATE SKIP LOCKED) AS held,
        LATERAL (SELECT max(position) AS last
                   FROM (SELECT global_position AS position,

@@ -42,6 +42,7 @@ enum status cli_http(struct cli *cli, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     options.shared = shared.at;
+    options.supervisor = (pid_t)supervisor;
     options.stop_fd = signalfd(-1, &stop, SFD_CLOEXEC);
     if (options.stop_fd < 0) {
         status = diag_set(diag, STATUS_FAILED, "signalfd: %s", strerror(errno));
