@@ -18,10 +18,20 @@ static void prepare(struct admin_request *request)
         admin_problem(request, 400, "'timeout' is at most 60s");
 }
 
+/* The round trip to a distant database is pause enough, early in a wait. */
+static int64_t pause_after(int64_t waited_us, int64_t check_us)
+{
+    const int64_t interval = read_progress_interval(waited_us);
+
+    return waited_us < READ_PROGRESS_EAGER_US && check_us > interval / 4
+               ? read_progress_interval(0)
+               : interval;
+}
+
 /* Whether the read can proceed. If not, the request has been answered or
  * postponed. */
 static bool is_ready(struct admin_request *request,
-                     struct read_progress *progress)
+                     struct read_progress *progress, int64_t check_us)
 {
     int64_t waited = clock_monotonic() - request->began_at;
     struct diag diag;
@@ -34,7 +44,7 @@ static bool is_ready(struct admin_request *request,
     else if (status != STATUS_OK)
         admin_fail(request, &diag);
     else if (!ready)
-        admin_postpone(request, read_progress_interval(waited));
+        admin_postpone(request, pause_after(waited, check_us));
     return status == STATUS_OK && ready;
 }
 
@@ -43,27 +53,51 @@ static struct text key_of(const struct admin_request *request)
     return text_of(op_text(&request->call, "key"));
 }
 
-static void read_keys(const struct read_progress *progress,
-                      struct admin_request **requests, size_t count,
-                      struct arena *arena)
+/* The read models of some requests. */
+struct found {
+    struct map places; /* index in `states`, by key */
+    struct text *states;
+    int64_t round_trips; /* of the connection after the lookup; -1: none */
+};
+
+static enum status look_up(const struct read_progress *progress,
+                           struct admin_request **requests, size_t count,
+                           struct arena *arena, struct found *found,
+                           struct diag *diag)
 {
+    struct db *db = progress->app->db;
     struct text *keys = arena_alloc(arena, count * sizeof(*keys));
-    struct text *states = arena_alloc(arena, count * sizeof(*states));
-    struct map places = MAP_EMPTY;
-    struct diag diag;
     enum status status;
     bool added;
 
+    map_clear(&found->places);
+    found->states = arena_alloc(arena, count * sizeof(*found->states));
     for (size_t i = 0; i < count; i++) {
         struct text key = key_of(requests[i]);
 
-        keys[map_put(&places, key, (int64_t)places.count, &added)] = key;
+        keys[map_put(&found->places, key, (int64_t)found->places.count,
+                     &added)] = key;
     }
-    status = read_model_lookup(progress->app->db, progress->declaration, keys,
-                               places.count, arena, states, &diag);
+    status = read_model_lookup(db, progress->declaration, keys,
+                               found->places.count, arena, found->states, diag);
+    found->round_trips = status == STATUS_OK ? db_round_trips(db) : -1;
+    return status;
+}
+
+static void read_keys(const struct read_progress *progress,
+                      struct admin_request **requests, size_t count,
+                      struct arena *arena, struct found *found)
+{
+    struct diag diag;
+    enum status status = STATUS_OK;
+
+    /* The read models must be newer than every statement of the checks. */
+    if (found->round_trips != db_round_trips(progress->app->db))
+        status = look_up(progress, requests, count, arena, found, &diag);
     for (size_t i = 0; i < count; i++) {
         struct admin_request *request = requests[i];
-        struct text state = states[map_get(&places, key_of(request))];
+        struct text state =
+            found->states[map_get(&found->places, key_of(request))];
 
         admin_finish(request,
                      status != STATUS_OK
@@ -71,7 +105,6 @@ static void read_keys(const struct read_progress *progress,
                          : op_read_one(&request->call, progress, state, &diag),
                      &diag);
     }
-    map_free(&places);
 }
 
 static void finish_wait(struct admin_request *request)
@@ -84,9 +117,46 @@ static void finish_wait(struct admin_request *request)
 static bool needs_progress(struct admin_request **requests, size_t count)
 {
     for (size_t i = 0; i < count; i++)
-        if (requests[i]->waits || requests[i]->call.op != &op_read_models[OP_READ_SHOW])
+        if (requests[i]->waits ||
+            requests[i]->call.op != &op_read_models[OP_READ_SHOW])
             return true;
     return false;
+}
+
+static bool are_eager(struct admin_request **requests, size_t count)
+{
+    const int64_t now = clock_monotonic();
+
+    for (size_t i = 0; i < count; i++)
+        if (requests[i]->call.op != &op_read_models[OP_READ_SHOW] ||
+            ((const struct op_read *)requests[i]->call.data)->unreadable ||
+            now - requests[i]->began_at >= READ_PROGRESS_EAGER_US)
+            return false;
+    return true;
+}
+
+/* Sends the queued progress. The read models follow it in the same round trip,
+ * because this check may end the wait. */
+static enum status send_progress(struct read_progress *progress,
+                                 const struct declaration *declaration,
+                                 struct admin_request **requests, size_t count,
+                                 struct arena *arena, struct found *found,
+                                 struct diag *diag)
+{
+    struct application *app = progress->app;
+    enum status status;
+
+    if (declaration->kind != DECLARATION_PROJECTION ||
+        !are_eager(requests, count))
+        return db_flush(app->db, NULL, diag);
+    status = look_up(progress, requests, count, arena, found, diag);
+    if (status == STATUS_OK || status == STATUS_LOST)
+        return status;
+    /* The table may be readable when the wait ends. */
+    for (size_t i = 0; i < count; i++)
+        ((struct op_read *)requests[i]->call.data)->unreadable = true;
+    db_rollback(app->db);
+    return read_progress_load(progress, app, declaration, arena, diag);
 }
 
 static void read_projection(struct application *app, const char *name,
@@ -97,14 +167,18 @@ static void read_projection(struct application *app, const char *name,
     const struct declaration *declaration;
     struct read_progress progress;
     struct diag diag;
+    struct found found = {.places = MAP_EMPTY, .round_trips = -1};
+    const int64_t began = clock_monotonic();
     size_t nkeyed = 0;
     enum status status = op_read_projection(app->script, name, &declaration,
                                             &diag);
 
     if (status == STATUS_OK)
-        status = read_progress_queue(&progress, app, declaration, &arena, &diag);
+        status = read_progress_queue(&progress, app, declaration, &arena,
+                                     &diag);
     if (status == STATUS_OK && needs_progress(requests, count))
-        status = db_flush(app->db, NULL, &diag);
+        status = send_progress(&progress, declaration, requests, count, &arena,
+                               &found, &diag);
     for (size_t i = 0; i < count; i++) {
         struct admin_request *request = requests[i];
 
@@ -115,7 +189,7 @@ static void read_projection(struct application *app, const char *name,
             admin_fail(request, &diag);
         else if ((request->waits && progress.consumer_id[0] == '\0' &&
                   admin_renamed_refuse(app, request, name)) ||
-                 !is_ready(request, &progress))
+                 !is_ready(request, &progress, clock_monotonic() - began))
             continue;
         else if (request->call.op == &op_read_models[OP_READ_SHOW])
             keyed[nkeyed++] = request;
@@ -129,7 +203,8 @@ static void read_projection(struct application *app, const char *name,
             status = STATUS_CONFLICT;
     }
     if (nkeyed > 0)
-        read_keys(&progress, keyed, nkeyed, &arena);
+        read_keys(&progress, keyed, nkeyed, &arena, &found);
+    map_free(&found.places);
     db_rollback(app->db); /* the progress may still be queued */
     /* The read may have failed because the table was renamed with its
      * projection. */

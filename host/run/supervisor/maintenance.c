@@ -337,6 +337,15 @@ static enum status record_exits(struct maintenance *maintenance,
     return status;
 }
 
+static enum status poll_marks(struct maintenance *maintenance, int64_t now,
+                              struct diag *diag)
+{
+    if (now < mark_keeper_due(&maintenance->marks))
+        return STATUS_OK;
+    return mark_keeper_poll(&maintenance->marks, &maintenance->app, on_moved,
+                            maintenance, diag);
+}
+
 static enum status work(struct maintenance *maintenance, struct diag *diag)
 {
     int64_t now = clock_monotonic();
@@ -346,12 +355,14 @@ static enum status work(struct maintenance *maintenance, struct diag *diag)
         status = beat(maintenance, diag);
     if (status == STATUS_OK)
         status = record_exits(maintenance, diag);
+    /* Workers wait for the marks, but a poll that keeps failing goes last. */
+    if (status == STATUS_OK && maintenance->blocked_at == 0)
+        status = poll_marks(maintenance, now, diag);
     if (status == STATUS_OK)
         status = script_queue_step(&maintenance->scripts, &maintenance->app,
                                    diag);
-    if (status == STATUS_OK && now >= mark_keeper_due(&maintenance->marks))
-        status = mark_keeper_poll(&maintenance->marks, &maintenance->app,
-                                  on_moved, maintenance, diag);
+    if (status == STATUS_OK)
+        status = poll_marks(maintenance, now, diag);
     if (status == STATUS_OK)
         wal_growth_watch_poll(&maintenance->wal_growth, &maintenance->app);
     if (status == STATUS_OK)

@@ -98,8 +98,8 @@ enum status mark_keeper_poll(struct mark_keeper *keeper,
     struct high_water_mark seen[HIGH_WATER_MARK_KINDS];
     int64_t began = clock_monotonic();
     struct mark_watch *events = &keeper->watches[HIGH_WATER_MARK_EVENTS];
-    /* Only the detector of a sequence sets free_at. */
-    const bool follows = keeper->notified && events->detector.free_at != 0;
+    const bool follows = keeper->notified && events->detector.follows &&
+                         events->detector.blocked[0] == '\0';
     bool held = false;
     enum status status = high_water_mark_glance(
         app->db, app->catalog, follows ? &events->detector : NULL, seen, diag);

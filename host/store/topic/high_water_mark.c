@@ -223,20 +223,19 @@ static enum status move(struct db *db, const struct catalog *catalog,
     const struct db_value params[] = {
         db_string(topic), db_integer(mark->mark), db_integer(mark->end),
         db_string(detector->owner), db_integer(detector->lease_us)};
-    int64_t affected = 0;
     enum status status;
 
     status = db_begin(db, diag);
     if (status != STATUS_OK)
         return status;
-    status = db_execute(db, catalog_sql(catalog, SQL_MARK_ADVANCE), params, 5,
-                        &affected, diag);
-    if (status == STATUS_OK && affected == 1)
+    status = db_queue(db, catalog_sql(catalog, SQL_MARK_ADVANCE), params, 5, 1,
+                      -1, diag);
+    if (status == STATUS_OK)
         status = db_commit(db, NULL, diag);
-    else
-        db_rollback(db);
-    *moved = affected == 1;
-    return status;
+    db_rollback(db);
+    *moved = status == STATUS_OK;
+    return status == STATUS_CONFLICT && !db_is_lock_timeout(diag) ? STATUS_OK
+                                                                  : status;
 }
 
 static enum status follow_counter(struct db *db, const struct catalog *catalog,

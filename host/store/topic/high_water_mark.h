@@ -51,6 +51,7 @@ struct mark_detector {
     const char *owner;
     int64_t lease_us; /* duration of that lease after each move */
     bool left;        /* result: another owner holds the lease */
+    bool follows;     /* result: a sequence in order, and no other owner */
     bool repaired;    /* result: a sequence was reset to CACHE 1 */
     int64_t asked_at; /* monotonic time of the last lock check */
     /* Optional input of one cycle: the result of high_water_mark_glance. */

@@ -413,13 +413,6 @@ static enum status move_to_end(struct db *db, const struct catalog *catalog,
     return pend(db, catalog, topic, detector, &seen, diag);
 }
 
-static bool is_free(const struct mark_detector *detector,
-                    const struct watch *watch)
-{
-    return watch->cache == 1 && !watch->left && !is_waiting(watch) &&
-           strcmp(watch->repaired, detector->outlived) == 0;
-}
-
 enum status mark_horizon_advance(struct db *db, const struct catalog *catalog,
                                  const char *topic,
                                  struct mark_detector *detector,
@@ -456,7 +449,9 @@ enum status mark_horizon_advance(struct db *db, const struct catalog *catalog,
     }
     if (status != STATUS_OK)
         return status;
-    if (is_free(detector, &watch))
+    detector->follows = watch.cache == 1 && !watch.left &&
+                        strcmp(watch.repaired, detector->outlived) == 0;
+    if (detector->follows && !is_waiting(&watch))
         detector->free_at = clock_monotonic();
     *mark = watch.mark;
     return STATUS_OK;

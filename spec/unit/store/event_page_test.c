@@ -7,6 +7,8 @@
 #include "sql_statements.h"
 #include "store/topic/event_page.h"
 #include "store/topic/events/event_store.h"
+#include "store/topic/high_water_mark.h"
+#include "store/topic/page_cache.h"
 
 static const struct event_filter everything;
 
@@ -109,6 +111,29 @@ static void stops_at_the_mark(void **state)
     read_page(f, &everything, range_of(4, 4, 10), &page);
     assert_int_equal(page.count, 0);
     assert_int_equal(page.through, 4);
+    event_page_free(&page);
+}
+
+static void a_page_that_is_read_with_the_mark_ends_there(void **state)
+{
+    struct fixture *f = *state;
+    struct topic *topic = event_store_topic(f->store);
+    const struct event_range range = range_of(2, 100, 10);
+    struct page_cache cache = {.count = 0};
+    struct event_page page = {.count = 0};
+    struct high_water_mark mark;
+
+    append_six(f);
+    check_ok(f, high_water_mark_advance(f->db, f->catalog, TOPIC_EVENT_STORE,
+                                        &mark, &f->diag));
+    check_ok(f, page_cache_load_with_mark(&cache, topic, f->db, &everything,
+                                          &range, &mark, &f->diag));
+    assert_int_equal(mark.mark, 6);
+    assert_true(page_cache_read(&cache, topic, &everything, &range, &page));
+    expect_positions(&page, (int64_t[]){3, 4, 5, 6, 0});
+    assert_int_equal(page.through, 6);
+    assert_false(page_cache_has(&cache, topic, &everything, 6));
+    page_cache_clear(&cache);
     event_page_free(&page);
 }
 
@@ -369,6 +394,7 @@ int main(void)
         TEST(reads_a_message_as_it_was_written),
         TEST(reads_across_the_tables_in_position_order),
         TEST(stops_at_the_mark),
+        TEST(a_page_that_is_read_with_the_mark_ends_there),
         TEST(goes_through_the_last_message_of_a_full_page),
         TEST(goes_through_the_mark_when_the_rest_is_unwanted),
         TEST(bounds_the_page_by_payload_bytes),

@@ -295,9 +295,15 @@ enum status op_read_ready(const struct op_call *call,
     enum status status = check_kind(call, progress->declaration, diag);
 
     *ready = false;
-    return status == STATUS_OK
-               ? op_read_await(call, wait, progress, waited_us, ready, diag)
-               : status;
+    if (status != STATUS_OK)
+        return status;
+    if (waited_us < READ_PROGRESS_EAGER_US &&
+        waited_us < op_integer(call, "timeout"))
+        read_progress_recall(progress, &wait->obstacle);
+    status = op_read_await(call, wait, progress, waited_us, ready, diag);
+    if (status == STATUS_OK && !*ready)
+        wait->obstacle = read_progress_obstacle(progress, op_text(call, "key"));
+    return status;
 }
 
 struct read_model {
@@ -375,7 +381,9 @@ static enum status read_page(struct page *page,
                              struct diag *diag)
 {
     struct application *app = page->progress->app;
-    enum status status = adapts ? live_fields_adapt(app, &request, &page->call->arena, diag) : STATUS_OK;
+    enum status status = adapts ? live_fields_adapt(app, &request,
+                                                    &page->call->arena, diag)
+                                : STATUS_OK;
 
     if (status == STATUS_OK && op_flag(page->call, "count"))
         status = read_model_count(app->db, &request, &page->total, diag);

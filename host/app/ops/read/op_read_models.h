@@ -24,6 +24,7 @@ extern const struct op op_read_models[];
 struct op_read {
     struct read_model_request request; /* without the declaration */
     /* If its topic is TEXT_NONE, the wait is for the projection's source. */
+    bool unreadable; /* a lookup before the end of the wait has failed */
     struct read_chain wait;
 };
 

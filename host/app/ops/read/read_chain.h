@@ -17,6 +17,7 @@ struct read_chain {
     struct arena *arena; /* lasts as long as the wait */
     struct read_chain_end *ends;
     size_t nends;
+    struct read_obstacle obstacle;
 };
 
 /** Whether the projection reads the topic, directly or through others. */

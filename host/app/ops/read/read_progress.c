@@ -1,11 +1,11 @@
 #include "app/ops/read/read_progress.h"
 
-#include "driver/db/db_queue_query.h"
 #include "app/deploy/facts/manifest.h"
 #include "app/key_progress.h"
 #include "base/hash.h"
 #include "base/memory.h"
 #include "base/refusal.h"
+#include "driver/db/db_queue_query.h"
 #include "script/declare/fingerprint_compute.h"
 #include "sql_statements.h"
 #include "store/topic/event_page.h"
@@ -78,13 +78,14 @@ static enum status load_source(struct read_progress *progress,
     };
     for (size_t p = 0; p < count; p++)
         progress->partitions[p] = (struct read_partition){.pending = INT64_MAX};
-    return db_queue_query(app->db, catalog_sql(app->catalog, SQL_READ_PROGRESS), params, 3, take_partition, progress, -1, diag);
+    return db_queue_query(app->db, catalog_sql(app->catalog, SQL_READ_PROGRESS),
+                          params, 3, take_partition, progress, -1, diag);
 }
 
 enum status read_progress_queue(struct read_progress *progress,
-                               struct application *app,
-                               const struct declaration *declaration,
-                               struct arena *arena, struct diag *diag)
+                                struct application *app,
+                                const struct declaration *declaration,
+                                struct arena *arena, struct diag *diag)
 {
     for (size_t i = 0;; i++) {
         enum status status = load_source(
@@ -102,7 +103,8 @@ enum status read_progress_load(struct read_progress *progress,
                                const struct declaration *declaration,
                                struct arena *arena, struct diag *diag)
 {
-    enum status status = read_progress_queue(progress, app, declaration, arena, diag);
+    enum status status = read_progress_queue(progress, app, declaration, arena,
+                                             diag);
 
     return status == STATUS_OK ? db_flush(app->db, NULL, diag) : status;
 }
@@ -132,13 +134,51 @@ static enum status raise_by_keys(struct read_progress *progress,
     return status;
 }
 
+/* Reads progress->mark, unless it is known. The count follows in the same round
+ * trip, so it lacks no message up to the mark. */
+static enum status count_pending(struct read_progress *progress,
+                                 const struct event_filter *filter,
+                                 int64_t after, int64_t position,
+                                 int64_t *count, struct diag *diag)
+{
+    struct application *app = progress->app;
+    const char *source = progress->declaration->source;
+    struct topic *topic = topics_find(&app->topics, source);
+    struct high_water_mark mark = {.end = -1};
+    enum status status = STATUS_OK;
+
+    if (progress->mark < 0 && topic_table_source(source) == NULL &&
+        !db_in_transaction(app->db)) {
+        status = high_water_mark_queue(app->db, app->catalog, source, &mark,
+                                       diag);
+        if (status == STATUS_OK)
+            status = event_page_count(topic, app->db, filter, after, position,
+                                      1, count, diag);
+        db_rollback(app->db); /* drops an unsent query */
+        if (status == STATUS_OK && mark.end >= 0)
+            progress->mark = high_water_mark_readable(app->db, &mark);
+        if (status != STATUS_OK || mark.end >= 0)
+            return status;
+    }
+    if (progress->mark < 0) {
+        status = topic_mark_read(&app->topics, app->db, app->catalog, source,
+                                 &mark, diag);
+        if (status != STATUS_OK)
+            return status;
+        progress->mark = high_water_mark_readable(app->db, &mark);
+    }
+    if (position > progress->mark)
+        return STATUS_OK;
+    return event_page_count(topic, app->db, filter, after, position, 1, count,
+                            diag);
+}
+
 /* Advances the partition's `clear` to `position` if no message up to that
  * position is pending. */
 static enum status probe(struct read_progress *progress, int64_t p,
                          int64_t position, struct diag *diag)
 {
     const struct declaration *d = progress->declaration;
-    struct application *app = progress->app;
     struct read_partition *partition = &progress->partitions[p];
     const struct event_filter filter = {
         .types = d->stored,
@@ -148,8 +188,7 @@ static enum status probe(struct read_progress *progress, int64_t p,
         .partitions = &p,
         .npartitions = d->own_key ? 0 : 1,
     };
-    struct high_water_mark mark;
-    int64_t count;
+    int64_t count = 0;
     enum status status = STATUS_OK;
 
     if (position > partition->clear && progress->may_raise)
@@ -157,20 +196,12 @@ static enum status probe(struct read_progress *progress, int64_t p,
     if (status != STATUS_OK || position <= partition->clear ||
         position >= partition->pending)
         return status;
-    if (progress->mark < 0) {
-        status = topic_mark_read(&app->topics, app->db, app->catalog, d->source,
-                                 &mark, diag);
-        if (status != STATUS_OK)
-            return status;
-        progress->mark = high_water_mark_readable(app->db, &mark);
-    }
-    if (position > progress->mark)
-        return STATUS_OK;
-    status = event_page_count(topics_find(&app->topics, d->source), app->db,
-                              &filter, partition->clear, position, 1, &count,
-                              diag);
-    if (status == STATUS_OK)
-        *(count == 0 ? &partition->clear : &partition->pending) = position;
+    status = count_pending(progress, &filter, partition->clear, position,
+                           &count, diag);
+    if (status == STATUS_OK && count > 0)
+        partition->pending = position;
+    else if (status == STATUS_OK && position <= progress->mark)
+        partition->clear = position;
     return status;
 }
 
@@ -299,6 +330,35 @@ enum status read_progress_check(struct read_progress *progress, const char *key,
         return refusal_set(diag, REFUSAL_HALTED);
     }
     return status;
+}
+
+struct read_obstacle
+read_progress_obstacle(const struct read_progress *progress, const char *key)
+{
+    int p = 0, last = progress->app->settings->partitions - 1;
+
+    if (key != NULL)
+        p = last = hash_partition(text_of(key), last + 1);
+    for (; p <= last; p++)
+        if (progress->partitions[p].pending != INT64_MAX)
+            return (struct read_obstacle){p, progress->partitions[p].checkpoint,
+                                          progress->partitions[p].pending};
+    return (struct read_obstacle){.pending = 0};
+}
+
+/* A listener's check needs the mark, and a key function may send the message to
+ * another partition. */
+void read_progress_recall(struct read_progress *progress,
+                          const struct read_obstacle *obstacle)
+{
+    struct read_partition *partition = &progress
+                                            ->partitions[obstacle->partition];
+
+    if (declaration_is_projection(progress->declaration) &&
+        !progress->declaration->own_key && obstacle->pending > 0 &&
+        obstacle->pending < partition->pending &&
+        obstacle->checkpoint == partition->checkpoint)
+        partition->pending = obstacle->pending;
 }
 
 int64_t read_progress_interval(int64_t waited_us)

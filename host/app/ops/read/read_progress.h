@@ -18,6 +18,17 @@ struct read_partition {
     int64_t pending; /* a message at or before this position is pending */
 };
 
+/** Most waits end within this time, so their checks are made for low delay. */
+#define READ_PROGRESS_EAGER_US CLOCK_SECOND
+
+/** A pending message that an earlier check of a wait has found.
+ * Zero-initialize. */
+struct read_obstacle {
+    int partition;
+    int64_t checkpoint;
+    int64_t pending; /* as in struct read_partition; 0: none */
+};
+
 /** A snapshot that any number of checks can share. */
 struct read_progress {
     struct application *app;
@@ -34,7 +45,7 @@ struct read_progress {
     char other_sources[FINGERPRINT_PART_MAX + 1];
     bool other_key;
     bool same_shape; /* the table is known to have the declared columns */
-    int64_t mark; /* readable end of the topic; -1: not read yet */
+    int64_t mark;    /* readable end of the topic; -1: not read yet */
     struct read_progress *next; /* progress in the next source topic, or NULL */
 };
 
@@ -48,10 +59,10 @@ enum status read_progress_load(struct read_progress *progress,
 /** Like read_progress_load, but the snapshot is complete only after the next
  * statement; see db_queue_query. */
 enum status read_progress_queue(struct read_progress *progress,
-                               struct application *app,
-                               const struct declaration *declaration,
-                               struct arena *arena,
-                               struct diag *diag) MUST_CHECK;
+                                struct application *app,
+                                const struct declaration *declaration,
+                                struct arena *arena,
+                                struct diag *diag) MUST_CHECK;
 
 /** `key` is NULL for all keys. REFUSED if a halt or a dead letter prevents the
  * position from being applied. With `past_dead_letters`, a dead letter causes
@@ -60,6 +71,17 @@ enum status read_progress_queue(struct read_progress *progress,
 enum status read_progress_check(struct read_progress *progress, const char *key,
                                 int64_t position, bool past_dead_letters,
                                 bool *applied, struct diag *diag) MUST_CHECK;
+
+/** Finds the pending message that a check has met in the first source, if any.
+ * `key` is NULL for all keys. */
+struct read_obstacle
+read_progress_obstacle(const struct read_progress *progress, const char *key);
+
+/** Saves a later snapshot the search for that message, unless its checkpoint
+ * has moved. If the message was deleted meanwhile, a check wrongly finds it
+ * pending, so use this only early in a wait. */
+void read_progress_recall(struct read_progress *progress,
+                          const struct read_obstacle *obstacle);
 
 /** The position through which the key's messages were processed. */
 int64_t read_progress_of(const struct read_progress *progress, struct text key);
