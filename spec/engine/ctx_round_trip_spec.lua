@@ -33,9 +33,9 @@ local UPSERT = 'ctx:upsert("done", { id = e.key }, { n = 1 })\n'
 local INSERT = 'ctx:execute("INSERT INTO done VALUES (?, 1)", e.key)\n'
 local TAKE = 'ctx:dispatch("stock", e.payload.item, "take")\n'
 local PERSONAL = ', m.event_type "Joined" { personal = { subject = "id", erase = { name = "" } } }'
-local TICKET = [[, m.aggregate "ticket" { closes = true, apply = { Put = function() end }, commands = {
+local TICKET = [[, m.aggregate "ticket" { closes = true, apply = { Sent = function() end }, commands = {
   close = function() return m.close() end,
-  pass = function(_, args) return { m.event "Put", m.event("Put", {}, { aggregate_id = args.item }) } end } }]]
+  pass = function(_, args) return { m.event "Sent", m.event("Sent", {}, { aggregate_id = args.item }) } end } }]]
 
 -- The declaration, and its round trips per event on PostgreSQL and on MariaDB. A batch may add a few.
 local CASES = {
