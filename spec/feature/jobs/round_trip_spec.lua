@@ -32,8 +32,8 @@ end)]]
 -- The counts per job include the polls of the mark, which a worker under a supervisor omits.
 local CASES = {
   ["a call"] = { "{ retry = { attempts = 3 } }", CALL, postgres = 1, mysql = 2 },
-  ["an order on one key"] = { "{ ordered = true }", "nil", postgres = 5.5, mysql = 11.5 },
-  ["a call and an order on one key"] = { "{ ordered = true }", CALL, postgres = 8.5, mysql = 17.5 },
+  ["an order on one key"] = { "{ ordered = true }", "nil", postgres = 5.5, mysql = 8.5 },
+  ["a call and an order on one key"] = { "{ ordered = true }", CALL, postgres = 8.5, mysql = 13 },
 }
 
 dialect.each(function(database)
