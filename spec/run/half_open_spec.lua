@@ -52,7 +52,18 @@ dialect.only("postgres", function(database)
       assert.same({}, ledger.faults(app))
     end)
 
+    it("is reported by the next statement when a rollback is not awaited #slow", function()
+      local stalling = proxy.start(app, { stall = "ROLLBACK" })
+      local host = app:start("run", "--until-idle", "--database", stalling.url .. "&connect_timeout=2")
+      await.logged(host, "the database does not answer")
+      stalling.process:signal "CONT"
+    end)
+
     it("is reported with its reason when the unanswered statement is a rollback", function()
+      app:close()
+      -- Only a session without prepared statements awaits the rollback of a read.
+      app = application.new { database = database, config = CONFIG .. ", prepare = false" }
+      ledger.add(app)
       local stalling = proxy.start(app, { stall = "ROLLBACK" })
       local host = app:start("run", "--until-idle", "--database", stalling.url .. "&connect_timeout=2")
       await.logged(host, "the connection to the database is lost")
