@@ -121,6 +121,20 @@ dialect.each(function(database)
       end
     end)
 
+    it("sees the events that another program indexes while it waits for the rules", function()
+      app:ok("decide", "join", joined("first", 1))
+      app:ok("tags", "index")
+      app.db:execute "CREATE TABLE indexed AS SELECT * FROM MOONTIDE_EVENT_TAGS"
+      app.db:execute "DELETE FROM MOONTIDE_EVENT_TAGS"
+      app.db:execute "UPDATE MOONTIDE_TAG_RULES SET indexed_to = 0, backfill_to = 2"
+      local indexer = app.db:hold [[BEGIN IMMEDIATE; UPDATE MOONTIDE_TAG_RULES SET indexed_to = 2;
+        INSERT INTO MOONTIDE_EVENT_TAGS SELECT * FROM indexed;]]
+      local decision = app:start("decide", "join", joined("first", 2))
+      process.wait_until(function() return indexer.blocks() or not decision:alive() end, 15, "the decision")
+      indexer.commit()
+      assert.matches("rejected: full", decision:wait(30).err)
+    end)
+
     if database.sql_dialect ~= "postgres" then return end
 
     it("does not wait for a writer of other tags", function()

@@ -94,6 +94,20 @@ void queue_step(struct queue *queue, enum db_step step, int depth)
     item->tag = -1;
 }
 
+void queue_keep(struct queue *queue)
+{
+    struct db_queued *item = &queue->items[queue->count - 1];
+    struct db_table *table = arena_alloc(&queue->arena, sizeof(*table));
+    const size_t count = item->count * item->table->ncolumns;
+    struct db_value *copy = arena_alloc(&queue->arena, count * sizeof(*copy));
+
+    for (size_t i = 0; i < count; i++)
+        copy_value(&queue->arena, &copy[i], &item->values[i]);
+    *table = *item->table;
+    item->table = table;
+    item->values = copy;
+}
+
 void queue_clear(struct queue *queue)
 {
     queue->count = 0;

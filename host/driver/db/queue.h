@@ -25,6 +25,8 @@ void queue_statement(struct queue *queue, const struct db_sql *sql,
 void queue_bulk(struct queue *queue, enum db_bulk what,
                 const struct db_table *table, const struct db_value *values,
                 size_t nrows, int64_t tag);
+/** Copies the table and the rows of the last item, a bulk statement. */
+void queue_keep(struct queue *queue);
 
 void queue_step(struct queue *queue, enum db_step step, int depth);
 

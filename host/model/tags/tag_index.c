@@ -3,8 +3,10 @@
 #include "base/clock.h"
 #include "base/refusal.h"
 #include "base/sizes.h"
+#include "driver/db/db_queue_query.h"
 #include "model/tags/tag_spelling.h"
 #include "model/tags/tag_trigger.h"
+#include "sql_statements.h"
 #include "store/topic/event_page.h"
 
 #include <inttypes.h>
@@ -23,6 +25,9 @@ struct step {
     int64_t pending_after;  /* earlier pending events were tried */
     int64_t unreadable;     /* the position of an event that failed, or 0 */
     struct failure failure;
+    struct tag_lookup *lookup; /* or NULL */
+    bool current; /* the rules were read under their lock, and are unchanged */
+    bool left_pending; /* this page has added pending events */
 };
 
 static bool is_wanted(const struct step *s, struct text name)
@@ -64,13 +69,32 @@ static enum status read_rules(struct step *s, struct diag *diag)
     return status;
 }
 
+/* The rules precede the lookup. Read later, they could report work that another
+ * program finished after the lookup. */
 static enum status begin(struct step *s, struct diag *diag)
 {
+    const struct tag_index *index = s->index;
+    const bool by_trigger = event_tags_by_trigger(index->db);
     enum status status = STATUS_OK;
 
-    if (!event_tags_by_trigger(s->index->db))
-        status = tag_rules_end(s->index, &s->end, diag);
-    return status == STATUS_OK ? read_rules(s, diag) : status;
+    /* Without a trigger, a decision usually has new events to index. */
+    s->current = s->lookup != NULL && !by_trigger;
+    if (s->current)
+        status = event_tags_lock_rules(index->store, index->db, diag);
+    if (status == STATUS_OK && !by_trigger)
+        status = db_queue_query(
+            index->db,
+            catalog_sql(index->catalog, SQL_SCHEMA_EVENT_COUNTER_READ), NULL, 0,
+            db_queue_query_int64, &s->end, -1, diag);
+    if (status == STATUS_OK)
+        status = tag_rules_queue(index, &s->arena, &s->all, diag);
+    if (status == STATUS_OK && s->lookup != NULL)
+        status = s->lookup->read(s->lookup->arg, diag);
+    if (status == STATUS_OK)
+        status = db_flush(index->db, NULL, diag);
+    select_rules(s);
+    return status == STATUS_OK ? tag_rules_take_key(index, &s->all, diag)
+                               : status;
 }
 
 static int64_t target_of(const struct step *s, const struct tag_rule *rule)
@@ -115,6 +139,15 @@ static bool add_tags(struct step *s, const struct message *message,
     return true;
 }
 
+static enum status store_rows(const struct step *s, const struct tag_rows *rows,
+                              struct diag *diag)
+{
+    if (s->lookup != NULL)
+        s->lookup->added(s->lookup->arg, rows);
+    return event_tags_write(s->index->store, s->index->db, DB_UPSERT, rows,
+                            diag);
+}
+
 static enum status store_tags(struct step *s, const struct message *messages,
                               size_t count, struct diag *diag)
 {
@@ -123,13 +156,13 @@ static enum status store_tags(struct step *s, const struct message *messages,
     for (size_t i = 0; i < count; i++) {
         if (add_tags(s, &messages[i], &rows))
             continue;
+        s->left_pending = true;
         for (size_t k = 0; k < s->all.count; k++)
             if (text_equal(s->all.items[k].type, messages[i].type))
                 tag_rows_add(&rows, s->all.items[k].pending_tag,
                              messages[i].position);
     }
-    return event_tags_write(s->index->store, s->index->db, DB_UPSERT, &rows,
-                            diag);
+    return store_rows(s, &rows, diag);
 }
 
 /* Leaves the new events of foreign rules to the scripts that know them. */
@@ -148,12 +181,12 @@ static enum status store_foreign(struct step *s, const struct tag_rules *rules,
                 tag_rows_add(&rows, rule->pending_tag,
                              page->messages[i].position);
     }
-    return event_tags_write(s->index->store, s->index->db, DB_UPSERT, &rows,
-                            diag);
+    s->left_pending |= rows.count > 0;
+    return store_rows(s, &rows, diag);
 }
 
-/* Indexes the next page for the rules that are behind. *more: there was one. */
-static enum status scan_page(struct step *s, bool *more, struct diag *diag)
+/* Indexes the next page for the rules that are behind, if there are any. */
+static enum status scan_page(struct step *s, bool *scanned, struct diag *diag)
 {
     struct text *types = arena_alloc(&s->arena,
                                      s->rules.count * sizeof(*types) + 1);
@@ -177,8 +210,8 @@ static enum status scan_page(struct step *s, bool *more, struct diag *diag)
         types[behind.count] = rule->type;
         behind.items[behind.count++] = *rule;
     }
-    *more = behind.count > 0;
-    if (!*more)
+    *scanned = behind.count > 0;
+    if (!*scanned)
         return STATUS_OK;
     status = event_page_read(
         event_store_topic(s->index->store), s->index->db,
@@ -191,6 +224,9 @@ static enum status scan_page(struct step *s, bool *more, struct diag *diag)
     for (size_t i = 0; i < behind.count; i++)
         if (behind.items[i].indexed_to < page.through)
             behind.items[i].indexed_to = page.through;
+    for (size_t i = 0, k = 0; i < s->rules.count; i++)
+        if (s->rules.items[i].indexed_to < target_of(s, &s->rules.items[i]))
+            s->rules.items[i] = behind.items[k++];
     event_page_free(&page);
     return status == STATUS_OK
                ? tag_rules_write(s->index, DB_UPSERT, &behind, diag)
@@ -237,23 +273,31 @@ static enum status resolve_rule(struct step *s, const struct tag_rule *rule,
             *through = position;
     }
     if (status == STATUS_OK)
-        status = event_tags_write(index->store, index->db, DB_UPSERT, &found,
-                                  diag);
+        status = store_rows(s, &found, diag);
     return status == STATUS_OK ? event_tags_write(index->store, index->db,
                                                   DB_DELETE, &resolved, diag)
                                : status;
+}
+
+static enum status lock_rules(struct step *s, struct diag *diag)
+{
+    enum status status = event_tags_lock_rules(s->index->store, s->index->db,
+                                               diag);
+
+    return status == STATUS_OK ? read_rules(s, diag) : status;
 }
 
 /* Does a bounded amount of work, in the caller's transaction. */
 static enum status work(struct step *s, bool *more, struct diag *diag)
 {
     int64_t through = INT64_MAX;
-    enum status status = tag_rules_lock(s->index, diag);
+    bool scanned = false;
+    enum status status = s->current ? STATUS_OK : lock_rules(s, diag);
 
+    s->current = s->left_pending = false;
     if (status == STATUS_OK)
-        status = read_rules(s, diag);
-    if (status == STATUS_OK)
-        status = scan_page(s, more, diag);
+        status = scan_page(s, &scanned, diag);
+    *more = scanned && (s->left_pending || has_work(s));
     if (status != STATUS_OK || *more)
         return status;
     for (size_t i = 0; status == STATUS_OK && i < s->rules.count; i++)
@@ -419,10 +463,11 @@ static enum status want_tag(struct step *s, struct tag *tag,
                              : STATUS_OK;
 }
 
-enum status tag_index_complete(const struct tag_index *index, struct tag *tags,
-                               size_t count, struct diag *diag)
+enum status tag_index_look_up(const struct tag_index *index, struct tag *tags,
+                              size_t count, struct tag_lookup *lookup,
+                              struct diag *diag)
 {
-    struct step s = {.index = index};
+    struct step s = {.index = index, .lookup = lookup};
     struct arena names = ARENA_EMPTY;
     enum status status = tag_trigger_require(index, diag);
     bool more;
@@ -435,6 +480,8 @@ enum status tag_index_complete(const struct tag_index *index, struct tag *tags,
         status = want_tag(&s, &tags[i], &names, diag);
     select_rules(&s);
     more = status == STATUS_OK && has_work(&s);
+    if (lookup != NULL)
+        lookup->stale = more && !s.current;
     if (status == STATUS_OK)
         status = check_rules(&s, diag);
     for (int pages = 0; status == STATUS_OK && more && s.unreadable == 0;
@@ -455,6 +502,12 @@ enum status tag_index_complete(const struct tag_index *index, struct tag *tags,
     arena_free(&names);
     arena_free(&s.arena);
     return status;
+}
+
+enum status tag_index_complete(const struct tag_index *index, struct tag *tags,
+                               size_t count, struct diag *diag)
+{
+    return tag_index_look_up(index, tags, count, NULL, diag);
 }
 
 static enum status read_page(const struct tag_index *index,
@@ -558,10 +611,8 @@ enum status tag_index_replace(const struct tag_index *index,
     struct step s = {.index = index};
     struct tag_rows previous = {.arena = &s.arena};
     int64_t *positions;
-    enum status status = tag_rules_lock(index, diag);
+    enum status status = lock_rules(&s, diag);
 
-    if (status == STATUS_OK)
-        status = read_rules(&s, diag);
     positions = arena_alloc(&s.arena, count * sizeof(*positions) + 1);
     for (size_t i = 0; i < count; i++)
         positions[i] = messages[i].position;

@@ -29,6 +29,21 @@ enum status tag_index_update(struct tag_index *index, int64_t until_us,
 enum status tag_index_complete(const struct tag_index *index, struct tag *tags,
                                size_t count, struct diag *diag) MUST_CHECK;
 
+/** A read of the index that does not wait until the index is complete. */
+struct tag_lookup {
+    enum status (*read)(void *arg, struct diag *diag);
+    /** Receives the rows that were indexed after the read. */
+    void (*added)(void *arg, const struct tag_rows *rows);
+    void *arg;
+    bool stale; /* set if another program may have added rows too */
+};
+
+/** Like tag_index_complete, but reads the rules in the first round trip of the
+ * lookup. Call event_tags_lock first. */
+enum status tag_index_look_up(const struct tag_index *index, struct tag *tags,
+                              size_t count, struct tag_lookup *lookup,
+                              struct diag *diag) MUST_CHECK;
+
 /** Sets *rarest to the index of the tag with the fewest events. The cost
  * follows that number. */
 enum status tag_index_rarest(const struct tag_index *index,

@@ -3,6 +3,8 @@
 #include "base/json.h"
 #include "base/refusal.h"
 #include "base/system.h"
+#include "driver/db/db_queue_copy.h"
+#include "driver/db/db_queue_query.h"
 #include "model/tags/tag_spelling.h"
 #include "model/tags/tag_trigger.h"
 #include "sql_statements.h"
@@ -79,7 +81,6 @@ struct reading {
     const struct tag_index *index;
     struct arena *arena;
     struct tag_rules *rules;
-    struct text key;
 };
 
 static void add_rule(struct tag_rules *rules, const struct tag_rule *rule,
@@ -109,7 +110,7 @@ static enum status take_rule(void *arg, struct db_rows *row, struct diag *diag)
 
     (void)diag;
     if (rule.type.len == 0) {
-        r->key = rule.paths;
+        r->rules->key = rule.paths;
         return STATUS_OK;
     }
     if (text_equal(rule.type, TEXT_LITERAL(TAG_SPELLING_TYPE))) {
@@ -127,33 +128,48 @@ static enum status take_rule(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status tag_rules_read(const struct tag_index *index, struct arena *arena,
-                           struct tag_rules *rules, struct diag *diag)
+enum status tag_rules_queue(const struct tag_index *index, struct arena *arena,
+                            struct tag_rules *rules, struct diag *diag)
 {
-    struct reading reading = {index, arena, rules, TEXT_LITERAL("")};
-    char *key = event_tags_key(index->store);
-    bool had_key = *key != '\0';
-    enum status status;
+    struct reading *reading = arena_alloc(arena, sizeof(*reading));
 
-    *rules = (struct tag_rules){.count = 0};
-    status = db_rows_each(index->db,
+    *reading = (struct reading){index, arena, rules};
+    *rules = (struct tag_rules){.key = TEXT_LITERAL("")};
+    return db_queue_query(index->db,
                           catalog_sql(index->catalog, SQL_TAG_RULES_READ), NULL,
-                          0, take_rule, &reading, diag);
-    if (status != STATUS_OK)
-        return status;
-    if (reading.key.len != TAG_DIGEST_LEN &&
-        (reading.key.len > 0 || rules->count > 0))
+                          0, take_rule, reading, -1, diag);
+}
+
+enum status tag_rules_take_key(const struct tag_index *index,
+                               const struct tag_rules *rules, struct diag *diag)
+{
+    char *key = event_tags_key(index->store);
+    const bool had_key = *key != '\0';
+
+    if (rules->key.len != TAG_DIGEST_LEN &&
+        (rules->key.len > 0 || rules->count > 0))
         return diag_set(diag, STATUS_PERMANENT,
                         "table %s has lost the key of its digests; delete all "
                         "of its rows, and run `moontide tags index`",
                         index->names->table[TABLE_TAG_RULES]);
-    if (text_equal(reading.key, text_of(key)))
+    if (text_equal(rules->key, text_of(key)))
         return STATUS_OK;
-    memcpy(key, reading.key.data, reading.key.len);
-    key[reading.key.len] = '\0';
+    memcpy(key, rules->key.data, rules->key.len);
+    key[rules->key.len] = '\0';
     return had_key ? diag_set(diag, STATUS_CONFLICT,
                               "the key of the tags has changed")
                    : STATUS_OK;
+}
+
+enum status tag_rules_read(const struct tag_index *index, struct arena *arena,
+                           struct tag_rules *rules, struct diag *diag)
+{
+    enum status status = tag_rules_queue(index, arena, rules, diag);
+
+    if (status == STATUS_OK)
+        status = db_flush(index->db, NULL, diag);
+    return status == STATUS_OK ? tag_rules_take_key(index, rules, diag)
+                               : status;
 }
 
 static enum status query(const struct tag_index *index,
@@ -165,13 +181,6 @@ static enum status query(const struct tag_index *index,
     *value = 0;
     return db_query_int64(index->db, catalog_sql(index->catalog, statement),
                           NULL, 0, value, &found, diag);
-}
-
-enum status tag_rules_lock(const struct tag_index *index, struct diag *diag)
-{
-    int64_t ignored;
-
-    return query(index, SQL_TAG_RULES_LOCK, &ignored, diag);
 }
 
 enum status tag_rules_end(const struct tag_index *index, int64_t *end,
@@ -203,10 +212,8 @@ enum status tag_rules_write(const struct tag_index *index, enum db_bulk what,
 
         memcpy(values + i * width, row, width * sizeof(*row));
     }
-    status = db_queue_bulk(index->db, what, &table, values, rules->count, 0,
+    status = db_queue_copy(index->db, what, &table, values, rules->count, -1,
                            diag);
-    if (status == STATUS_OK)
-        status = db_flush(index->db, NULL, diag);
     arena_free(&arena);
     return status;
 }
@@ -522,7 +529,7 @@ static enum status commit(struct change *c, struct diag *diag)
     if (status == STATUS_OK)
         status = query(c->index, SQL_TAG_APPENDS_LOCK, &ignored, diag);
     if (status == STATUS_OK)
-        status = tag_rules_lock(c->index, diag);
+        status = event_tags_lock_rules(c->index->store, db, diag);
     if (status == STATUS_OK)
         status = c->how == TAGS_PRUNE ? prune(c, diag) : declare(c, diag);
     if (status == STATUS_OK)

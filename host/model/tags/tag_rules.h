@@ -42,6 +42,7 @@ struct tag_rules {
     size_t count;
     struct tag_rule *spellings; /* see tag_spelling.h */
     size_t nspellings;
+    struct text key; /* of the digests */
 };
 
 /** Reads the rules into `arena`, and refreshes the store's key. CONFLICT if the
@@ -50,11 +51,15 @@ enum status tag_rules_read(const struct tag_index *index, struct arena *arena,
                            struct tag_rules *rules,
                            struct diag *diag) MUST_CHECK;
 
-/** Excludes other programs that index, until the transaction ends. */
-enum status tag_rules_lock(const struct tag_index *index,
-                           struct diag *diag) MUST_CHECK;
+/** The two halves of tag_rules_read. Send the queue between them. */
+enum status tag_rules_queue(const struct tag_index *index, struct arena *arena,
+                            struct tag_rules *rules,
+                            struct diag *diag) MUST_CHECK;
+enum status tag_rules_take_key(const struct tag_index *index,
+                               const struct tag_rules *rules,
+                               struct diag *diag) MUST_CHECK;
 
-/** Stores (DB_UPSERT) or deletes (DB_DELETE) rules, and sends the queue. */
+/** Queues a statement that stores (DB_UPSERT) or deletes (DB_DELETE) rules. */
 enum status tag_rules_write(const struct tag_index *index, enum db_bulk what,
                             const struct tag_rules *rules,
                             struct diag *diag) MUST_CHECK;

@@ -59,11 +59,18 @@ static struct texts all_digests(struct tag_selection **selections, size_t count,
 struct opening {
     const struct tag_index *index;
     struct arena *arena;
-    struct tag *tags; /* of all queries */
+    struct tag_selection **selections;
+    size_t count;
+    struct texts locked; /* sorted */
+    struct tag *tags;    /* of all queries */
     size_t ntags;
     /* For each item of each query, the digests of its rarest tag. */
     struct texts *rarest;
     size_t nitems;
+    struct tag_rows rows;   /* includes all rows of those digests */
+    struct message *loaded; /* their events, or NULL */
+    size_t nloaded;
+    bool outdated; /* the digests must be chosen again */
 };
 
 static enum status add_digests(const struct opening *o, const struct tag *tag,
@@ -98,16 +105,23 @@ static enum status take_digests(struct opening *o, struct tag_selection *s,
     return STATUS_OK;
 }
 
-/* Gives the queries the kinds that tag_index_complete has left. */
-static void take_kinds(const struct opening *o,
-                       struct tag_selection **selections, size_t count)
+/* Gives the queries the kinds that tag_index_look_up has left. */
+static void take_kinds(struct opening *o)
 {
     const struct tag *tag = o->tags;
 
-    for (size_t n = 0; n < count; n++)
-        for (size_t i = 0; i < selections[n]->query.count; i++)
-            for (size_t k = 0; k < selections[n]->query.items[i].ntags; k++)
-                selections[n]->query.items[i].tags[k].kind = tag++->kind;
+    for (size_t n = 0; n < o->count; n++) {
+        const struct tag_query *query = &o->selections[n]->query;
+
+        for (size_t i = 0; i < query->count; i++)
+            for (size_t k = 0; k < query->items[i].ntags; k++, tag++) {
+                struct tag *asked = &query->items[i].tags[k];
+
+                o->outdated |= tag_has_two_texts(asked) !=
+                               tag_has_two_texts(tag);
+                asked->kind = tag->kind;
+            }
+    }
 }
 
 static enum status take_rarest(struct opening *o, const struct tag_selection *s,
@@ -167,38 +181,68 @@ static enum status load(const struct tag_index *index,
                              messages, count, diag);
 }
 
-static enum status find(struct opening *o, struct tag_selection **selections,
-                        size_t count, struct diag *diag)
+static enum status read_rows(void *arg, struct diag *diag)
 {
-    const struct texts *rarest = o->rarest;
-    struct tag_rows rows = {.arena = o->arena};
+    struct opening *o = arg;
     struct texts wanted = {NULL, 0};
-    struct message *loaded;
-    size_t nloaded;
-    enum status status;
+    enum status status = STATUS_OK;
 
+    o->rarest = NULL;
+    o->nitems = 0;
+    o->rows = (struct tag_rows){.arena = o->arena};
+    for (size_t i = 0; status == STATUS_OK && i < o->count; i++)
+        status = take_rarest(o, o->selections[i], diag);
+    if (status != STATUS_OK)
+        return status;
     for (size_t i = 0; i < o->nitems; i++)
-        for (size_t k = 0; k < rarest[i].count; k++)
-            add_text(&wanted, rarest[i].items[k], o->arena);
+        for (size_t k = 0; k < o->rarest[i].count; k++)
+            add_text(&wanted, o->rarest[i].items[k], o->arena);
     wanted.count = distinct(wanted.items, wanted.count, sizeof(*wanted.items),
                             by_text);
-    status = event_tags_all(o->index->store, o->index->db, wanted.items,
-                            wanted.count, &rows, &loaded, &nloaded, diag);
-    if (status != STATUS_OK || rows.count == 0)
-        return status;
-    if (loaded == NULL && count > 1 && rows.count <= SIZE(DECISION_PAGE_EVENTS))
-        status = load(o->index, &rows, &loaded, &nloaded, diag);
-    qsort(rows.items, rows.count, sizeof(*rows.items), by_text);
-    for (size_t i = 0; i < count; i++) {
-        struct tag_selection *s = selections[i];
+    return event_tags_all(o->index->store, o->index->db, wanted.items,
+                          wanted.count, &o->rows, &o->loaded, &o->nloaded,
+                          diag);
+}
+
+static void add_rows(void *arg, const struct tag_rows *added)
+{
+    struct opening *o = arg;
+
+    for (size_t i = 0; i < added->count && !o->outdated; i++) {
+        const struct tag_row *row = &added->items[i];
+
+        if (bsearch(&row->tag, o->locked.items, o->locked.count,
+                    sizeof(row->tag), by_text) == NULL)
+            continue;
+        tag_rows_add(&o->rows, row->tag, row->position);
+        o->loaded = NULL;
+        /* Another tag of an item may be the rarest now. */
+        o->outdated = o->ntags > o->nitems;
+    }
+}
+
+static enum status share_rows(struct opening *o, struct diag *diag)
+{
+    const struct texts *rarest = o->rarest;
+    struct tag_rows *rows = &o->rows;
+    enum status status = STATUS_OK;
+
+    if (rows->count == 0)
+        return STATUS_OK;
+    if (o->loaded == NULL && o->count > 1 &&
+        rows->count <= SIZE(DECISION_PAGE_EVENTS))
+        status = load(o->index, rows, &o->loaded, &o->nloaded, diag);
+    qsort(rows->items, rows->count, sizeof(*rows->items), by_text);
+    for (size_t i = 0; i < o->count; i++) {
+        struct tag_selection *s = o->selections[i];
 
         for (size_t k = 0; k < s->query.count; k++, rarest++)
             for (size_t n = 0; n < rarest->count; n++)
-                take_positions(s, rarest->items[n], &rows);
+                take_positions(s, rarest->items[n], rows);
         s->count = distinct(s->positions, s->count, sizeof(*s->positions),
                             by_number);
-        s->loaded = loaded;
-        s->nloaded = nloaded;
+        s->loaded = o->loaded;
+        s->nloaded = o->nloaded;
     }
     return status;
 }
@@ -207,24 +251,28 @@ enum status tag_selections_open(const struct tag_index *index,
                                 struct tag_selection **selections, size_t count,
                                 struct arena *arena, struct diag *diag)
 {
-    struct opening o = {.index = index, .arena = arena};
+    struct opening o = {.index = index,
+                        .arena = arena,
+                        .selections = selections,
+                        .count = count};
+    struct tag_lookup lookup = {
+        .read = read_rows, .added = add_rows, .arg = &o};
     enum status status = STATUS_OK;
-    struct texts locked;
 
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         status = take_digests(&o, selections[i], diag);
     if (status != STATUS_OK || o.ntags == 0)
         return status;
-    locked = all_digests(selections, count, arena);
+    o.locked = all_digests(selections, count, arena);
     event_tags_expect(index->store);
-    status = event_tags_lock(index->store, index->db, locked.items,
-                             locked.count, index->alone, diag);
+    status = event_tags_lock(index->store, index->db, o.locked.items,
+                             o.locked.count, index->alone, diag);
     if (status == STATUS_OK)
-        status = tag_index_complete(index, o.tags, o.ntags, diag);
-    take_kinds(&o, selections, count);
-    for (size_t i = 0; status == STATUS_OK && i < count; i++)
-        status = take_rarest(&o, selections[i], diag);
-    return status == STATUS_OK ? find(&o, selections, count, diag) : status;
+        status = tag_index_look_up(index, o.tags, o.ntags, &lookup, diag);
+    take_kinds(&o);
+    if (status == STATUS_OK && (lookup.stale || o.outdated))
+        status = read_rows(&o, diag);
+    return status == STATUS_OK ? share_rows(&o, diag) : status;
 }
 
 enum status tag_selection_read(const struct tag_index *index,

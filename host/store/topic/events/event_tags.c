@@ -3,6 +3,8 @@
 #include "base/memory.h"
 #include "base/sizes.h"
 #include "driver/db/db_race.h"
+#include "driver/db/db_queue_copy.h"
+#include "driver/db/db_queue_query.h"
 #include "sql_statements.h"
 #include "store/topic/events/append_call.h"
 #include "store/topic/events/event_store_parts.h"
@@ -200,21 +202,34 @@ enum status event_tags_compare(struct event_store *store, struct db *db,
     return status;
 }
 
+static enum status drop_row(void *arg, struct db_rows *row, struct diag *diag)
+{
+    (void)arg;
+    (void)row;
+    (void)diag;
+    return STATUS_OK;
+}
+
+enum status event_tags_lock_rules(struct event_store *store, struct db *db,
+                                  struct diag *diag)
+{
+    return db_queue_query(db, sql_of(store, SQL_TAG_RULES_LOCK), NULL, 0,
+                          drop_row, NULL, -1, diag);
+}
+
 enum status event_tags_lock(struct event_store *store, struct db *db,
                             const struct text *tags, size_t count, bool alone,
                             struct diag *diag)
 {
     const struct db_value param = db_texts(tags, count);
-    int64_t end;
-    bool found;
 
     if (event_tags_by_trigger(db))
         return db_queue(db,
                         sql_of(store, alone ? SQL_TAG_HEADS_LOCK_ALONE
                                             : SQL_TAG_HEADS_LOCK),
                         &param, 1, DB_ANY_ROWS, 0, diag);
-    return db_query_int64(db, sql_of(store, SQL_TAG_APPENDS_LOCK), NULL, 0,
-                          &end, &found, diag);
+    return db_queue_query(db, sql_of(store, SQL_TAG_APPENDS_LOCK), NULL, 0,
+                          drop_row, NULL, -1, diag);
 }
 
 enum status event_tags_decided(struct event_store *store, struct db *db,
@@ -302,7 +317,6 @@ enum status event_tags_write(struct event_store *store, struct db *db,
         store->topic.tables[0].fill[TABLE_EVENT_TAGS].value, columns, 2,
         DB_HOST};
     struct db_value *values;
-    enum status status;
 
     if (rows->count == 0)
         return STATUS_OK;
@@ -311,8 +325,7 @@ enum status event_tags_write(struct event_store *store, struct db *db,
         values[2 * i] = db_text_value(rows->items[i].tag);
         values[2 * i + 1] = db_integer(rows->items[i].position);
     }
-    status = db_queue_bulk(db, what, &table, values, rows->count, 0, diag);
-    return status == STATUS_OK ? db_flush(db, NULL, diag) : status;
+    return db_queue_copy(db, what, &table, values, rows->count, -1, diag);
 }
 
 struct reading {

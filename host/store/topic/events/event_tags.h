@@ -79,9 +79,15 @@ bool event_tags_are_trusted(const struct event_store *store);
 enum status event_tags_compare(struct event_store *store, struct db *db,
                                struct diag *diag) MUST_CHECK;
 
-/** Excludes appends with these tags until the transaction ends, and with
- * `alone` all other decisions. Without it, a wait for any later lock soon fails
- * with CONFLICT, and the caller should repeat the transaction alone. */
+/** Queues a lock that excludes other programs that index or change the rules.
+ */
+enum status event_tags_lock_rules(struct event_store *store, struct db *db,
+                                  struct diag *diag) MUST_CHECK;
+
+/** Queues a lock that excludes appends with these tags until the transaction
+ * ends, and with `alone` all other decisions. Without it, a wait for any later
+ * lock soon fails with CONFLICT, and the caller should repeat the transaction
+ * alone. */
 enum status event_tags_lock(struct event_store *store, struct db *db,
                             const struct text *tags, size_t count, bool alone,
                             struct diag *diag) MUST_CHECK;
@@ -117,7 +123,7 @@ enum status event_tags_all(struct event_store *store, struct db *db,
                            size_t *count, struct diag *diag) MUST_CHECK;
 
 /** Stores distinct rows unless they exist (DB_UPSERT), or deletes existing rows
- * (DB_DELETE). Sends the queue. */
+ * (DB_DELETE). It only queues the statement. */
 enum status event_tags_write(struct event_store *store, struct db *db,
                              enum db_bulk what, const struct tag_rows *rows,
                              struct diag *diag) MUST_CHECK;
