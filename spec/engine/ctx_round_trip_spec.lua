@@ -32,6 +32,9 @@ local SAGA = 'm.saga "work" { id = m.by "item", starts = { "Asked" }, %s }'
 local UPSERT = 'ctx:upsert("done", { id = e.key }, { n = 1 })\n'
 local INSERT = 'ctx:execute("INSERT INTO done VALUES (?, 1)", e.key)\n'
 local TAKE = 'ctx:dispatch("stock", e.payload.item, "take")\n'
+local ONCE = [[, m.event_type "Booked" { tags = { "item" } }, m.decision "once" {
+  query = function(args) return { { tags = args } } end, apply = { Booked = function(state) state.taken = true end },
+  run = function(state, args) return state.taken and m.reject "taken" or m.event("Booked", args) end }]]
 local PERSONAL = ', m.event_type "Joined" { personal = { subject = "id", erase = { name = "" } } }'
 local TICKET = [[, m.aggregate "ticket" { closes = true, apply = { Sent = function() end }, commands = {
   close = function() return m.close() end,
@@ -79,6 +82,7 @@ local CASES = {
     LISTENER:format 'ctx:dispatch("ticket", e.key, "pass", e.payload)' .. TICKET, 0, 0 },
   ["dispatch to long streams"] = {
     LISTENER:format 'ctx:dispatch("stock", "long" .. e.payload.n % 2, "take")', 0, 0, history = 1020 },
+  ["a decision"] = { LISTENER:format 'assert(ctx:dispatch("once", { item = e.payload.item }))' .. ONCE, 2, 4 },
   ["a local step"] = { SAGA:format [[steps = { { name = "take", aggregate = "stock", command = "take",
     id = function(saga) return saga.id end, compensate = false } }]], 0, 0 },
   deadline = { SAGA:format [[deadlines = { due = type }, on = { Asked = function(s) s:deadline("due", "1d") end }]],

@@ -29,6 +29,45 @@ dialect.each(function(database)
       rig:reopen()
     end
 
+    it("gives the same events in one batch as in separate transactions", function()
+      local function run(together)
+        rig = kit.start(database, (tagged.COURSES:gsub("}$", [[
+          moontide.listener "enrol" { start = "beginning", on = { Asked = function(event, ctx)
+            ctx:try(function()
+              ctx:dispatch("join", { course = event.payload.course, student_id = 99 })
+              error "undone"
+            end)
+            ctx:dispatch("join", event.payload)
+          end } } }]])))
+        for _, asked in ipairs { "a1", "b1", "c1", "a2", "a3", "c3", "b3" } do
+          local args = { course = asked:sub(1, 1), student_id = tonumber(asked:sub(2)) }
+          if together then rig:append("U", "Asked", args) else decide("join", args) end
+        end
+        rig:run()
+        local joined = {}
+        for i, row in ipairs(rig:query "SELECT * FROM EVENT_STORE WHERE event_type = 'Joined' \z
+          ORDER BY global_position") do
+          joined[i] = ("%s%s@%d"):format(row.aggregate_id, row.payload:match "%d+", row.sequence_no)
+        end
+        rig:close()
+        rig = nil
+        return table.concat(joined, " ")
+      end
+      assert.equal("a1@0 b1@0 a2@1 c3@0 b3@1", run(false))
+      assert.equal("a1@0 b1@0 a2@1 c3@0 b3@1", run(true))
+    end)
+
+    if database.sql_dialect == "postgres" then
+      it("appends to a table with a rule", function()
+        rig = kit.start(database, tagged.users())
+        rig:query "CREATE TABLE copies (place bigint)"
+        rig:query "CREATE RULE copy AS ON INSERT TO event_store DO INSERT INTO copies VALUES (new.global_position)"
+        assert.same({ "accepted", "accepted", "taken" }, { register "a", register "b", register "b" })
+        assert.equal(2, #rig:query "SELECT place FROM copies JOIN event_store ON global_position = place")
+        rig:query "DROP RULE copy ON event_store"
+      end)
+    end
+
     it("keeps a value unique against every writer, and runs once per id", function()
       rig = kit.start(database, tagged.users(nil, [[
         moontide.aggregate "user" { apply = { Registered = function() end },

@@ -72,17 +72,14 @@ void queue_bulk(struct queue *queue, enum db_bulk what,
 {
     struct db_queued *item = new_item(queue);
 
-    if (queue->race != NULL) {
-        table = memcpy(arena_alloc(&queue->arena, sizeof(*table)), table,
-                       sizeof(*table));
-        values = copy_values(&queue->arena, values, nrows * table->ncolumns);
-    }
     item->bulk = true;
     item->what = what;
     item->table = table;
     item->values = values;
     item->count = nrows;
     item->tag = tag;
+    if (queue->race != NULL)
+        queue_keep(queue);
 }
 
 void queue_step(struct queue *queue, enum db_step step, int depth)
@@ -98,14 +95,11 @@ void queue_keep(struct queue *queue)
 {
     struct db_queued *item = &queue->items[queue->count - 1];
     struct db_table *table = arena_alloc(&queue->arena, sizeof(*table));
-    const size_t count = item->count * item->table->ncolumns;
-    struct db_value *copy = arena_alloc(&queue->arena, count * sizeof(*copy));
 
-    for (size_t i = 0; i < count; i++)
-        copy_value(&queue->arena, &copy[i], &item->values[i]);
     *table = *item->table;
     item->table = table;
-    item->values = copy;
+    item->values = copy_values(&queue->arena, item->values,
+                               item->count * table->ncolumns);
 }
 
 void queue_clear(struct queue *queue)

@@ -121,6 +121,9 @@ enum status aggregate_tags_place(struct dispatch *d, struct append_event *event,
  */
 bool aggregate_tags_are_locked(struct dispatch **all, size_t count);
 
+/** Whether a decision has locked the position counter. */
+bool aggregate_tags_hold_counter(const struct dispatch *d);
+
 /** Call it after the append; see event_tags_decided. */
 enum status aggregate_tags_decided(struct dispatch **all, size_t count,
                                    struct diag *diag) MUST_CHECK;

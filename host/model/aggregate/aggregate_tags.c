@@ -187,6 +187,12 @@ bool aggregate_tags_are_locked(struct dispatch **all, size_t count)
     return true;
 }
 
+bool aggregate_tags_hold_counter(const struct dispatch *d)
+{
+    return d->selection != NULL && d->selection->ndigests > 0 &&
+           !event_tags_by_trigger(d->db);
+}
+
 enum status aggregate_tags_place(struct dispatch *d, struct append_event *event,
                                  const struct message *message)
 {

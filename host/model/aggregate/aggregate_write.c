@@ -80,6 +80,7 @@ static enum status append(struct dispatch **all, size_t count,
         .now_us = all[0]->now_us,
         .payload_limit = a->options.payload_limit,
         .tags_locked = aggregate_tags_are_locked(all, count),
+        .counter_locked = aggregate_tags_hold_counter(all[0]),
     };
     struct append_event *events = NULL;
     struct append_result *results;

@@ -5,6 +5,7 @@ local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"
 local process = require "spec.support.process"
 local proxy = require "spec.support.proxy"
+local tagged = require "spec.support.tagged"
 
 local ADD = "/v1/commands/counter/A/add"
 
@@ -56,6 +57,7 @@ dialect.servers(function(database)
   if database.name ~= "postgres" then return end
 
   it("serves each kind of request in a few round trips", function()
+    app:write("handlers/users.lua", tagged.HEAD .. tagged.users())
     app:ok("run", "--until-idle")
     local proxied = proxy.start(app, {})
     api = http.serve(app, "--database", proxied.url)
@@ -95,5 +97,12 @@ dialect.servers(function(database)
     reaches(2, "COMMAND_RESULTS", function() return api:post(ADD, { by = 1 }) end)
     reaches(3, "COMMAND_RESULTS", function() return keyed(1) end)
     reaches(4, "COMMAND_RESULTS", function() return keyed(0) end)
+    for _, has_key in ipairs { false, true } do
+      reaches(has_key and 4 or 3, "COMMAND_RESULTS", function()
+        keys = keys + 1
+        local headers = { ["Idempotency-Key"] = has_key and "key-" .. keys or nil }
+        return api:post("/v1/decisions/register", { email = keys }, headers)
+      end)
+    end
   end)
 end)

@@ -1,5 +1,7 @@
 #include "base/clock.h"
 #include "base/refusal.h"
+#include "driver/db/db_queue_query.h"
+#include "sql_statements.h"
 #include "store/topic/events/append_call.h"
 #include "store/topic/events/archived_streams.h"
 #include "store/topic/events/event_store_parts.h"
@@ -28,6 +30,12 @@ static enum status append_once(struct event_store *store, struct db *db,
         status = event_tags_lock_new(&call, diag);
     if (status == STATUS_OK && call.nnew > 0)
         status = append_next(&call, &done, diag);
+    /* This shares the round trip that reads the ends of the streams. */
+    if (status == STATUS_OK && call.nnew > 0 && options->counter_locked)
+        status = db_queue_query(
+            db,
+            catalog_sql(store->topic.catalog, SQL_SCHEMA_EVENT_COUNTER_READ),
+            NULL, 0, db_queue_query_int64, &call.counter, -1, diag);
     if (status == STATUS_OK && call.nnew > 0 && !done)
         status = append_stream_number(&call, diag);
     if (status == STATUS_OK && !done)

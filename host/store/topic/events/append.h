@@ -54,6 +54,7 @@ struct append_options {
     int64_t payload_limit; /* bytes, limits.payload */
     bool notify;           /* wake waiting hosts; see store/topic/notify.h */
     bool tags_locked;      /* the caller has locked the tags of all events */
+    bool counter_locked;   /* the caller has locked the position counter */
     bool any_content; /* a stored id is a repeat even if the content differs */
 };
 

@@ -2,6 +2,7 @@
 
 #include "base/hash.h"
 #include "driver/db/db_yield.h"
+#include "sql_statements.h"
 #include "store/schema/keys.h"
 #include "store/topic/events/capture.h"
 #include "store/topic/high_water_mark.h"
@@ -116,6 +117,22 @@ static enum status check_mark(struct append_call *call, struct diag *diag)
         status = high_water_mark_check(topic_name(topic), &mark, diag);
     topic->mark_checked = status == STATUS_OK;
     return status;
+}
+
+static enum status advance_counter(struct append_call *call, struct diag *diag)
+{
+    const struct db_value params[] = {db_integer((int64_t)call->nnew),
+                                      db_integer(call->counter)};
+    enum status status = db_yield_counter(call->db, true, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    for (size_t i = 0; i < call->count; i++)
+        if (append_is_new(&call->items[i]))
+            call->results[i].position = ++call->counter;
+    return db_queue(
+        call->db, catalog_sql(call->topic->catalog, SQL_APPEND_COUNTER_ADVANCE),
+        params, 2, 1, -1, diag);
 }
 
 enum status append_call_draw(struct append_call *call, struct diag *diag)
@@ -317,7 +334,8 @@ enum status append_call_write(struct append_call *call, struct diag *diag)
     if (call->nnew > 0)
         status = append_call_check(call, diag);
     if (status == STATUS_OK && call->nnew > 0)
-        status = append_call_draw(call, diag);
+        status = call->counter > 0 ? advance_counter(call, diag)
+                                   : append_call_draw(call, diag);
     if (status == STATUS_OK && call->nnew > 0)
         status = insert_all(call, diag);
     if (status == STATUS_OK)

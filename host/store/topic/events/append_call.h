@@ -43,7 +43,8 @@ struct append_call {
     struct append_item *items; /* one per event */
     struct append_stream *streams;
     size_t nstreams;
-    size_t nnew; /* events to write */
+    size_t nnew;     /* events to write */
+    int64_t counter; /* its value if it is locked and was read, or else 0 */
     /* The last aggregate type that was looked up as closable, and the result.
      */
     struct text asked_type;
@@ -111,9 +112,10 @@ enum status append_stream_assume(struct append_call *call,
 enum status append_stream_confirm(struct append_call *call,
                                   struct diag *diag) MUST_CHECK;
 
-/** append_next.c: writes a few events of one stream with one statement each, if
- * they state their sequence numbers. *done is false if nothing was written. The
- * general steps then write the events or explain the refusal. */
+/** append_next.c: writes a few events of one stream with one round trip each,
+ * if they state their sequence numbers or there is only one. *done is false if
+ * nothing was written. The general steps then write the events or explain the
+ * refusal. */
 enum status append_next(struct append_call *call, bool *done,
                         struct diag *diag) MUST_CHECK;
 

@@ -2,6 +2,7 @@
 #include "store/topic/events/event_store_parts.h"
 
 #include "base/hash.h"
+#include "driver/db/db_queue_query.h"
 #include "sql_statements.h"
 #include "store/topic/notify.h"
 
@@ -26,7 +27,9 @@ static bool suits(const struct append_call *call, size_t table)
     if ((db_abilities(call->db) & DB_CAN_SEQUENCE) == 0 ||
         call->count > EVENTS_MAX || call->nnew < call->count ||
         !call->topic->mark_checked ||
-        !call->topic->tables[table].keys_checked || sequence_of(first) < 0)
+        !call->topic->tables[table].keys_checked ||
+        (sequence_of(first) < 0 &&
+         (first->expect != APPEND_ANY || call->count > 1)))
         return false;
     for (const struct append_event *e = first; e < first + call->count; e++)
         if (sequence_of(e) != sequence_of(first) + (e - first) ||
@@ -37,8 +40,22 @@ static bool suits(const struct append_call *call, size_t table)
     return true;
 }
 
-static enum status insert(struct append_call *call, const struct db_sql *sql,
-                          size_t index, bool *added, struct diag *diag)
+static enum status take_result(void *arg, struct db_rows *row,
+                               struct diag *diag)
+{
+    struct append_result *result = arg;
+
+    (void)diag;
+    if (db_is_null(row, 0))
+        return STATUS_OK;
+    result->position = db_get_int64(row, 0);
+    result->sequence = db_get_int64(row, 1);
+    return STATUS_OK;
+}
+
+static enum status insert(struct append_call *call,
+                          const struct stream_sql *sql, size_t index,
+                          bool *added, struct diag *diag)
 {
     const struct append_event *event = &call->events[index];
     struct append_result *result = &call->results[index];
@@ -53,14 +70,23 @@ static enum status insert(struct append_call *call, const struct db_sql *sql,
             hash_partition(event->aggregate_id, call->topic->partitions)),
         db_text_value(event->aggregate_type),
         db_text_value(event->aggregate_id),
+    };
+    const struct db_value stream[] = {
+        db_text_value(event->aggregate_type),
+        db_text_value(event->aggregate_id),
         db_integer(sequence_of(event)),
         db_string(MESSAGE_CLOSED),
     };
-    enum status status = db_query_int64(call->db, sql, params,
-                                        sizeof(params) / sizeof(*params),
-                                        &result->position, added, diag);
+    enum status status;
 
-    result->sequence = sequence_of(event);
+    result->sequence = -1;
+    status = db_queue_query(call->db, &sql->next, stream,
+                            sizeof(stream) / sizeof(*stream), take_result,
+                            result, -1, diag);
+    if (status == STATUS_OK)
+        status = db_execute(call->db, &sql->insert, params,
+                            sizeof(params) / sizeof(*params), NULL, diag);
+    *added = result->sequence >= 0;
     if (status == STATUS_OK && !*added && index > 0)
         return diag_set(diag, STATUS_CONFLICT,
                         "another writer appended to the same stream at the "
@@ -79,8 +105,11 @@ enum status append_next(struct append_call *call, bool *done, struct diag *diag)
     if (*done && sql->next_text.len == 0)
         status = topic_statement(call->topic, table, SQL_APPEND_NEXT,
                                  &sql->next_text, &sql->next, diag);
+    if (status == STATUS_OK && *done && sql->insert_text.len == 0)
+        status = topic_statement(call->topic, table, SQL_APPEND_NEXT_INSERT,
+                                 &sql->insert_text, &sql->insert, diag);
     for (size_t i = 0; status == STATUS_OK && *done && i < call->count; i++)
-        status = insert(call, &sql->next, i, done, diag);
+        status = insert(call, sql, i, done, diag);
     if (status == STATUS_OK && *done && call->options->notify)
         status = notify_send(call->db, call->topic->catalog, diag);
     return status;

@@ -109,6 +109,7 @@ void event_store_close(struct event_store *store)
         buffer_free(&store->streams[t].tails_text);
         buffer_free(&store->streams[t].at_text);
         buffer_free(&store->streams[t].next_text);
+        buffer_free(&store->streams[t].insert_text);
         buffer_free(&store->streams[t].check_text);
     }
     mem_free(store->streams);
