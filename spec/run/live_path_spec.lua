@@ -16,7 +16,7 @@ local PUBLISHERS = [[local m = require "moontide"
 local to = %q
 return {
   m.publisher "a" { to = to }, m.publisher "b" { to = to }, m.publisher "c" { to = to },
-  m.listener "stage" { on = { Added = function(_, ctx) ctx:publish("b", "Heard", {}) end } },
+  m.listener "stage" { start = "now", on = { Added = function(_, ctx) ctx:publish("b", "Heard", {}) end } },
 }]]
 
 local function create(database, config)

@@ -168,7 +168,8 @@ static enum status step_delays(struct host_outbox *own, bool *worked,
 
     if (!app->outbox.has_delays ||
         (began < own->delays_poll_at &&
-         (own->delay_due_at == 0 || began < own->delay_due_at)))
+         (own->delay_due_at == 0 || began < own->delay_due_at)) ||
+        host_hurry_yields(own->host))
         return STATUS_OK;
     own->delay_due_at = 0;
     status = outbox_delay_first(&app->outbox, &first, diag);

@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "base/sizes.h"
+#include "driver/db/db_queue_query.h"
 #include "model/publish/outbox_stamp.h"
 #include "sql_statements.h"
 
@@ -121,14 +122,22 @@ static enum status claim_rows(void *self, const struct relay_claim *claim,
         db_timestamp(claim->expires_at)};
     bool separate = catalog_raw(db_dialect(source->db), SQL_OUTBOX_CLAIM)
                         .data != NULL;
+    const struct db_sql *claimed = catalog_sql(source->catalog,
+                                               SQL_OUTBOX_CLAIMED);
+    const size_t nparams = separate ? 2 : 4;
+    struct reading reading = {.row = fn, .arg = arg};
     enum status status = db_begin(source->db, diag);
 
     if (status == STATUS_OK && separate)
         status = queue(source, SQL_OUTBOX_CLAIM, params, 4, diag);
-    if (status == STATUS_OK)
-        status = outbox_source_read(
-            source->db, catalog_sql(source->catalog, SQL_OUTBOX_CLAIMED),
-            params, separate ? 2 : 4, fn, arg, diag);
+    /* A result that travels with COMMIT is held whole, and rows may be large.
+     */
+    if (status == STATUS_OK && count == 1)
+        status = db_queue_query(source->db, claimed, params, nparams, take_row,
+                                &reading, -1, diag);
+    else if (status == STATUS_OK)
+        status = outbox_source_read(source->db, claimed, params, nparams, fn,
+                                    arg, diag);
     return outbox_commit(source->db, status, diag);
 }
 

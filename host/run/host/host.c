@@ -176,6 +176,9 @@ static enum status refresh(struct host *host, enum status status,
     call_connection_rest(host->app, DB_IDLE_US);
     if (status == STATUS_OK)
         status = host_refresh_states(host, diag);
+    host->refresh_owed = host_hurry_now(host);
+    if (host->refresh_owed)
+        return status;
     if (status == STATUS_OK)
         status = host_tasks_refresh(host, diag);
     host_meter_refresh(host, status == STATUS_OK);
@@ -271,10 +274,8 @@ static enum status prepare_round(struct host *host, bool *worked,
     if (status == STATUS_OK)
         status = host_advance_marks(host, diag);
     host->refresh_owed |= refreshes;
-    if (host->refresh_owed && !host_hurry_now(host)) {
-        host->refresh_owed = false;
+    if (host->refresh_owed && !host_hurry_now(host))
         status = refresh(host, status, diag);
-    }
     if (status == STATUS_OK && !host_hurry_now(host))
         status = host_fill_topics(host, worked, diag);
     if (status == STATUS_OK && !hurried && host_hurry_now(host))
