@@ -105,7 +105,7 @@ void dispatch_buffer_note(struct dispatch_buffer *b,
                         status == STATUS_OK && outcome->nevents > 0);
 }
 
-/* Whether no trigger or foreign key could notice a late append. */
+/* Whether no trigger, rule or foreign key could notice a late append. */
 static enum status is_plain(const struct aggregates *a, struct db *db,
                             struct text type, bool *plain, struct diag *diag)
 {

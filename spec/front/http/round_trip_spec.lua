@@ -56,6 +56,20 @@ dialect.servers(function(database)
   -- On MariaDB, the proxy cannot tell where a round trip ends. The driver's C tests count those.
   if database.name ~= "postgres" then return end
 
+  it("appends commands to a table with a rule, from requests and from a batch", function()
+    app:write("handlers/more.lua", [[return require("moontide").listener "more" { start = "beginning",
+      on = { Asked = function(_, ctx) assert(ctx:dispatch("counter", "B", "add", { by = 1 })) end } }]])
+    local asked = { aggregate_id = "ask", type = "Asked" }
+    app:append { asked, asked, asked }
+    app.db:execute "CREATE TABLE copies (place bigint)"
+    app.db:execute "CREATE RULE copy AS ON INSERT TO event_store DO INSERT INTO copies VALUES (new.global_position)"
+    finally(function() app.db:execute "DROP RULE copy ON event_store" end)
+    assert.not_matches("level=warn", app:start("run", "--until-idle"):wait(60).err)
+    api = http.serve(app)
+    for i = 1, 2 do assert.equal(i, api:post(ADD, { by = i }).json.version) end
+    assert.equal(5, app:count "copies JOIN event_store ON global_position = place")
+  end)
+
   it("serves each kind of request in a few round trips", function()
     app:write("handlers/users.lua", tagged.HEAD .. tagged.users())
     app:ok("run", "--until-idle")

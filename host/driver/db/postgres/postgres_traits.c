@@ -39,6 +39,7 @@ const struct traits_source postgres_traits = {
         " (a.attgenerated <> '' OR y.typtype = 'd'"
         "  OR EXISTS (SELECT 1 FROM k WHERE contype = 'c'))::int,"
         " CASE WHEN c.relkind NOT IN ('r', 'p') OR c.relrowsecurity"
+        "   OR EXISTS (SELECT 1 FROM pg_rewrite WHERE ev_class = t.id)"
         "   OR EXISTS (SELECT 1 FROM k WHERE confrelid = t.id)"
         "   OR EXISTS (SELECT 1 FROM pg_trigger WHERE NOT tgisinternal"
         "    AND tgname <> 'moontide_tags'"

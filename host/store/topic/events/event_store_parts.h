@@ -20,9 +20,9 @@ struct stream_sql {
     struct buffer tails_text;
     struct db_sql tails; /* PostgreSQL; filled on first use */
     struct buffer next_text;
-    struct db_sql insert; /* follows `next` */
+    struct db_sql next; /* numbers one event; filled on first use */
     struct buffer insert_text;
-    struct db_sql next; /* appends one event; filled on first use */
+    struct db_sql insert; /* follows `next` */
     struct buffer check_text;
     struct db_sql check; /* checks a queued append; filled on first use */
     struct buffer at_text;
