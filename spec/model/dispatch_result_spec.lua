@@ -37,6 +37,13 @@ local USES = {
   ["under the functions for raw access and metatables"] = [[
     for _, holds in ipairs {
       function(e) return rawget(e, "position") > 0 end,
+      function(e) -- every member but one follows another
+        local count = 0
+        for name in ("id aggregate_type aggregate_id type payload metadata revision sequence position"):gmatch "%S+" do
+          count = count + (next(e, name) and 1 or 0)
+        end
+        return count == 8
+      end,
       function(e) return getmetatable(e) == nil end,
       function(e) return setmetatable(e, nil).position > 0 end,
     } do

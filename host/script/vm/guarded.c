@@ -279,9 +279,12 @@ void guarded_replace_tonumber(lua_State *L)
     lua_setglobal(L, "tonumber");
 }
 
+/* fill(t, key). In the middle of a traversal, a handler's event must not get
+ * its removed fields back. */
 static int fill_fields(lua_State *L)
 {
-    (void)luaL_callmeta(L, 1, "__fill");
+    if (!pending_table_complete(L, 1) && lua_isnoneornil(L, 2))
+        (void)luaL_callmeta(L, 1, "__fill");
     return 0;
 }
 
@@ -295,7 +298,7 @@ static const char FILLING_ITERATORS[] =
     "  return base_pairs(t)\n"
     "end\n"
     "function next(t, key)\n"
-    "  if key == nil and getmetatable(t) == 'moontide.event' then fill(t) end\n"
+    "  if getmetatable(t) == 'moontide.event' then fill(t, key) end\n"
     "  return base_next(t, key)\n"
     "end\n";
 
