@@ -55,6 +55,10 @@ local OPERATIONS = {
     ctx:execute("UPDATE items SET state = ? WHERE read_model_id = ?", ('{"n":%d}'):format(op.by), op.id)
   end,
   breaks = function(ctx) ctx:execute "INSERT INTO sums VALUES ('twice', 0), ('twice', 0)" end,
+  retreats = function(ctx) return (ctx:try(function() error "on purpose" end)) end,
+  lags = function(ctx) ctx:execute "SELECT 1 FROM pg_sleep(0.4)" end,
+  waits = function(ctx) ctx:query "SELECT 1 FROM pg_sleep(0.5)" end,
+  offends = function(ctx, op) ctx:dispatch(op.to, "banned", "move", { by = 1 }) end,
   fails = function() error "on purpose" end,
 }
 
@@ -94,6 +98,19 @@ local function history(draw, rarity)
   return events
 end
 
+-- Each item names the operations of one event.
+local function calls(list)
+  local events = {}
+  for number, names in ipairs(list) do
+    local ops = {}
+    for name in names:gmatch "%a+" do
+      ops[#ops + 1] = { name = name, number = number, id = "i1", to = "plain", by = 1 }
+    end
+    events[number] = { "s" .. number, "Asked", { number = number, ops = ops } }
+  end
+  return events
+end
+
 local RESULTS = {
   "SELECT aggregate_type, aggregate_id, sequence_no, event_type, payload FROM EVENT_STORE ORDER BY global_position",
   "SELECT payload FROM EVENT_CAPTURE_RECORDS ORDER BY global_position",
@@ -110,6 +127,9 @@ dialect.each(function(database)
     local ok, result = pcall(function()
       rig.app.db:execute "CREATE TABLE sums (id VARCHAR(9) PRIMARY KEY, total BIGINT)"
       rig.app.db:execute "CREATE TABLE copies (n BIGINT, moved BIGINT)"
+      if database.name == "postgres" or database.name == "mysql" then
+        rig.app.db:execute "ALTER TABLE EVENT_STORE ADD CONSTRAINT allowed CHECK (aggregate_id <> 'banned')"
+      end
       if trigger then
         rig:trigger { name = "moved", at = "AFTER INSERT", on = "EVENT_STORE", only = "NEW.event_type = 'Moved'",
           body = trigger }
@@ -122,6 +142,9 @@ dialect.each(function(database)
       for i, sql in ipairs(RESULTS) do
         tables[i] = rig:query(sql)
         for _, row in ipairs(tables[i]) do row.payload = row.payload and json.decode(row.payload) end
+      end
+      for _, row in ipairs(tables[4]) do -- the database's name and the ids of a row vary
+        row.failure_reason = row.failure_reason:gsub("`[^`]*`%.", ""):gsub("; Failing row.*", "")
       end
       return tables
     end)
@@ -140,19 +163,28 @@ dialect.each(function(database)
   end
 
   it("a batch equals single events if a statement fails before a read, a dispatch or a ctx:try", function()
-    local events = {}
-    for number, names in ipairs { "tests", "breaks tests", "copies tests", "breaks looks", "breaks tries",
-      "tests breaks reads", "tests breaks", "tries", "tests" } do
-      local ops = {}
-      for name in names:gmatch "%a+" do
-        ops[#ops + 1] = { name = name, number = number, id = "i1", to = "plain", by = 1 }
-      end
-      events[number] = { "s" .. number, "Asked", { number = number, ops = ops } }
-    end
+    local events = calls { "tests", "breaks tests", "copies tests", "breaks looks", "breaks tries",
+      "tests breaks reads", "tests breaks", "tries", "tests" }
     local single = outcome("listener", events, 1)
     assert.equal(5, #single[4])
     assert.same(single, outcome("listener", events, 3))
   end)
+
+  it("a batch equals single events if an append fails after waiting in the queue #wide", function()
+    local events = calls { "offends counts", "tests", "tests", "offends", "retreats", "counts" }
+    assert.same(outcome("listener", events, 1), outcome("listener", events, 3))
+  end)
+
+  if database.name == "postgres" then
+    it("a call does not time out through statements that an earlier rollback left in the queue #slow", function()
+      local rig = kit.start(database, (SCRIPT:gsub("KIND", '"listener"')), { partitions = 1, limits = { time = "2s" } })
+      finally(function() rig:close() end)
+      rig:append_all(calls { "lags", "lags", "lags", "lags", "retreats", "waits" })
+      rig:run()
+      assert.same({}, rig:query "SELECT failure_reason FROM CONSUMER_UNDELIVERED_MESSAGES")
+      assert.equal(6, #rig:query "SELECT id FROM EVENT_CAPTURE_RECORDS")
+    end)
+  end
 
   for _, kind in ipairs { "listener", "saga" } do
     for _, rarity in ipairs { 4, 15, 60 } do

@@ -89,8 +89,10 @@ static void item_failed(struct db *db, const struct db_queued *item,
 {
     db_core_blame(item->bulk ? item->table->origin : item->sql.origin, status,
                   diag);
-    if (db->in_transaction && !db->doomed)
+    if (db->in_transaction && !db->doomed) {
         db->failed_tag = item->race != NULL ? -1 : item->tag;
+        db->doomed_by_race = item->race != NULL;
+    }
     if (item->race != NULL &&
         (status == STATUS_UNIQUE ||
          (status == STATUS_CONFLICT && !db_is_lock_timeout(diag)))) {
@@ -192,6 +194,7 @@ void db_core_ended(struct db *db)
     db->doomed = false;
     db->broken = false;
     db->failed_tag = -1;
+    db->doomed_by_race = false;
     queue_clear(&db->queue);
     if (db->yield == DB_WAIT_USUAL) /* this sends no statement */
         (void)!db_lock_wait(db, DB_WAIT_USUAL, NULL);

@@ -56,6 +56,7 @@ struct db {
     bool malformed;               /* result of db_take_malformed */
     enum db_origin query_origin;  /* of the latest query */
     int64_t failed_tag;
+    bool doomed_by_race;
     bool race_failed; /* the call's failure is that of a race's statement */
     int64_t races_lost;
 

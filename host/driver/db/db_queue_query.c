@@ -39,3 +39,11 @@ enum status db_queue_query_int64(void *value, struct db_rows *row,
         *(int64_t *)value = db_get_int64(row, 0);
     return STATUS_OK;
 }
+
+bool db_queue_has_statements(const struct db *db)
+{
+    for (size_t i = 0; i < db->queue.count; i++)
+        if (db->queue.items[i].step == DB_STEP_NONE)
+            return true;
+    return false;
+}

@@ -29,6 +29,9 @@ enum status db_queue_query(struct db *db, const struct db_sql *sql,
 enum status db_queue_query_int64(void *value, struct db_rows *row,
                                  struct diag *diag);
 
+/** Whether the queue holds more than savepoints and releases. */
+bool db_queue_has_statements(const struct db *db);
+
 /** Queues the query that db_clock would soon need, if any. */
 enum status db_clock_queue(struct db *db, struct diag *diag) MUST_CHECK;
 

@@ -17,6 +17,11 @@ int64_t db_race_losses(const struct db *db)
     return db->races_lost;
 }
 
+bool db_race_has_failed(const struct db *db)
+{
+    return db->doomed_by_race;
+}
+
 enum status db_race_flush(struct db *db, struct diag *diag)
 {
     for (size_t i = 0; i < db->queue.count; i++)

@@ -16,6 +16,9 @@ void db_race_end(struct db *db);
 /** The number of such conflicts on this connection. */
 int64_t db_race_losses(const struct db *db);
 
+/** Whether such a statement has failed the transaction, for any reason. */
+bool db_race_has_failed(const struct db *db);
+
 /** Sends the queue if it holds such a statement. */
 enum status db_race_flush(struct db *db, struct diag *diag) MUST_CHECK;
 

@@ -2,6 +2,7 @@
 
 #include "driver/db/db_core.h"
 #include "driver/db/db_on_commit.h"
+#include "driver/db/db_queue_query.h"
 #include "driver/db/db_yield.h"
 
 enum begin { BEGIN_READ, BEGIN_WRITE, BEGIN_OVERLAPPING, BEGIN_SCHEMA };
@@ -134,10 +135,8 @@ enum status db_savepoint(struct db *db, struct diag *diag)
 
 enum status db_flush_statements(struct db *db, struct diag *diag)
 {
-    for (size_t i = 0; i < db->queue.count; i++)
-        if (db->queue.items[i].step == DB_STEP_NONE)
-            return db_flush(db, NULL, diag);
-    return db_core_ready(db, diag);
+    return db_queue_has_statements(db) ? db_flush(db, NULL, diag)
+                                       : db_core_ready(db, diag);
 }
 
 enum status db_savepoint_queue(struct db *db, struct diag *diag)
@@ -237,6 +236,7 @@ enum status db_rollback_to(struct db *db, struct diag *diag)
      * innermost savepoint and is now undone. */
     db->doomed = false;
     db->failed_tag = -1;
+    db->doomed_by_race = false;
     db_on_commit_cancel(db, db->depth);
     leave(db);
     return STATUS_OK;

@@ -1,6 +1,7 @@
 #include "model/sql/handler_sql.h"
 
 #include "base/memory.h"
+#include "driver/db/db_queue_query.h"
 #include "driver/db/db_race.h"
 #include "driver/db/shape.h"
 #include "driver/db/traits.h"
@@ -37,6 +38,7 @@ struct handler_sql {
     bool needs_own;              /* see handler_sql_needs_own */
     bool joined;
     bool ever_blocked;
+    bool queued; /* a call of the batch has used the connection's queue */
     struct handler_buffer buffer;
     bool reorders;  /* some handler has asked to, so upserts are worth examining
                      */
@@ -80,7 +82,7 @@ void handler_sql_batch_begin(struct handler_sql *sql, bool may_write)
     sql->may_write = may_write;
     sql->count = sql->sent = sql->call_first = sql->ordered = 0;
     sql->shared_failure = NULL;
-    sql->call_ran = sql->doomed = false;
+    sql->call_ran = sql->doomed = sql->queued = false;
     sql->tries = 0;
 }
 
@@ -537,8 +539,10 @@ static enum status queue_before(struct handler_sql *sql, struct diag *diag)
         sql->call_ran = sql->call_wrote = true;
     if (sql->guards && !sql->guarded) {
         sql->carries = sql->joined || sql->sent < sql->call_first ||
+                       (sql->queued && db_queue_has_statements(sql->db)) ||
                        (buffer->self != NULL &&
                         buffer->has_writes(buffer->self));
+        sql->queued = true;
         status = send_to(sql, sql->call_first, diag);
         if (status == STATUS_OK && buffer->self != NULL)
             status = handler_sql_repeat(

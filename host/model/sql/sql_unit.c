@@ -1,6 +1,7 @@
 #include "model/sql/sql_unit.h"
 
 #include "base/backoff.h"
+#include "driver/db/db_race.h"
 
 #define TIMEOUT_CLASS "timeout:"
 
@@ -53,6 +54,9 @@ enum status sql_unit_run(struct handler_sql *sql, struct db *db,
     if (handler_sql_call_carries(sql) &&
         (db_is_beyond_savepoints(db) ||
          strncmp(failure->reason, TIMEOUT_CLASS, strlen(TIMEOUT_CLASS)) == 0))
+        return diag_set(diag, STATUS_FAILED, "%s", failure->reason);
+    /* Only an immediate append fails at the line of its dispatch. */
+    if (db_race_has_failed(db))
         return diag_set(diag, STATUS_FAILED, "%s", failure->reason);
     return undo(sql, db, outside, verdict, diag);
 }
