@@ -186,18 +186,14 @@ static enum status unique(const char *message, struct diag *diag)
 static void roll_all_back(struct db_session *session)
 {
     session->gone = session->in_transaction;
-    /* If no later statement can wait long, the caller reads the outstanding
-     * answers and then rolls back, as after a deadlock. */
-    if (!session->in_transaction ||
-        (session->unanswered > 0 ? session->server_wait != DB_WAIT_USUAL
-                                 : session->fence_sent))
+    /* The caller reads any outstanding answers and then rolls back, as after a
+     * deadlock. */
+    if (!session->in_transaction || session->unanswered > 0 ||
+        session->fence_sent)
         return;
     session->round_trips++;
-    /* With other answers outstanding, the ROLLBACK's answer could not be
-     * identified. */
     mysql_connect_watch(session, false);
-    if (session->unanswered > 0 ||
-        mysql_query(session->handle, "ROLLBACK") != 0)
+    if (mysql_query(session->handle, "ROLLBACK") != 0)
         session->broken = true;
     mysql_watch_disarm(session->watch);
 }

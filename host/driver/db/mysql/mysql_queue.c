@@ -18,6 +18,10 @@
  * follows that query must fit into the socket buffers. */
 #define BEHIND_QUERY_BYTES 32768
 
+/* After a full lock timeout, the remaining answers must arrive within this
+ * time. A second such wait could cost a host its leases. */
+#define AFTER_TIMEOUT_US (CLOCK_SECOND / 2)
+
 #define ORDER_MAX 1024 /* maximum parameters per row of a bulk statement */
 
 struct sent {
@@ -169,7 +173,7 @@ static void take_answer(struct run *run, const struct sent *sent)
 
 /*
  * Whether to drop the connection instead of reading the answers after a
- * failure. After a lock timeout (which mysql_fault handles) or a time limit,
+ * failure. After a lock timeout (see watch_rest) or a time limit,
  * each remaining statement may take just as long. After a deadlock, the locks
  * are free or soon will be.
  */
@@ -183,6 +187,18 @@ static bool gives_up(const struct run *run)
             run->session->server->has_timeouts) ||
            clock_monotonic() - run->failed_at >=
                run->session->busy_timeout + CLOCK_SECOND;
+}
+
+/* Arms the watch for the answers that follow `sent`. */
+static void watch_rest(const struct run *run, const struct sent *sent)
+{
+    struct db_session *session = run->session;
+
+    if (run->status == STATUS_CONFLICT && session->gone &&
+        session->server_wait == DB_WAIT_USUAL && db_is_lock_timeout(run->diag))
+        mysql_watch_cut_at(session->watch, run->failed_at + AFTER_TIMEOUT_US);
+    else if (run->status == STATUS_OK || sent->reader != NULL)
+        mysql_connect_watch(session, true); /* a query disarms it */
 }
 
 /* Returns the queue's statements to the cache. That would discard the rows of
@@ -231,13 +247,14 @@ static void drain(struct run *run)
             take_result(run, sent);
         else
             take_answer(run, sent);
-        if (++answered < run->nsent && run->status == STATUS_OK)
-            mysql_connect_watch(session, true);
+        if (++answered < run->nsent)
+            watch_rest(run, sent);
         if (answered < run->nsent && gives_up(run))
             session->broken = true;
     }
     give_back(run);
-    mysql_watch_disarm(session->watch);
+    if (mysql_watch_disarm(session->watch) && run->status != STATUS_OK)
+        session->broken = true;
     run->nsent = 0;
     run->awaits_rows = false;
     run->bytes_behind = 0;

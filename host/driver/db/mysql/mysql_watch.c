@@ -26,6 +26,7 @@ struct mysql_watch {
     /* The time after which the running probe indicates a hung server, or
      * NEVER. */
     int64_t hung_at;
+    bool cuts; /* gives up at `due`, without a probe */
     bool fired;
     bool gave_up;
     bool closing;
@@ -100,6 +101,7 @@ static void end_wait(struct mysql_watch *watch)
     notice_hang(watch);
     watch->hung_at = watch->due = NEVER;
     watch->wait.abandoned = NULL;
+    watch->cuts = false;
     watch->changes++;
 }
 
@@ -175,6 +177,8 @@ static void *run(void *arg)
             pthread_cond_wait(&watch->changed, &watch->lock);
         else if (watch->due > now)
             pthread_cond_timedwait(&watch->changed, &watch->lock, &until);
+        else if (watch->cuts)
+            give_up(watch);
         else
             check(watch);
     }
@@ -241,6 +245,18 @@ void mysql_watch_arm(struct mysql_watch *watch, const struct mysql_wait *wait,
     watch->fired = false;
     if (next_wake(watch, now) < watch->wakes_at)
         pthread_cond_signal(&watch->changed);
+    pthread_mutex_unlock(&watch->lock);
+}
+
+void mysql_watch_cut_at(struct mysql_watch *watch, int64_t time)
+{
+    if (watch == NULL)
+        return;
+    pthread_mutex_lock(&watch->lock);
+    end_wait(watch);
+    watch->cuts = true;
+    watch->due = time;
+    pthread_cond_signal(&watch->changed);
     pthread_mutex_unlock(&watch->lock);
 }
 

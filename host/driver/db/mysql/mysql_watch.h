@@ -47,6 +47,8 @@ void mysql_watch_close(struct mysql_watch *watch);
 
 void mysql_watch_arm(struct mysql_watch *watch, const struct mysql_wait *wait,
                      int64_t now);
+/** Replaces the wait with one that closes the session's socket at this time. */
+void mysql_watch_cut_at(struct mysql_watch *watch, int64_t time);
 /** Ends the wait. After this returns, the watch does not touch the session.
  * Returns mysql_watch_gave_up. */
 bool mysql_watch_disarm(struct mysql_watch *watch);
