@@ -77,11 +77,13 @@ enum status optional_tables_try(struct application *app, table_bits tables,
 bool optional_tables_can_read(struct application *app, enum table_id id)
 {
     const struct names *names = &app->settings->names;
-    const struct rights_wanted wanted = {names->table[id], RIGHT_SELECT};
     struct diag ignored;
-    bool exists = false;
+    bool exists = false, held = false;
 
     return schema_has_table(app->db, names, id, &exists, &ignored) ==
                STATUS_OK &&
-           exists && rights_check(app->db, &wanted, 1, &ignored) == STATUS_OK;
+           exists &&
+           rights_held(app->db, names->table[id], RIGHT_SELECT, &held,
+                       &ignored) == STATUS_OK &&
+           held;
 }

@@ -67,7 +67,7 @@ enum status status_plan_failing(struct application *app,
         return STATUS_OK;
     plan.state = report->state;
     status = plan_take(&plan, CHANGE_ENVIRONMENT, NULL,
-                       plan_aggregates(&plan, diag), diag);
+                       plan_aggregates_lost(&plan, diag), diag);
     for (size_t i = 0; i < plan.count; i++)
         if (plan.findings[i].change == CHANGE_FAILING)
             status_word_say(report, true, "%s", plan.findings[i].message);

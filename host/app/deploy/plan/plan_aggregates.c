@@ -79,19 +79,26 @@ static enum status inspect_removed(struct plan *plan, const char *name,
     return status;
 }
 
-enum status plan_aggregates(struct plan *plan, struct diag *diag)
+enum status plan_aggregates_lost(struct plan *plan, struct diag *diag)
 {
     struct lost_types lost = {.app = plan->app,
                               .script = plan->script,
                               .state = &plan->state,
                               .arena = &plan->arena,
                               .brief = plan->for_status};
-    struct state_row *rows = NULL;
-    size_t count = 0;
     enum status status = lost_types_find(&lost, diag);
 
     for (size_t i = 0; i < lost.count; i++)
         report_type(plan, &lost.items[i]);
+    return status;
+}
+
+enum status plan_aggregates(struct plan *plan, struct diag *diag)
+{
+    struct state_row *rows = NULL;
+    size_t count = 0;
+    enum status status = plan_aggregates_lost(plan, diag);
+
     if (status == STATUS_OK)
         status = applied_types_read(&plan->state, &plan->arena, &rows, &count,
                                     diag);

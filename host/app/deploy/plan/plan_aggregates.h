@@ -10,4 +10,8 @@
 /** Adds its findings. No transaction may be open. */
 enum status plan_aggregates(struct plan *plan, struct diag *diag) MUST_CHECK;
 
+/** Only the part that finds lost `apply` functions. */
+enum status plan_aggregates_lost(struct plan *plan,
+                                 struct diag *diag) MUST_CHECK;
+
 #endif
