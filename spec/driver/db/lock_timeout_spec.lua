@@ -1,5 +1,5 @@
 -- On MariaDB and MySQL, a lock timeout amid the statements of one round trip does not cost the connection.
--- Tags: #slow
+-- Tags: #wide
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
