@@ -82,6 +82,37 @@ dialect.each(function(database)
     end)
   end)
 
+  if database.name == "postgres" then
+    for column, is_batched in pairs {
+      ["DEFAULT added()"] = false,
+      ["CHECK (added() <= n)"] = false,
+      ["; ALTER TABLE seen ADD again outer_count"] = false,
+      ["DEFAULT fixed() CHECK (now() > '2000-01-01')"] = true,
+    } do
+      it("appends before an upsert only if a function could notice: " .. column, function()
+        local rig = kit.start(database, (SCRIPT:gsub('ctx:emit%b()', 'ctx:upsert("seen", { n = asked.n }, {})')),
+          { partitions = 1 })
+        finally(function() rig:close() end)
+        local statements = [[
+          CREATE FUNCTION added() RETURNS bigint STABLE
+            RETURN (SELECT count(*) FROM event_store WHERE event_type = 'Added');
+          CREATE FUNCTION fixed() RETURNS bigint IMMUTABLE RETURN NULL::bigint;
+          CREATE DOMAIN inner_count AS bigint CHECK (added() <= 12);
+          CREATE DOMAIN outer_count AS inner_count;
+          CREATE TABLE seen (n bigint PRIMARY KEY);
+          ALTER TABLE seen ADD events bigint ]] .. column
+        for sql in statements:gmatch "[^;]+" do rig:query(sql) end
+        local events = {}
+        for n = 1, 12 do events[n] = { "ask" .. n, "Asked", { command = "add", id = "a", n = n } } end
+        rig:append_all(events)
+        rig:run()
+        assert.equal(12, rig:value "SELECT count(*) AS value FROM seen WHERE coalesce(events, n) = n")
+        assert.equal(is_batched, 12 > rig:value [[SELECT count(DISTINCT (xmin::text, cmin::text)) AS value
+          FROM event_store WHERE event_type = 'Added']])
+      end)
+    end
+  end
+
   if database.name ~= "postgres" and database.name ~= "mysql" then return end
 
   it("a queued append takes no sequence number that a deletion has freed #wide", function()

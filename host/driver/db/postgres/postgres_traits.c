@@ -3,17 +3,26 @@
 /* A partition can have constraints and triggers of its own. Foreign keys are
  * checked at the end of a statement, so one that refers to its own table counts
  * as a trigger. The host's trigger on event tables writes only the index of
- * tags. */
+ * tags. A function in a default, a check or a domain may query any table,
+ * unless it is immutable or compiled, as the UUID generators are. `o` lists the
+ * columns' types with their base types. Arrays keep the estimated cost far
+ * below the threshold of JIT compilation. */
 const struct traits_source postgres_traits = {
     .sequential = false,
     .query =
-        "WITH t AS (SELECT to_regclass(quote_ident(lower(?1::text))) AS id),"
+        "WITH RECURSIVE"
+        " t AS (SELECT to_regclass(quote_ident(lower(?1::text))) AS id),"
         " r AS (SELECT id FROM t"
         "  UNION SELECT relid FROM t, pg_partition_tree(t.id)),"
-        " k AS (SELECT contype, confrelid FROM pg_constraint"
+        " k AS (SELECT oid, contype, confrelid FROM "
+        "pg_constraint"
         "  WHERE conrelid = ANY (ARRAY(SELECT id FROM r))),"
         " u AS (SELECT * FROM pg_index WHERE (indisunique OR indisexclusion)"
-        "  AND indrelid = ANY (ARRAY(SELECT id FROM r)))"
+        "  AND indrelid = ANY (ARRAY(SELECT id FROM r))),"
+        " b (ids) AS (SELECT array_agg(atttypid) FROM pg_attribute"
+        "  WHERE attrelid = (TABLE t) UNION SELECT ARRAY(SELECT typbasetype"
+        "   FROM pg_type WHERE oid = ANY (ids) AND typtype = 'd') FROM b),"
+        " o AS (SELECT unnest(ids) FROM b)"
         " SELECT a.attname::text,"
         " CASE WHEN y.typname IN ('int2', 'int4', 'int8') THEN 'integer'"
         "  WHEN y.typname IN ('text', 'varchar', 'bpchar') THEN 'text'"
@@ -40,6 +49,14 @@ const struct traits_source postgres_traits = {
         "  OR EXISTS (SELECT 1 FROM k WHERE contype = 'c'))::int,"
         " CASE WHEN c.relkind NOT IN ('r', 'p') OR c.relrowsecurity"
         "   OR EXISTS (SELECT 1 FROM pg_rewrite WHERE ev_class = t.id)"
+        "   OR EXISTS (SELECT 1 FROM pg_proc WHERE oid = ANY (ARRAY("
+        "    SELECT refobjid FROM pg_depend WHERE classid"
+        "     = ANY ('{pg_type,pg_attrdef,pg_constraint}'::regclass[])"
+        "    AND objid = ANY (ARRAY(TABLE o UNION SELECT oid FROM k"
+        "     UNION SELECT oid FROM pg_attrdef WHERE adrelid = (TABLE t)"
+        "     UNION SELECT oid FROM pg_constraint"
+        "      WHERE contypid = ANY (ARRAY(TABLE o))))))"
+        "    AND provolatile <> 'i' AND probin IS NULL)"
         "   OR EXISTS (SELECT 1 FROM k WHERE confrelid = t.id)"
         "   OR EXISTS (SELECT 1 FROM pg_trigger WHERE NOT tgisinternal"
         "    AND tgname <> 'moontide_tags'"
