@@ -1,5 +1,6 @@
 #include "base/clock.h"
 #include "base/memory.h"
+#include "driver/db/db_chain.h"
 #include "driver/db/db_core.h"
 #include "driver/db/db_on_commit.h"
 
@@ -60,6 +61,30 @@ static bool may_leave(const struct db *db)
         if (db->queue.items[i].reader.fn != NULL)
             return false;
     return db->driver->leaves != NULL && db->driver->leaves(db->session);
+}
+
+static enum status queue_text(struct db *db, const char *text,
+                              struct diag *diag)
+{
+    const struct db_sql sql = db_sql_make(text_of(text), DB_HOST);
+
+    return db_queue(db, &sql, NULL, 0, DB_ANY_ROWS, -1, diag);
+}
+
+/* Where a commit need not be awaited, the server stops at the first error. */
+enum status db_chain(struct db *db, struct diag *diag)
+{
+    enum status status;
+
+    if (!may_leave(db) || db->yield != DB_WAIT_USUAL)
+        return db_commit(db, NULL, diag);
+    status = queue_text(db, "COMMIT", diag);
+    if (status == STATUS_OK)
+        status = queue_text(
+            db, "START TRANSACTION ISOLATION LEVEL READ COMMITTED", diag);
+    if (status != STATUS_OK)
+        db_rollback(db);
+    return status;
 }
 
 enum status db_commit_begin(struct db *db, struct diag *diag)

@@ -202,6 +202,13 @@ static enum status step_requests(struct host_intake *intake, bool *worked,
     return STATUS_OK;
 }
 
+bool host_intake_has_table(const struct host *host)
+{
+    const struct host_intake *intake = host_tasks_self(host, &host_intake_task);
+
+    return intake->has_table;
+}
+
 static size_t count_schedules(const struct host_intake *intake)
 {
     return intake->open ? script_schedules(intake->host->app->script)->count
@@ -216,8 +223,11 @@ static enum status step(void *self, enum status status, bool *worked,
     const int64_t now = clock_monotonic();
     const bool schedules = count_schedules(intake) > 0 &&
                            now >= intake->schedules_at;
-    const bool requests = intake->serves && (now >= intake->requests_at ||
-                                             (intake->has_table && !*worked));
+    const bool polled = intake->host->carried.no_requests &&
+                        host_carried_is_current(intake->host);
+    const bool requests = intake->serves &&
+                          (now >= intake->requests_at ||
+                           (intake->has_table && !*worked && !polled));
     struct diag why;
 
     if (can_continue(status) && schedules)

@@ -30,11 +30,13 @@ struct host_jobs {
     struct typed_env env;
     struct arena arena; /* memory for one step */
     struct job_heads heads;
+    int64_t heads_trips; /* identifies the carried poll that was taken last */
     struct job_poll next_poll;
     const struct deferred *last; /* the listener that has worked last */
     struct deferred *listeners;  /* ordered by priority */
     size_t count;
-    bool stores; /* some typed event is stored */
+    struct job_progress progress; /* of `resume`, until the step reports it */
+    bool stores;                  /* some typed event is stored */
     int64_t poll_at, upkeep_at, due_at, stalled_until; /* monotonic */
 };
 
@@ -205,7 +207,7 @@ static enum status step_metered(struct host_jobs *jobs, struct deferred *d,
 /* Steps one listener. It claims no job if its priority is less urgent than
  * *urgent, the priority of a listener that is working off its queue. */
 static enum status step_listener(struct host_jobs *jobs, struct deferred *d,
-                                 struct job_head head, int *urgent,
+                                 struct job_head head, bool polled, int *urgent,
                                  struct job_progress *total, struct diag *diag)
 {
     struct job_progress own = {.worked = false};
@@ -213,7 +215,7 @@ static enum status step_listener(struct host_jobs *jobs, struct deferred *d,
     enum status status;
 
     head.paused |= priority > *urgent;
-    status = step_metered(jobs, d, &head, &own, diag);
+    status = step_metered(jobs, d, polled ? &head : NULL, &own, diag);
     metrics_add(jobs->host->app->telemetry.metrics, METRIC_EVENTS_HANDLED,
                 d->declaration->name, "", own.completed);
     if (own.worked && !head.paused)
@@ -226,8 +228,10 @@ static enum status step_listener(struct host_jobs *jobs, struct deferred *d,
     return status;
 }
 
+/* Unless the heads are newly `polled`, only claimed jobs run. A listener that
+ * throttles needs its head for those too. */
 static enum status step_listeners(struct host_jobs *jobs, int64_t now,
-                                  struct job_progress *progress,
+                                  bool polled, struct job_progress *progress,
                                   struct diag *diag)
 {
     struct host *host = jobs->host;
@@ -245,9 +249,10 @@ static enum status step_listeners(struct host_jobs *jobs, int64_t now,
         struct diag own;
         int64_t due;
 
-        if (head == NULL || d->error.status != STATUS_OK)
+        if (head == NULL || d->error.status != STATUS_OK ||
+            (!polled && d->declaration->delivery.throttles))
             continue;
-        status = step_listener(jobs, d, *head, &urgent, progress, &own);
+        status = step_listener(jobs, d, *head, polled, &urgent, progress, &own);
         due = job_lane_due(d->lane, head, now);
         if (due != JOB_NEVER && began + (due - now) < jobs->due_at)
             jobs->due_at = began + (due - now);
@@ -263,36 +268,64 @@ static enum status step_listeners(struct host_jobs *jobs, int64_t now,
     return result;
 }
 
-static enum status step_heads(struct host_jobs *jobs,
+static enum status step_heads(struct host_jobs *jobs, bool polled,
                               struct job_progress *progress, struct diag *diag)
 {
     int64_t now = 0;
     enum status status = job_store_now(&jobs->env, &now, diag);
 
-    if (status == STATUS_OK && clock_monotonic() >= jobs->upkeep_at)
+    if (status == STATUS_OK && polled && clock_monotonic() >= jobs->upkeep_at)
         status = upkeep(jobs, now, diag);
     if (status == STATUS_OK)
-        status = step_listeners(jobs, now, progress, diag);
-    job_poll_end_step(&jobs->next_poll);
+        status = step_listeners(jobs, now, polled, progress, diag);
+    if (job_poll_end_step(&jobs->next_poll))
+        jobs->host->carried = (struct host_carried){
+            jobs->next_poll.trips, jobs->next_poll.mark_rests,
+            jobs->next_poll.request.arrival == 0};
     return status;
 }
 
-/* Only a new poll may find the worker idle, because a job's notification can
- * have been read since the previous step. */
+static bool has_jobs(const struct host_jobs *jobs)
+{
+    for (size_t i = 0; i < jobs->count; i++)
+        if (job_lane_has_jobs(jobs->listeners[i].lane))
+            return true;
+    return false;
+}
+
+/* A carried poll lets the worker wait for responses, unless a notification has
+ * been read since. Only a new poll may find that all work is done. */
 static enum status poll_and_step(struct host_jobs *jobs,
                                  struct job_progress *progress,
                                  struct diag *diag)
 {
-    enum status status = STATUS_OK;
+    const bool current = host_carried_is_current(jobs->host) && has_jobs(jobs);
+    enum status status;
 
     jobs->due_at = JOB_NEVER;
-    if (job_poll_take(&jobs->next_poll, &jobs->heads, &jobs->arena))
-        status = step_heads(jobs, progress, diag);
-    if (status != STATUS_OK || progress->worked)
-        return status;
+    if (job_poll_take(&jobs->next_poll, &jobs->heads, &jobs->arena) ||
+        (current && jobs->heads_trips == jobs->host->carried.trips)) {
+        jobs->heads_trips = jobs->host->carried.trips;
+        status = step_heads(jobs, true, progress, diag);
+        if (status != STATUS_OK || progress->worked || current)
+            return status;
+    }
+    jobs->host->carried.trips = 0;
     arena_reset(&jobs->arena);
     status = job_store_heads(&jobs->env, &jobs->heads, diag);
-    return status == STATUS_OK ? step_heads(jobs, progress, diag) : status;
+    return status == STATUS_OK ? step_heads(jobs, true, progress, diag)
+                               : status;
+}
+
+/* Completes jobs before the round's polls, which their commit then carries. */
+static enum status resume(void *self, struct diag *diag)
+{
+    struct host_jobs *jobs = self;
+
+    if (!has_jobs(jobs) || clock_monotonic() < jobs->stalled_until)
+        return STATUS_OK;
+    jobs->poll_at = 0;
+    return step_heads(jobs, false, &jobs->progress, diag);
 }
 
 static enum status step(void *self, enum status status, bool *worked,
@@ -300,13 +333,18 @@ static enum status step(void *self, enum status status, bool *worked,
 {
     struct host_jobs *jobs = self;
     struct host *host = jobs->host;
-    struct job_progress progress = {.worked = false};
+    struct job_progress progress = jobs->progress;
 
+    jobs->next_poll.mark = *worked || host->options.supervised
+                               ? NULL
+                               : &host->topics[0]->watch.mark;
+    jobs->next_poll.has_requests = host_intake_has_table(host);
     if (*worked) /* a consumer may have emitted more urgent jobs */
         job_poll_forget(&jobs->next_poll);
     if (!jobs->stores || clock_monotonic() < jobs->stalled_until ||
         (*worked && clock_monotonic() < jobs->poll_at))
         return STATUS_OK;
+    jobs->progress = (struct job_progress){.worked = false};
     status = poll_and_step(jobs, &progress, diag);
     jobs->poll_at = progress.worked ? 0 : clock_monotonic() + BUSY_POLL_US;
     host->before.applied += progress.completed;
@@ -325,6 +363,7 @@ static void notify(void *self, enum host_notice notice)
     struct host_jobs *jobs = self;
 
     job_poll_forget(&jobs->next_poll);
+    jobs->host->carried.trips = 0;
     if (notice == HOST_WAKES)
         jobs->upkeep_at = 0;
     for (size_t i = 0; notice == HOST_OUTAGE_ENDED && i < jobs->count; i++)
@@ -425,4 +464,5 @@ const struct host_task host_jobs_task = {
     .close = close_listeners,
     .notify = notify,
     .stalled = stalled,
+    .resume = resume,
 };

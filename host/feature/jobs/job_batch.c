@@ -146,7 +146,7 @@ static enum status acknowledge(const struct pass *p, struct diag *diag)
         if (job->gave_up != NULL)
             job_failing_end(job, now);
     }
-    if (status == STATUS_OK)
+    if (status == STATUS_OK && !db_in_transaction(env->db))
         status = db_begin(env->db, diag);
     if (status == STATUS_OK)
         status = job_store_write(env, JOB_UPDATE_IF_OWNED, &jobs, diag);
@@ -422,10 +422,14 @@ enum status job_batch_run(struct job_batch *batch, struct task *tasks,
         .tasks = arena_alloc(arena, count * sizeof(void *)),
         .units = arena_alloc(arena, count * sizeof(*p.units)),
     };
+    enum status status;
 
     for (size_t i = 0; i < count; i++)
         if (job_batch_is_ready(&tasks[i]))
             p.tasks[p.count++] = &tasks[i];
     step.unread = &p;
-    return p.count > 0 ? run(&p, diag) : STATUS_OK;
+    status = p.count > 0 ? run(&p, diag) : STATUS_OK;
+    return db_in_transaction(batch->env->db)
+               ? job_store_end(batch->env, status, diag)
+               : status;
 }

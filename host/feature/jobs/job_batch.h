@@ -68,7 +68,7 @@ struct job_batch {
 bool job_batch_is_ready(const struct task *task);
 
 /** Runs open tasks that are not waiting. CONFLICT may mean that a claim is
- * lost. */
+ * lost. It uses and ends a transaction that job_claim has left open. */
 enum status job_batch_run(struct job_batch *batch, struct task *tasks,
                           size_t count, struct diag *diag) MUST_CHECK;
 

@@ -1,6 +1,7 @@
 #include "feature/jobs/job_claim.h"
 
 #include "base/sizes.h"
+#include "driver/db/db_chain.h"
 #include "driver/net/rate.h"
 #include "feature/jobs/job_failing.h"
 #include "feature/jobs/job_order.h"
@@ -208,6 +209,19 @@ static void choose(const struct typed_env *env, struct job_claim *claim,
     claim->rate_at += taken * claim->listener->delivery.interval_us;
 }
 
+/* The caller reports a job that has expired, so that commit must be certain. */
+static bool only_starts(const struct jobs *changed)
+{
+    bool starts = false;
+
+    for (size_t i = 0; i < changed->count; i++) {
+        if (changed->items[i].erred)
+            return false;
+        starts |= changed->items[i].status == JOB_RUNNING;
+    }
+    return starts;
+}
+
 enum status job_claim(const struct typed_env *env, struct job_claim *claim,
                       struct diag *diag)
 {
@@ -227,6 +241,8 @@ enum status job_claim(const struct typed_env *env, struct job_claim *claim,
     if (status == STATUS_OK && d->delivery.interval_us > 0 &&
         !claim->superseded)
         status = job_store_set_rate(env, d->name, claim->rate_at, diag);
+    if (status == STATUS_OK && claim->chains && only_starts(&claim->changed))
+        return db_chain(env->db, diag);
     return job_store_end(env, status, diag);
 }
 

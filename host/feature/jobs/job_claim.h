@@ -15,6 +15,7 @@ struct job_claim {
     const struct declaration *listener;
     int64_t lease_us;
     int64_t limit;
+    bool chains;
     /* Results of the claim, allocated in env->arena. */
     struct jobs changed; /* the jobs with status running are the claimed ones */
     int64_t rate_at; /* earliest time at which the rate limit allows the next
@@ -22,7 +23,9 @@ struct job_claim {
     bool superseded; /* a host runs the listener under a newer name */
 };
 
-/** Claims the oldest pending jobs that the listener's rules allow. */
+/** Claims the oldest pending jobs that the listener's rules allow. With
+ * `chains`, it may end with db_chain, and the caller must then end the open
+ * transaction before it resets env->arena. */
 enum status job_claim(const struct typed_env *env, struct job_claim *claim,
                       struct diag *diag) MUST_CHECK;
 

@@ -17,8 +17,9 @@ static bool may_share(const struct job_commit *c)
 static enum status commit_shared(struct job_commit *c, struct diag *diag)
 {
     const struct job_batch *batch = c->batch;
+    const bool calls = call_store_has_unsaved(batch->calls);
     enum status status = c->poll != NULL
-                             ? job_poll_queue(c->poll, SHARED_TAG, diag)
+                             ? job_poll_queue(c->poll, calls, SHARED_TAG, diag)
                              : STATUS_OK;
 
     if (status == STATUS_OK)

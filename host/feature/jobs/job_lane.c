@@ -36,6 +36,7 @@ struct job_lane {
     struct job_grace grace;
     struct job_throttle throttle;
     bool isolates, expects_calls;
+    bool failed; /* the last batch did, perhaps because of its chained claim */
     int64_t short_waits_until;
     /* Monotonic time when the last postponed job is due, or 0. */
     int64_t postponed_until;
@@ -342,6 +343,7 @@ static enum status claim_jobs(struct job_lane *lane, enum job_status from,
     struct job_claim claim = {
         .listener = lane->declaration,
         .lease_us = lane->options.lease_us,
+        .chains = !lane->failed,
         .limit = least(
             lane->limit,
             batch > 0 ? batch : least(lane->options.batch, SIZE(JOB_BATCH)))};
@@ -464,6 +466,7 @@ static enum status run_claimed(struct job_lane *lane, struct job_poll *poll,
             .id = typed_store_id(&lane->arena, &lane->tasks->job.id).data,
             .retry = d->policy.retry});
     status = job_batch_run(&batch, lane->tasks, lane->count, diag);
+    lane->failed = status != STATUS_OK;
     progress->completed += (int64_t)batch.completed;
     /* Unreadable keys must not stop the jobs that make no call. */
     if (batch.started > 0 || status != STATUS_OK)

@@ -1,6 +1,7 @@
 #include "feature/jobs/request_store.h"
 
 #include "base/sizes.h"
+#include "driver/db/db_queue_query.h"
 #include "sql_statements.h"
 
 #define TYPE_SIZE (4 * 255 + 1)
@@ -28,8 +29,7 @@ static enum status take_first(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status request_store_first(const struct typed_env *env,
-                                struct request *first, struct diag *diag)
+static struct db_value served_types(const struct typed_env *env)
 {
     struct text *names = arena_alloc(env->arena,
                                      (env->types->count + 1) * sizeof(*names));
@@ -39,6 +39,26 @@ enum status request_store_first(const struct typed_env *env,
     for (size_t i = 0; i < env->types->count; i++)
         if (env->types->items[i].layout != NULL)
             names[param.as.texts.count++] = text_of(env->types->items[i].name);
+    return param;
+}
+
+enum status request_store_queue_first(const struct typed_env *env,
+                                      struct request *first, int64_t tag,
+                                      struct diag *diag)
+{
+    const struct db_value param = served_types(env);
+
+    *first = (struct request){.arrival = 0};
+    return db_queue_query(env->db,
+                          catalog_sql(env->catalog, SQL_JOB_REQUEST_FIRST),
+                          &param, 1, take_first, first, tag, diag);
+}
+
+enum status request_store_first(const struct typed_env *env,
+                                struct request *first, struct diag *diag)
+{
+    const struct db_value param = served_types(env);
+
     *first = (struct request){.arrival = 0};
     return db_rows_each(env->db,
                         catalog_sql(env->catalog, SQL_JOB_REQUEST_FIRST),

@@ -39,6 +39,10 @@ struct requests {
 enum status request_store_first(const struct typed_env *env,
                                 struct request *first,
                                 struct diag *diag) MUST_CHECK;
+/** The same with db_queue_query. */
+enum status request_store_queue_first(const struct typed_env *env,
+                                      struct request *first, int64_t tag,
+                                      struct diag *diag) MUST_CHECK;
 
 /** *locked is false if another transaction has locked or changed the request.
  */

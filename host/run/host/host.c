@@ -271,6 +271,9 @@ static enum status prepare_round(struct host *host, bool *worked,
         status = host_lease_step(host, diag);
     if (status == STATUS_OK)
         status = rollout_step(host->app, host->worked, diag);
+    if (status == STATUS_OK && host->idle && host->resumes && !hurried)
+        status = host_tasks_resume(host, diag);
+    host->resumes = false;
     if (status == STATUS_OK)
         status = host_advance_marks(host, diag);
     host->refresh_owed |= refreshes;

@@ -133,6 +133,14 @@ static bool is_unchanged(struct host *host, const struct host_topic *topic)
            high_water_mark_kind_of(topic->name) != HIGH_WATER_MARK_KINDS;
 }
 
+/* A full poll also checks the sequence, so one still follows each refresh. */
+static bool was_carried(const struct host *host, const struct host_topic *topic)
+{
+    return topic == host->topics[0] && host->carried.mark_rests &&
+           host_carried_is_current(host) && !topic->announced &&
+           topic->marked_at >= host->refreshed_at;
+}
+
 /*
  * Whether the poll of a mark can be postponed. While a consumer has a backlog
  * below the known mark, a newer mark is rarely worth a round trip. A mark that
@@ -243,7 +251,8 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
             host->marks_wait |= host->worked;
             continue;
         }
-        if (!needed && is_unchanged(host, topic)) {
+        if (!needed &&
+            (was_carried(host, topic) || is_unchanged(host, topic))) {
             host->marked_at = clock_monotonic();
             continue;
         }

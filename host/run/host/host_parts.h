@@ -80,6 +80,13 @@ struct host_fill {
     int64_t rests_until; /* monotonic end of the pause between deletions */
 };
 
+/* A poll that has traveled with a task's commit. */
+struct host_carried {
+    int64_t trips;    /* db_round_trips after the commit, or 0 */
+    bool mark_rests;  /* the event store had nothing new */
+    bool no_requests; /* no job was requested in SQL */
+};
+
 struct host {
     struct application *app;
     struct wal_growth_watch wal_growth; /* only without a supervisor */
@@ -108,6 +115,8 @@ struct host {
     bool idle;         /* the last round succeeded, and left no work */
     bool worked;       /* the last round applied something */
     bool marks_wait;   /* this round postponed the poll of a mark */
+    bool resumes;      /* only a background thread has ended the last wait */
+    struct host_carried carried;
     struct cleanup cleanup;
     struct compactor compactor;
     struct wake *wake;      /* during host_run, unless options.wait is set */
@@ -120,6 +129,9 @@ struct host {
     int64_t conflicted_at; /* monotonic start of consecutive conflicts, or 0 */
     struct host_progress before; /* counters of tasks and freed consumers */
 };
+
+/** Whether no statement, wait or notification has followed host->carried. */
+bool host_carried_is_current(const struct host *host);
 
 /** Stalls one consumer after a lasting error. Logs each new kind of error, and
  * lets other instances take its partitions until it is retried. */

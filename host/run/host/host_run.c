@@ -157,6 +157,7 @@ enum status host_run_until_idle(struct host *host,
 
     host_tables_ask(host);
     while (!done && !*stop) {
+        (void)host_wakeup_take(host); /* this round serves it */
         status = host_step(host, &progress, diag);
         if (fn != NULL)
             fn(arg, &progress);

@@ -120,6 +120,16 @@ void host_tasks_notify(struct host *host, enum host_notice notice)
             t->task->notify(t->self, notice);
 }
 
+enum status host_tasks_resume(struct host *host, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    TASK_EACH (t, host, status == STATUS_OK)
+        if (t->task->resume != NULL)
+            status = t->task->resume(t->self, diag);
+    return status;
+}
+
 enum status host_tasks_refresh(struct host *host, struct diag *diag)
 {
     enum status status = STATUS_OK;

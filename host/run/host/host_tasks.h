@@ -51,6 +51,9 @@ struct host_task {
     enum status (*refresh)(void *self, struct diag *);
     /** Returns the lasting error that stalls some of its work. */
     enum status (*stalled)(const void *self, struct diag *);
+    /** Runs before the round's polls if only a background thread has ended the
+     * host's wait. The next `step` reports the work. */
+    enum status (*resume)(void *self, struct diag *);
 };
 
 struct host_tasks {
@@ -76,6 +79,7 @@ enum status host_tasks_report(const struct host *host,
                               struct diag *diag) MUST_CHECK;
 void host_tasks_close(struct host *host, int64_t timeout_us);
 void host_tasks_notify(struct host *host, enum host_notice notice);
+enum status host_tasks_resume(struct host *host, struct diag *diag) MUST_CHECK;
 enum status host_tasks_refresh(struct host *host, struct diag *diag) MUST_CHECK;
 enum status host_tasks_stalled(const struct host *host,
                                struct diag *diag) MUST_CHECK;

@@ -19,7 +19,16 @@ bool host_wait(struct host *host, int64_t us)
         woken = wake_wait(host->wake, host->wakeup, us);
     else if (us > 0) /* a signal ends it early */
         (void)ppoll(&wakeup, 1, &time, NULL);
-    return host_wakeup_take(host) || woken;
+    if (woken || us > 0)
+        host->carried.trips = 0;
+    host->resumes = host_wakeup_take(host) && !woken;
+    return host->resumes || woken;
+}
+
+bool host_carried_is_current(const struct host *host)
+{
+    return host->carried.trips != 0 &&
+           host->carried.trips == db_round_trips(host->app->db);
 }
 
 void host_pause(struct host *host, int64_t us)

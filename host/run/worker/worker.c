@@ -189,7 +189,9 @@ static bool wait_for_work(void *arg, int64_t us)
 
         attempt_slot_tick(worker->slot);
         if (ppoll(ask, 2, &time, NULL) > 0)
-            woken = read_channel(worker) || ask[1].revents != 0;
+            woken = read_channel(worker);
+        if (ask[1].revents != 0) /* host_wait reports it */
+            break;
         left = until - clock_monotonic();
     } while (!woken && !stop_asked && left > 0);
     return woken;

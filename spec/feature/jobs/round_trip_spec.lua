@@ -5,6 +5,7 @@ local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"
 local kit = require "spec.support.kit"
 local process = require "spec.support.process"
+local proxy = require "spec.support.proxy"
 
 local CALL = 'function(_, ctx) ctx:http { url = "https://pay.test/", json = {} } end'
 local JOBS = 30
@@ -29,11 +30,10 @@ local MEASURE = [[it("measures", function()
   host:close()
 end)]]
 
--- The counts per job include the polls of the mark, which a worker under a supervisor omits.
 local CASES = {
-  ["a call"] = { "{ retry = { attempts = 3 } }", CALL, postgres = 1, mysql = 2 },
-  ["an order on one key"] = { "{ ordered = true }", "nil", postgres = 5.5, mysql = 8.5 },
-  ["a call and an order on one key"] = { "{ ordered = true }", CALL, postgres = 8.5, mysql = 13 },
+  ["a call"] = { "{ retry = { attempts = 3 } }", CALL, postgres = 0.7, mysql = 1.5 },
+  ["an order on one key"] = { "{ ordered = true }", "nil", postgres = 3.3, mysql = 7.5 },
+  ["a call and an order on one key"] = { "{ ordered = true }", CALL, postgres = 5.3, mysql = 10.8 },
 }
 
 dialect.each(function(database)
@@ -119,6 +119,18 @@ dialect.each(function(database)
     assert.equal("k1 k2 k3 urgent k4 k5", rig.noted())
   end)
 
+  it("lets a consumer handle a job's event before the next job of the key", function()
+    local rig = start [[listen("c", { type = "Noted", start = "beginning" }),
+      moontide.aggregate "note" { apply = { Noted = function() end },
+        commands = { add = function() return moontide.event("Noted", { n = "event" }) end } },
+      listen("a", { ordered = true }, function(_, ctx, n)
+        if n == "k3" then assert(ctx:dispatch("note", "1", "add", {})) end
+      end)]]
+    rig.say "k1 k2 k3 k4 k5"
+    rig:run()
+    assert.equal("k1 k2 k3 event k4 k5", rig.noted())
+  end)
+
   it("holds a job behind more locked jobs of its key than a claim reads", function()
     local app = open("{ ordered = true, batch = 1 }", "nil")
     app:ok("emit", { stdin = ('{"type":"Said","key":"k","payload":{"n":"n"}}\n'):rep(102) })
@@ -134,6 +146,28 @@ dialect.each(function(database)
   end)
 
   if database.name == "postgres" then
+    it("runs no handler and counts no attempt if the commit of a claim fails", function()
+      local rig = start(('listen("a", { ordered = true }, %s)'):format(CALL))
+      rig.host:mock_http("https://", {})
+      rig.say "k1 k2"
+      rig:query "CREATE SEQUENCE claims"
+      rig:query "CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS \z
+        $$BEGIN IF nextval('claims') = 1 THEN RAISE serialization_failure; END IF; RETURN NULL; END$$"
+      rig:query "CREATE CONSTRAINT TRIGGER refuse AFTER UPDATE ON MOONTIDE_JOBS INITIALLY DEFERRED FOR EACH ROW \z
+        WHEN (NEW.status = 'running') EXECUTE FUNCTION refuse()"
+      rig:run()
+      assert.same({ "k1 k2", 2, 2 }, { rig.noted(), rig.count "ledger WHERE attempt = 1", #rig.host:requests() })
+    end)
+
+    it("counts one attempt if the connection ends between a claim and its acknowledgement", function()
+      local app = open("{ ordered = true }", "nil")
+      app:ok("emit", { stdin = ('{"type":"Said","key":"k","payload":{"n":"n"}}\n'):rep(2) })
+      local proxied = proxy.start(app, { cut = "before", at = "^START TRANSACTION" })
+      app:ok("--database", proxied.url, "run", "--until-idle")
+      assert.is_true(proxied:has_cut())
+      assert.same({ 2, 2 }, { app:count "ledger", app:count "ledger WHERE attempt = 1" })
+    end)
+
     it("applies limits.time to a handler's statements, but not to the commit #slow", function()
       local rig = start([[listen("a", { batch = 1 }, function(_, ctx, n)
         if n == "slow" then ctx:execute "UPDATE ledger SET position = 1 FROM pg_sleep(60)" end
