@@ -110,7 +110,7 @@ static enum status write_once(void *arg, struct diag *diag)
         return status;
     status = write_events(w, diag);
     if (status == STATUS_OK && only_repeats(w->batch))
- status = repeat_ask(w->app, &confirms, diag);
+        status = repeat_ask(w->app, &confirms, diag);
     if (status != STATUS_OK) {
         db_rollback(db);
         return status;
@@ -125,9 +125,8 @@ static enum status write_once(void *arg, struct diag *diag)
         w->batch->unknown = false;
         note_store_save(w->app); /* those of synchronous listeners */
     }
-    return status == STATUS_OK && confirms
-               ? repeat_confirm(w->app, diag)
-               : status;
+    return status == STATUS_OK && confirms ? repeat_confirm(w->app, diag)
+                                           : status;
 }
 
 enum status append_batch_write(struct append_batch *batch,

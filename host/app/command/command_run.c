@@ -35,9 +35,13 @@ enum status command_expire(struct application *app, size_t commands,
         db_integer(EXPIRE_LIMIT * (int64_t)commands)};
 
     if (status == STATUS_OK)
-        status = db_queue(app->db, catalog_sql(app->catalog, SQL_COMMAND_RESULTS_EXPIRE), params, 2, DB_ANY_ROWS, -1, diag);
+        status = db_queue(app->db,
+                          catalog_sql(app->catalog, SQL_COMMAND_RESULTS_EXPIRE),
+                          params, 2, DB_ANY_ROWS, -1, diag);
     if (status == STATUS_OK && app->settings->inputs.strict)
-        status = db_queue(app->db, catalog_sql(app->catalog, SQL_COMMAND_DIGESTS_EXPIRE), params, 2, DB_ANY_ROWS, -1, diag);
+        status = db_queue(app->db,
+                          catalog_sql(app->catalog, SQL_COMMAND_DIGESTS_EXPIRE),
+                          params, 2, DB_ANY_ROWS, -1, diag);
     return status;
 }
 

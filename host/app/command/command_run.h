@@ -26,8 +26,8 @@ enum status command_run(struct application *app, struct aggregates *aggregates,
                         struct aggregate_outcome *outcome,
                         struct diag *diag) MUST_CHECK;
 
-/** Queues the deletion of expired command results in the caller's transaction. The number
- * deleted is limited in proportion to `commands`. */
+/** Queues the deletion of expired command results in the caller's transaction.
+ * The number deleted is limited in proportion to `commands`. */
 enum status command_expire(struct application *app, size_t commands,
                            struct diag *diag) MUST_CHECK;
 

@@ -53,7 +53,8 @@ static enum status report_denial(struct application *app, struct diag *diag)
     return status;
 }
 
-static enum status take_wait(void *needed, struct db_rows *row, struct diag *diag)
+static enum status take_wait(void *needed, struct db_rows *row,
+                             struct diag *diag)
 {
     (void)row;
     (void)diag;
@@ -66,7 +67,8 @@ enum status repeat_ask(struct application *app, bool *needed, struct diag *diag)
     *needed = false;
     if (catalog_raw(db_dialect(app->db), SQL_REPEAT_WAITS).len == 0)
         return STATUS_OK;
-    return db_queue_query(app->db, catalog_sql(app->catalog, SQL_REPEAT_WAITS), NULL, 0, take_wait, needed, -1, diag);
+    return db_queue_query(app->db, catalog_sql(app->catalog, SQL_REPEAT_WAITS),
+                          NULL, 0, take_wait, needed, -1, diag);
 }
 
 enum status repeat_confirm(struct application *app, struct diag *diag)

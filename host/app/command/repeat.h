@@ -8,7 +8,8 @@
 #include "app/application.h"
 
 /** Queues a query that sets whether this server needs repeat_confirm. */
-enum status repeat_ask(struct application *app, bool *needed, struct diag *diag) MUST_CHECK;
+enum status repeat_ask(struct application *app, bool *needed,
+                       struct diag *diag) MUST_CHECK;
 
 /** Call it outside a transaction, before the repeat is acknowledged. It tries
  * once. A missing privilege is only logged, because the first write did not

@@ -43,7 +43,7 @@ void alias_index_added(struct alias_index *index,
 
 /** Reads the source's rows of `alias` into `arena`, by position. TEXT_NONE
  * selects the rows whose key is no alias. Statuses as db_lookup. */
-enum status alias_index_find(struct consumer *source, struct text alias,
+enum status alias_index_find(struct consumer *c, struct text alias,
                              struct arena *arena, struct alias_rows *rows,
                              struct diag *diag) MUST_CHECK;
 

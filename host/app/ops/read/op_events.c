@@ -1,13 +1,13 @@
 #include "app/ops/read/op_events.h"
 
-#include "sql_statements.h"
-#include "driver/db/db_queue_query.h"
 #include "app/archived_reads.h"
 #include "app/ops/read/event_cursor.h"
 #include "app/ops/read/op_read_models.h"
 #include "app/ops/read/op_tags.h"
 #include "app/table_sources.h"
 #include "base/sizes.h"
+#include "driver/db/db_queue_query.h"
+#include "sql_statements.h"
 #include "store/topic/models/read_model_switch.h"
 #include "store/topic/topic_mark.h"
 
@@ -313,7 +313,11 @@ static enum status watch_archive(const struct op_event_reader *reader,
         return op_events_archived(reader, app, archived, diag);
     *through = 0;
     status = db_begin_read(app->db, diag);
-    return status == STATUS_OK ? db_queue_query(app->db, catalog_sql(app->catalog, SQL_ARCHIVE_MARK), NULL, 0, db_queue_query_int64, through, -1, diag) : status;
+    return status == STATUS_OK
+               ? db_queue_query(
+                     app->db, catalog_sql(app->catalog, SQL_ARCHIVE_MARK), NULL,
+                     0, db_queue_query_int64, through, -1, diag)
+               : status;
 }
 
 enum status op_events_page(struct op_call *call, struct application *app,

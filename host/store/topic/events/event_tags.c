@@ -2,9 +2,9 @@
 
 #include "base/memory.h"
 #include "base/sizes.h"
-#include "driver/db/db_race.h"
 #include "driver/db/db_queue_copy.h"
 #include "driver/db/db_queue_query.h"
+#include "driver/db/db_race.h"
 #include "sql_statements.h"
 #include "store/topic/events/append_call.h"
 #include "store/topic/events/event_store_parts.h"
