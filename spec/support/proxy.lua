@@ -66,6 +66,8 @@ function Proxy:transactions()
     open[connection] = one
     if event.statement then
       one.statements[#one.statements + 1] = event.statement
+      -- The end of the previous transaction is not always awaited, so BEGIN can arrive in its turn.
+      if #one.turns == 0 and event.statement:find "^BEGIN" then one.turns[1] = {} end
       local turn = one.turns[#one.turns]
       if turn then turn[#turn + 1] = event.statement end
       if event.statement == "COMMIT" or event.statement == "ROLLBACK" then
