@@ -137,6 +137,23 @@ dialect.each(function(database)
 
     if database.sql_dialect ~= "postgres" then return end
 
+    it("reads the index again if another program completes it after the lookup", function()
+      -- The command catches up before it decides, so the index falls behind only while it waits for this writer.
+      app:ok("tags", "index")
+      local writer = app.db:hold("BEGIN;" .. append_sql("other", "first", 1))
+      local decision = app:start("decide", "join", joined("first", 2))
+      process.wait_until(writer.blocks, 30, "the wait for the tag")
+      app.db:execute "CREATE TABLE indexed AS SELECT * FROM MOONTIDE_EVENT_TAGS"
+      app.db:execute "DELETE FROM MOONTIDE_EVENT_TAGS"
+      app.db:execute "UPDATE MOONTIDE_TAG_RULES SET indexed_to = 0, backfill_to = 1"
+      local indexer = app.db:hold [[BEGIN IMMEDIATE; UPDATE MOONTIDE_TAG_RULES SET indexed_to = 1;
+        INSERT INTO MOONTIDE_EVENT_TAGS SELECT * FROM indexed;]]
+      writer.commit()
+      process.wait_until(indexer.blocks, 30, "the wait for the rules")
+      indexer.commit()
+      assert.matches("rejected: full", decision:wait(30).err)
+    end)
+
     it("does not wait for a writer of other tags", function()
       local slow = app.db:hold("BEGIN;" .. append_sql("slow", "a", 5))
       app:ok("decide", "join", joined("b", 1))

@@ -162,6 +162,13 @@ dialect.each(function(database)
     end)
   end
 
+  it("a read sees the statements of its own call and of earlier ones", function()
+    local events = calls { "looks", "edits looks", "edits", "looks" }
+    events[2][3].ops[1].by, events[3][3].ops[1].by = 20, 30
+    local notes = outcome("listener", events, 4)[2]
+    assert.same({ 1, 20, 30 }, { notes[1].payload[2], notes[2].payload[3], notes[4].payload[2] })
+  end)
+
   it("a batch equals single events if a statement fails before a read, a dispatch or a ctx:try", function()
     local events = calls { "tests", "breaks tests", "copies tests", "breaks looks", "breaks tries",
       "tests breaks reads", "tests breaks", "tries", "tests" }
